@@ -35,7 +35,7 @@ const ISOLATED = [
 
 const DOM_TESTS = '**/*.dom.slow.test.ts';
 
-/** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */
+/** The test files to exclude for each tier. `npm test` selects a tier, whereas running Vitest directly runs them all. */
 const OTHER_TIER: Record<string, () => string[]> = {
   quick: () => ['**/*.slow.test.{ts,tsx}'],
   ci: untaggedTestFiles,
@@ -68,7 +68,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     // Vite would also copy files such as .DS_Store, so `pageFiles` copies the folder instead.
     copyPublicDir: false,
     chunkSizeWarningLimit: 2000,
-    // Node runs the program faster if top-level constants are not turned into `var`.
+    // Keep top-level constants from becoming `var`, which would make the command-line builds slower in Node.
     rolldownOptions: isSsrBuild ? { output: { topLevelVar: false } } : {},
   },
   // Each headless tool is built as one self-contained file.
@@ -78,14 +78,14 @@ export default defineConfig(({ isSsrBuild }) => ({
     hookTimeout: 60_000,
     // Outside CI, Vitest would write a missing snapshot and pass. Only `-u` may write one.
     update: 'none',
-    // Vitest would leave one core free.
+    // Use every core. By default, Vitest leaves one free.
     maxWorkers: '100%',
     exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? '']?.() ?? [])],
     execArgv: [
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,
       '--min-semi-space-size=32',
-      // Slow tests run the engine long enough to benefit from optimizing it early.
+      // Delay V8's optimizer only for quick tests. Slow tests run long enough to benefit from early optimization.
       ...(process.env['LOOM_TIER'] === 'quick' ? OPTIMIZE_LATE : []),
     ],
     server: { deps: { external: [PURE_FLOORS] } },

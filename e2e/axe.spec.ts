@@ -13,7 +13,7 @@ const still = { records: ringFixture().records, at: 13_705_000 };
 interface State {
   readonly name: string;
   readonly open: (page: Page) => Promise<void>;
-  /** A selector for what differs from the screen at rest. The default is the dialog. */
+  /** A selector for the part of the page to scan. Defaults to the dialog. */
   readonly part?: string;
 }
 
@@ -95,7 +95,7 @@ test('axe: whatever opens', async ({ page }) => {
     await open(page);
     expect.soft(await axeFindings(page, page.locator(part)), name).toEqual([]);
     await page.keyboard.press('Escape');
-    // The first Esc only ends the search.
+    // Press Escape an extra time, because the first press only closes the search.
     if (name === 'a search in the manual') await page.keyboard.press('Escape');
   }
 });

@@ -22,7 +22,10 @@ const deaths = (page: Page): Promise<number> =>
       (await window.lab.state()).transactions.list.filter(({ killedAt }) => killedAt).length,
   );
 
-/** A reader resolves locks after it has its answer, so this allows half a virtual second for that. */
+/**
+ * Checks whether locks remain. It waits up to half a virtual second, because a reader resolves locks only after its read
+ * returns.
+ */
 async function staysLocked(page: Page): Promise<boolean> {
   await quiet(page);
   const { met } = await page.evaluate(() =>
@@ -81,7 +84,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect(headline(page)).toHaveText('Both changed. No money is lost.');
   await expect.poll(() => balances(page)).toBe('70 130');
 
-  // Both at once: the second one waits, starts over, and no money is lost.
+  // Run two transfers at once. The second waits and retries, and no money is lost.
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Both clients at once' }).click();
   await expect(page.getByRole('button', { name: 'c2: Move 30' })).toBeDisabled();
@@ -95,7 +98,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await run(page, 'wait 1s');
   await expect.poll(() => balances(page)).toBe('10 190');
 
-  // The bank's speed setting ends when the bank closes.
+  // Leaving the bank restores the normal playback speed.
   const speed = () => page.evaluate(() => JSON.parse(sessionStorage['loom.clock']).speed as number);
   expect(await speed()).toBe(60_000);
   await page.getByRole('button', { name: /^Accounts/ }).click();
@@ -131,7 +134,8 @@ test('a client dies at each of five steps, and the outcome is the one that was f
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
     await places.nth(place).click();
     await expect.poll(() => deaths(page)).toBe(place + 1);
-    // It takes at most a read, the wait and another read. In between, nothing touches a dead client's locks.
+    // Clearing the locks takes at most three clicks: a read, a wait and another read. Nothing else touches a dead
+    // client's locks.
     for (let presses = 0; presses < 3 && (await staysLocked(page)); presses++) await next.click();
     expect(await staysLocked(page)).toBe(false);
     await expect(locked).toHaveCount(0);

@@ -1,4 +1,4 @@
-// The layout sweep of the workbench: small and large clusters, with their panels and views, at every size.
+// Checks the workbench for layout problems at every window size, with small and large clusters and all panels and views.
 
 import { sampled } from '../src/testing/harness/whole-matrix.ts';
 import {
@@ -103,7 +103,7 @@ test('the calm workbench has its seven actions and at most 36 other controls, an
   await openBench(page, 3, SLOW_WRITE);
   await expect(page.getByRole('button', { name: 'Why so slow?' })).toBeVisible();
   await expect(sidePanel(page).getByRole('button', { name: /^Bring S/ })).toBeVisible();
-  // A key's tile can be pressed, but it is the cluster's data.
+  // Exclude key tiles. They are clickable, but they represent data rather than controls.
   const controls = page
     .locator(
       'button:not(.key-tile, .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]',

@@ -14,7 +14,7 @@ const test = base.extend<{ launch: (browser: Launch) => Promise<Driver> }>({
     const home = mkdtempSync(join(tmpdir(), 'loom-tour-'));
     const groups: number[] = [];
     await provide((browser) => browser(home, groups));
-    // The first signal lets Xvfb remove its lock file.
+    // Send SIGTERM first, so that Xvfb can remove its lock file.
     for (const signal of ['SIGTERM', 'SIGKILL']) {
       for (const group of groups) signalGroup(group, signal);
       await new Promise((resolve) => setTimeout(resolve, 500));
@@ -27,7 +27,7 @@ function signalGroup(group: number, signal: string): void {
   try {
     process.kill(-group, signal);
   } catch {
-    // All of its processes have ended.
+    // The process group has already exited.
   }
 }
 

@@ -1,5 +1,5 @@
-// Tests that a challenge that is only waiting for time says so and speeds up, and that a win shows what its headline
-// says.
+// Tests that a challenge shows a countdown and speeds up when the student only has to wait, and that the picture after a
+// win matches its headline.
 
 import { axeFindings } from './support/screen-page.ts';
 import { expect, test, type Page } from './support/test.ts';

@@ -1,4 +1,4 @@
-// At the most crowded moments of the course, nothing in the picture is covered or cut off.
+// Checks that nothing in the picture is covered or clipped at the most crowded moments of the course.
 
 import { grown, overlaps, isWithin, type Box } from '../src/ui/drawing/geometry.ts';
 import { stepEnded } from './support/lesson.ts';

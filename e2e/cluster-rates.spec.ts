@@ -1,4 +1,5 @@
-// The cluster's picture under a heavy load: its controls, what it leaves out while time runs, and the usual gestures.
+// Tests the cluster picture under heavy load: its controls, the details that it omits during playback, and the usual
+// gestures.
 
 import { must } from '../src/base/assert.ts';
 import { selection } from './support/bench.ts';

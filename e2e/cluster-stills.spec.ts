@@ -38,7 +38,7 @@ async function expectAccessibleWithDetails(page: Page): Promise<void> {
 test('a dead store fits every size, and passes axe', async ({ page }) => {
   await show(page, deadStoreFixture());
   await fitsEverySize(page, 'a dead store');
-  // The last size is a phone's.
+  // The window is still at the last size, so this scans the phone layout.
   expect(await axeFindings(page)).toEqual([]);
   await backToDesk(page);
   await expectAccessibleWithDetails(page);
@@ -154,7 +154,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
-  // The blocking transaction is one click away, and the timeline shows the selected transaction among the others.
+  // The inspector links to the blocking transaction, and the timeline shows the selected transaction among the others.
   await transactions.last().click();
   const inspector = page.getByRole('region', { name: 'Selection' });
   await inspector.getByRole('button', { name: 'Transaction B', exact: true }).click();

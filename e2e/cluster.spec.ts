@@ -33,7 +33,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   const tile = (key: string) => page.locator(`[data-cell^="s1 "] [data-key=${key}]`);
   const picture = page.locator('.cluster-picture');
   await expect(picture).toHaveAttribute('data-shape', 'ring');
-  // With one Region, a count of leaders would only crowd out each card's role.
+  // With only one Region, store headers omit the leader count, which would just repeat each card's role.
   await page.keyboard.press('k');
   await expect(noticeBar(page)).toContainText('Kill: choose');
   await expect(page.locator('.store-head')).toHaveText(['S1', 'S2', 'S3']);
@@ -116,7 +116,7 @@ test('a click goes to what was pressed, even if the picture moves before the rel
   const tile = (key: string) => page.locator(`[data-cell^="s3 "] [data-key=${key}]`);
   await expect(tile('zoe')).toHaveAccessibleName('zoe, 100');
   await settled(page);
-  // A split gives the key a new element in another card.
+  // The click must survive a split, which recreates the key's element in another card.
   await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.row-keys').nth(1));
   await expect(entityToolbar(page)).toHaveAccessibleName(/zoe/);
   await page.keyboard.press('Escape');
@@ -152,7 +152,7 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   });
   expect(await changes.evaluate((parents) => [...parents])).toEqual([]);
 
-  // Without heartbeats, the old leader's edge shows an election timer instead of its former lease.
+  // Once heartbeats stop, the old leader's card shows an election timer instead of its lease.
   await runAll(page, ['stop', 'isolate s3', 'wait 3s']);
   await expect(page.locator('[data-cell="s3 1"] .replica-timer')).toHaveAttribute(
     'data-mark',

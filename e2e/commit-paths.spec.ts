@@ -1,4 +1,4 @@
-// The comparison of three commit protocols, played by the real engine in the page.
+// Tests the view that compares the three commit protocols, with the real engine running in the page.
 
 import { expect, test } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';

@@ -1,4 +1,4 @@
-// An embed stays open in another site's page while Loom's site gets a new build.
+// Tests an embed that stays open on another site while a new build of Loom is deployed.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
@@ -23,7 +23,7 @@ interface Site {
   open(query: string): Promise<unknown>;
 }
 
-/** The new build is the old one with other names for its scripts. */
+/** Simulates a new build by renaming the old build's scripts. */
 const renamed = (text: string): string => text.replaceAll(/(-[\w-]{8})\.js\b/g, '$1.new.js');
 
 const DECK = `<button onclick="tell('next')">Next</button><script>
@@ -75,10 +75,10 @@ const button = (page: Page, name: RegExp) => embed(page).getByRole('button', { n
 const standsAt = (page: Page, step: number): Promise<void> =>
   expect(embed(page).locator(`[data-phase=standing][data-step="${step}"]`)).toBeVisible();
 
-/** This step is the first with a figure, which needs more scripts. */
+/** The first step that shows a figure, and so has to download more scripts. */
 const FIGURE = 2;
 
-/** If the site changed while this step's own scripts were downloading, the embed would reload too early. */
+/** Opens the step before the figure and waits for its downloads. Deploying during them would reload the embed too early. */
 async function openBeforeFigure(page: Page, site: Site, query: string): Promise<void> {
   await site.open(query);
   await standsAt(page, FIGURE - 1);
@@ -116,7 +116,8 @@ test('it does not reload offline, and only once if the old page comes back', asy
 }) => {
   const isList = (each: { url(): string }): boolean => each.url().endsWith('files.json');
   const failed = page.waitForEvent('requestfailed', isList);
-  // Each failed download asks for the list, so a late one would find the update before the click does.
+  // Hold back `files.json` until the click. Each failed download fetches it, so a late failure could detect the update
+  // first.
   let noteClick = (): void => undefined;
   const clicked = new Promise<void>((resolve) => (noteClick = resolve));
   await page.route('**/files.json', (route) =>
@@ -138,7 +139,7 @@ test('it does not reload offline, and only once if the old page comes back', asy
 
 test('a step that is playing is not lost', async ({ page, site }) => {
   await openBeforeFigure(page, site, 'scene=read-nearby&question=1');
-  // The worker gets no more messages, so the reload always comes before its first response about the step.
+  // Cut off the worker, so that the reload always happens before the worker responds about the step.
   await frameOf(page).evaluate(() => void (Worker.prototype.postMessage = () => undefined));
   site.state = 'new';
   await page.getByRole('button', { name: 'Next' }).click();

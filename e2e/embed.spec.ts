@@ -1,4 +1,4 @@
-// `?embed` in an article from another origin, served by Loom's own server.
+// Tests `?embed` pages, served by Loom's own server, inside an article from another origin.
 
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -57,7 +57,7 @@ const test = freshTest.extend<{ article: Article }>({
   },
 });
 
-// Other tests turn compression off, and block the service worker.
+// Enable compression and the service worker, which the default configuration turns off.
 test.use({
   extraHTTPHeaders: {},
   serviceWorkers: 'allow',
@@ -87,7 +87,7 @@ async function kill(frame: Frame): Promise<void> {
   await expect(frame.getByText('Click a store to kill or restart it')).toBeVisible();
 }
 
-/** The link comes from the tests' usual server, so the article's cache stays empty. */
+/** Creates a link to a moment in a run. It uses the default test server, so that the article's cache stays empty. */
 async function momentLink(page: Page): Promise<string> {
   await page.goto('/?embed&seed=7');
   await expect(headline(page)).toBeVisible();

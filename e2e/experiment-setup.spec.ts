@@ -1,4 +1,4 @@
-// A learner turns a built-in experiment into one of their own, without a file.
+// Tests that a student can turn a built-in experiment into a custom one without editing a file.
 
 import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';

@@ -37,7 +37,7 @@ async function saved(page: Page, name: string): Promise<string> {
   return Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
 }
 
-/** Leaves the window at the default size. */
+/** Lists the chart's layout and accessibility problems at every size, ending at the default size. */
 async function faultsOfChart(page: Page): Promise<string[]> {
   await page.locator('.plot-area').first().waitFor();
   const found = await faultsAtEverySize(page, { sizes: SIZES.toReversed(), hasCluster: false });
@@ -166,7 +166,7 @@ test('a dropped file keeps the runs that did not fail, and a bad one says what i
   await dropOn(page, page.locator('main'), [file]);
   await button(page, 'Skip the guess').click();
   await expect(button(page, 'Run 2 more each')).toBeEnabled();
-  // The button is disabled while the runs last, so the headline must take over at once.
+  // The button becomes disabled during the runs, so the focus must move to the headline immediately.
   const focused = await button(page, 'Run 2 more each').evaluate(async (more: HTMLElement) => {
     more.focus();
     more.click();
@@ -211,7 +211,7 @@ test.describe('on a phone', () => {
       'the axes',
     );
     const finger = await fingerOn(page);
-    // Chromium takes a quick stroke for a fling, and swallows the next tap. So these events are dated a second apart.
+    // Timestamp the touch events a second apart. Chromium treats a quick stroke as a fling, and swallows the next tap.
     const began = Date.now() / 1000 - 3;
     await finger.down({ x: 70, y: box.y + 200 }, began);
     await finger.move({ x: 360, y: box.y + 100 }, began + 1);

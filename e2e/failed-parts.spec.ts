@@ -1,5 +1,5 @@
-// Tests that a part that fails to download or render affects only its own area. The cluster is in memory, so a reload
-// would lose it.
+// Tests that a failure to download or render one part of the page affects only that part. A reload would lose the
+// in-memory cluster.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -19,7 +19,7 @@ const IN_MEMORY = '?bench&storage=memory&host=one';
 const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 
-/** The server answers 503 for the files whose names begin with a member of the returned set. */
+/** Returns 503 for files whose names start with one of `names`. The test can change the returned set to unblock them. */
 async function refuse(page: Page, names: readonly string[]): Promise<Set<string>> {
   const refused = new Set(names);
   await page.route('**/assets/*', (route) => {
@@ -29,7 +29,7 @@ async function refuse(page: Page, names: readonly string[]): Promise<Set<string>
   return refused;
 }
 
-/** The build's files that the first screen does not need. Each comes after those that it imports. */
+/** Lists the built files that the first screen does not need, with dependencies first. */
 function laterFiles(): string[] {
   const folder = join(root, 'dist/assets');
   const names = readdirSync(folder).filter((name) => /\.(?:js|css)$/.test(name));
@@ -107,7 +107,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
       };
     });
     await showView(page, 'Cluster');
-    // Heartbeats have no trails, so it takes a request to change a path.
+    // Send a request to make the picture redraw an SVG path. Heartbeats would not, because they leave no trails.
     await page.evaluate(() => window.lab.run('get precious'));
     await page.evaluate(() => window.lab.play());
     await expect(page.locator('.stage')).toContainText('could not be shown');
@@ -184,7 +184,7 @@ test.describe('on a first visit', () => {
 async function importInTurn(names: readonly string[]): Promise<void> {
   const { src = '' } =
     document.querySelector<HTMLScriptElement>('script[src*="boot-shared"]') ?? {};
-  // The build has shortened the function's name.
+  // Find `importPart` by its source text, because the build has minified its name.
   const exported = Object.values((await import(src)) as Record<string, typeof importPart>);
   const load = exported.find((each) => String(each).includes('new URL('));
   const pressing = setInterval(() => {

@@ -18,7 +18,7 @@ const fast = '?host=one&storage=memory';
 const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());
 const verdictOf = (page: Page) => page.locator('.figure .picture-verdict');
 
-/** Finds the lesson's last step that has a handle, counted from 1. */
+/** Returns the lesson and the 1-based number of its last step with a draggable control. */
 function heldIn(id: string) {
   const scene = sceneOf(
     must(
@@ -58,7 +58,7 @@ for (const id of PICTURED)
     const isAtEnd = held?.start === held?.values.at(-1);
     const value = held?.values.at(isAtEnd ? 0 : -1) ?? '';
     await handle.press(isAtEnd ? 'Home' : 'End');
-    // Enter drops a copy on its place, but it would flip a handle with two values back.
+    // Press Enter only for a `copy` handle, to drop it in place. On a two-value handle, Enter would toggle it back.
     if (held?.on === 'copy') await handle.press('Enter');
     const { tried } = await playTry(scene, step - 1, [{ name, value }]);
     expect(tried.hash).not.toBe(own);
@@ -132,7 +132,7 @@ test('the workbench draws each figure for the visitor’s own cluster', async ({
     await expect(page.locator(`.figure[data-view=${name}] .picture-verdict`)).toHaveText(/\w.*\.$/);
     await expect(page).toHaveURL(new RegExp(`bench=${name}`));
     const answer = await page.evaluate((line) => window.lab.run(line), `figure ${name}`);
-    // The workbench's Race names the transaction, as its table does. The console names the client, as lessons do.
+    // The Race figure in the workbench names the transaction (A), whereas the console names its client (c1).
     const shown = (await verdictOf(page).textContent()) ?? '';
     const verdict = name === 'race' ? shown.replace(/^A /, 'c1 ') : shown;
     expect(answer).toMatchObject({ text: expect.stringContaining(verdict) });

@@ -48,7 +48,7 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   const buffer = Buffer.from('# Old\rwait 3 s\rput caf\xE9 1\rwait 1s', 'latin1');
   await openRecordingFile(page, { name: 'old.txt', mimeType: 'text/plain', buffer });
   await expect(page.getByText(/old\.txt: .* read as Windows-1252/)).toBeVisible();
-  // The warning stays in front of the notice that the file is open.
+  // The encoding warning stays visible instead of being replaced by the “file opened” notice.
   await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('caf');
   await expect(page.getByText(/read as Windows-1252/)).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');

@@ -1,4 +1,4 @@
-// The first screen's four acts with real workers and disks, and the workbench's one-click actions.
+// Tests the first screen's four-step tour with real workers and disks, and the workbench's one-click actions.
 
 import { noticeBar, showView, story } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -69,7 +69,7 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await button(page, 'Undo start over').click();
   await expect(button(page, /^zoe, 100/)).toHaveCount(3, SLOW);
 
-  // A user who follows a link has not played its acts.
+  // The tour's progress list is shown now, but should disappear for a user who arrives by a shared link.
   const acts = page.getByRole('list', { name: 'The four acts' });
   await expect(acts).toBeVisible();
   await page.evaluate(async () => {

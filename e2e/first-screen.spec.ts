@@ -9,7 +9,7 @@ import { waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
 
-/** If a change exceeds this, load its code later (src/manual/architecture.md#loading). */
+/** The first screen's download budget. If a change exceeds it, lazy-load the new code (src/manual/architecture.md#loading). */
 const BUDGET_KB = 550;
 
 test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true });
@@ -17,7 +17,7 @@ test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true });
 const killButton = (page: Page): Locator => page.getByRole('button', { name: /^Kill the leader/ });
 const headline = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
-/** These files do not arrive until the returned function is called. */
+/** Blocks the matching requests until the returned function is called. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
@@ -57,7 +57,7 @@ test('a click that spans the start of the cluster is not lost', async ({ page })
   await killButton(page).hover();
   await page.mouse.down();
   release();
-  // The page cannot settle before the button is released.
+  // Poll the status instead of calling `settled`, which cannot finish while the mouse button is down.
   await page.waitForFunction(() => window.lab?.status().phase.name === 'running');
   await page.mouse.up();
   await expect.poll(() => killsIn(page)).toBe(1);
@@ -126,7 +126,7 @@ test('while only heartbeats move, time passes without animation frames', async (
       frames += 1;
       return request(callback);
     };
-    // This loop ends only when a new tick has started with no frame since the last check.
+    // Loop until a new tick animation starts without the page having requested any frame.
     for (;;) {
       const before = pool.getAnimations({ subtree: true });
       frames = 0;
@@ -150,7 +150,7 @@ const stylesOf = (page: Page): Promise<string[]> =>
 test('a kill needs only the first files, which stay within their budget @ci', async ({ page }) => {
   const asked = new Set<string>();
   page.on('request', (request) => asked.add(new URL(request.url()).pathname));
-  // All later parts wait for these.
+  // Block these files, because all later downloads wait for them.
   const next = /\.css$|\/soon-/;
   const release = await hold(page, next);
   await page.goto('/index.html');

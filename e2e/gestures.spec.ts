@@ -46,13 +46,13 @@ const said = (words: RegExp) => (page: Page) => story(page).getByText(words).fir
 const onBar = (page: Page, name: string) =>
   entityToolbar(page).getByRole('button', { name, exact: true });
 
-/** A button of the node's bar, which is also an entry of its menu. */
+/** The ways to trigger an action that is both on a node's toolbar and in its context menu. */
 const ofBar = (node: string, label: string): InputMethods => ({
   button: (page) => fromBar(card(page, node), label),
   menu: (page) => fromContextMenu(page, card(page, node), label),
 });
 
-/** The same for an entry under More. */
+/** Like `ofBar`, but for an item in the toolbar's More menu. */
 const ofMore = (node: string, label: string | RegExp): InputMethods => ({
   button: (page) => fromMore(card(page, node), label),
   menu: (page) => fromContextMenu(page, card(page, node), label),
@@ -122,7 +122,7 @@ const NODES: readonly TestedAction[] = [
   },
 ];
 
-/** Selects a square of the table of links, and presses X. */
+/** Cuts a link by selecting its cell in the Links panel and pressing X. */
 const cutSquare: PerformAction = async (page) => {
   await square(page, 's1>s2').press('Enter');
   await page.keyboard.press('x');
@@ -261,7 +261,7 @@ const LINKS: readonly TestedAction[] = [
   },
 ];
 
-/** Selects a row of the list, and uses the bar on it. */
+/** Selects a message in the list, and clicks an action on its toolbar. */
 async function onRow(row: Locator, label: string): Promise<void> {
   await row.click();
   const bar = sidePanel(row.page()).getByRole('toolbar');
@@ -275,7 +275,7 @@ const beside =
   (page, message) =>
     onRow(messageRowOf(page, message), label);
 
-/** Does the same through the row's menu. */
+/** Performs an action on a message through its row's context menu. */
 const ofRow =
   (word: string | RegExp): PerformAction =>
   (page, message) =>
@@ -451,7 +451,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   await card(page, 's1').dblclick({ position: { x: 20, y: 20 } });
   await expect(sidePanel(page)).toContainText('Store 1');
 
-  // After Why, K asks for its target.
+  // Once the “Why?” panel is open, nothing is selected, so pressing K prompts for a target.
   const before = (await commands(page)).length;
   await fromBar(card(page, 'c1'), 'Why?');
   await expect(entityToolbar(page)).toBeHidden();
@@ -470,7 +470,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   await linesSince(page, before);
   await run(page, 'wait 3s');
   await fromBar(region, 'Merge into…');
-  // The bar finds its final place once the halves have stopped gliding.
+  // Wait for the split animation to end, because the toolbar keeps moving until then.
   await settled(page);
   await menuEntry(page, 'Merge into Region').click();
   expect(await linesSince(page, before, 2)).toEqual([

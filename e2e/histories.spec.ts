@@ -1,4 +1,4 @@
-// Acting in the past starts a history, which can be named, shared, left, returned to and deleted.
+// Tests that acting in the past forks a new history, which can be named, shared, left, reopened and deleted.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
@@ -26,7 +26,7 @@ test('acting in the past starts a history, and the old one is kept', async ({ pa
   await expect(note).toContainText('Acting here starts a new history');
   await shoot(page, 'histories-past');
   const clock = (await page.getByTestId('clock').textContent()) ?? '';
-  // A program still talks to the present.
+  // API calls still apply to the present, even while the page shows the past.
   expect(await page.evaluate(() => window.lab.run('restart s2'))).toMatchObject({
     at: await page.evaluate(() => window.lab.now()),
   });

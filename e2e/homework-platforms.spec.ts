@@ -1,4 +1,5 @@
-// Homework from the teacher's picker to the gradebook, on a phone, in the iframe of hosting.md, and inside a learning platform.
+// Tests homework from the teacher's task picker to the gradebook: on a phone, in the iframe from hosting.md, and inside
+// an LMS.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -437,7 +438,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   expect(manifest).toEqual([title, 'index.html']);
   await page.close();
 
-  /** Each visit is in a new browser profile, so only the platform can remember anything. */
+  /** Uses a new browser profile for each visit, so that any saved progress must come from the LMS. */
   async function visit(cmi: object, act: (frame: FrameLocator) => Promise<void>) {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
     await context.route('**/lms/**', (route) => {

@@ -101,7 +101,7 @@ test('an answer counts without its verdict, and a right rule leads back to the t
   await button(/^The case of the missing write/).click();
   const right = button(/Write to disk before you answer/);
   await playUntil(page, right);
-  // Both clicks are in one task, so that no verdict can come between them.
+  // Make both clicks in one task, so that the answer cannot be graded between them.
   await right.evaluate((answer: HTMLElement) => {
     answer.click();
     document.querySelector<HTMLElement>('.learn-back')?.click();
@@ -202,11 +202,11 @@ test('one drop takes an assignment, its homework and a single challenge, and los
   const table = await savedTable(page);
   await shootThemes(page, 'gradebook-single');
 
-  // The address keeps the choice, although the browser now has an assignment.
+  // The URL preserves the teacher's selection across a reload, even though the browser now has a stored assignment.
   await page.reload();
   await addFiles(page, handIns);
   expect(await savedTable(page)).toBe(table);
-  // A later file does not replace the assignment.
+  // Adding another assignment file does not replace the selected assignment.
   await addFiles(page, { 'week.yaml': writeAssignmentText({ ...week, title: 'Easier' }) });
   await expect(page.getByText('1 of 4 runs solved')).toBeVisible();
   await page.getByLabel('Assignment').selectOption('Week 1');

@@ -1,4 +1,5 @@
-// Loom in a folder of a teacher's site: beside other files, across a deployment, and without a secure context.
+// Tests hosting Loom in a folder of a teacher's site: beside other files, across a redeployment, and without a secure
+// context.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -15,15 +16,15 @@ const TYPES: Record<string, string> = {
   '.js': 'text/javascript',
   '.css': 'text/css',
 };
-/** Longer than the service worker waits for the network. */
+/** A delay that exceeds the service worker's network timeout. */
 const SLOW_MS = 5000;
 
 interface Site {
   port: number;
-  /** The next build: every script has another name, and the service worker has another cache. */
+  /** Whether to serve the next build, in which every script and the service worker's cache have new names. */
   deployed: boolean;
   refused: RegExp | null;
-  /** Every answer is an error page with this status. */
+  /** If set, every request gets an error page with this status. */
   outage?: number;
 }
 
@@ -65,7 +66,7 @@ const test = base.extend<{ site: Site }>({
 
 test.use({
   serviceWorkers: 'allow',
-  // This name leads to the loopback address, but is not a secure context.
+  // Map `class.test` to the loopback address, to get an origin that is not a secure context.
   launchOptions: async ({ launchOptions }, provide) => {
     const args = ['--host-resolver-rules=MAP class.test 127.0.0.1', '--no-proxy-server'];
     await provide({ ...launchOptions, args: [...(launchOptions.args ?? []), ...args] });
@@ -143,7 +144,7 @@ test('a tab works on when the next service worker activates under it', async ({ 
   const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
   const scripts = files
     .filter((name) => /^assets\/.*\.js$/.test(name))
-    // A language is kept only for its readers.
+    // Skip the language files, which are cached only for users of that language.
     .filter((name) => !name.includes('.language-'))
     .map((name) => `${folderOf(site)}${name}`);
   const parts = scripts.filter((address) => !address.includes('.worker-'));
@@ -185,7 +186,7 @@ test('a tab works on when the next service worker activates under it', async ({ 
 });
 
 test('a tab whose files are gone says that Loom was updated', async ({ page, site }) => {
-  // The deployment comes before the tab could fetch anything ahead.
+  // Block prefetching, so that the deployment happens before the tab has the lessons' code.
   site.refused = /^(?:service-worker\.js|assets\/lessons-.*)$/;
   await page.goto(`${folderOf(site)}?scene=elect`, { waitUntil: 'load' });
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/could not be loaded/);

@@ -1,7 +1,7 @@
-// Checks that the same recording gives the same journal in Node, with all nodes in one worker, with one worker per node
-// over IndexedDB, and with nodes moving between the two. It runs stepped, at a human pace and at top speed, and the seed
-// decides where the pace changes. LOOM_SEEDS sets the number of seeds, LOOM_STEPS the number of single steps, and
-// LOOM_STORMS the mixed storms.
+// Checks that a recording gives the same journal in Node, with all nodes in one worker, with one worker per node over
+// IndexedDB, and with nodes moving between the two. Playback switches at seeded points between single steps, normal speed
+// and top speed. LOOM_SEEDS sets the number of seeds, LOOM_STEPS the number of single steps, and LOOM_STORMS the seeds of
+// the randomized fault runs.
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
@@ -103,7 +103,8 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
         const nodes = await page.evaluate(() => window.lab.hosts());
         const own = nodes.filter(({ worker }) => worker).map(({ node }) => node);
         const up = nodes.filter(({ status }) => status !== 'down').map(({ node }) => node);
-        // Unless the URL chooses a host, the choice depends on how busy the machine is.
+        // Check the threads only if the URL selects a host mode. Otherwise the page chooses one based on the machine's
+        // load.
         if (query !== '') expect(own).toEqual(host === 'workers' ? up : []);
       }
     });
@@ -140,7 +141,7 @@ const MERGED = 'raftstore/region-merged';
 const FAILED_OVER = 'pd/lease-awaited';
 const RECOVERED = 'pd/recovery-stage';
 
-/** The seeds of mixed storms, each with the records for which it was chosen. */
+/** The seeds of the randomized fault runs, each with the record types that it was chosen to produce. */
 const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = process.env[
   'LOOM_STORMS'
 ]

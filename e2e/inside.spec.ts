@@ -1,5 +1,5 @@
-// Tests Look inside with real workers and disks: opening and closing it, and that the rows drawn as on disk match
-// IndexedDB.
+// Tests the “Look inside” view with real workers and disks: opening and closing it, and that the rows shown as on disk
+// match IndexedDB.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
@@ -15,7 +15,7 @@ const drawnOnDisk = (page: Page): Promise<string[]> =>
       ),
     );
 
-/** Reads S2's database with the browser's own calls, and none of Loom's. */
+/** Reads S2's database through the raw IndexedDB API, independently of Loom's code. */
 const storedOnS2 = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>): Promise<T> =>

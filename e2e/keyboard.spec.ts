@@ -103,7 +103,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(noticeBar(page)).not.toContainText('Pause node:');
 
-  // The console, then help.
+  // Open the console, and then Help.
   await page.keyboard.press('/');
   await promptOf(page).fill('pause s1');
   await page.keyboard.press('Enter');
@@ -112,7 +112,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('?');
   const heading = (name: string) => page.getByRole('heading', { name, exact: true });
   await expect(heading('Keyboard')).toBeFocused();
-  // Help opens many Tab stops away from its search field, so the field shows its shortcut until it is focused.
+  // Help's search field is many Tab presses away, so it shows its keyboard shortcut until it is focused.
   const searchKey = page.locator('.help-search[aria-keyshortcuts="/"] + kbd');
   await expect(searchKey).toBeVisible();
   await page.keyboard.press('/');
@@ -123,13 +123,13 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.insertText('partition');
   for (const key of ['ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
   await expect(heading('partition')).toBeInViewport();
-  // Back returns to the results, and Esc from there to the page.
+  // Backspace returns to the search results, and Escape then returns to the help page.
   await page.keyboard.press('Backspace');
   await expect(page.getByRole('combobox', { name: 'Search the manual' })).toBeFocused();
   await pressWhileComposing(page.getByRole('combobox', { name: 'Search the manual' }));
   await page.keyboard.press('Escape');
   await expect(heading('Keyboard')).toBeInViewport();
-  // A result leads to the row that matched, however long its table is.
+  // Choosing a result scrolls to the matching row, even in a long table.
   await page.keyboard.insertText('right-derive-when-split');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('row', { name: /^raftstore.right-derive/ })).toBeInViewport();
@@ -166,7 +166,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('v');
   await expect(list).toBeHidden();
 
-  // Enter selects a store, Tab leads to its bar, and the arrows move along it.
+  // Enter selects a store, Tab moves to its toolbar, and the arrow keys move along the toolbar.
   await tabTo(page, 'main [data-node=s2]');
   await page.keyboard.press('Enter');
   await expect(entityToolbar(page)).toBeVisible();
@@ -182,13 +182,13 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await expect(page.getByRole('menuitem', { name: /^Resume/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The picture's links are not tab stops, so the tool says where to find them.
+  // Links in the picture cannot be reached with Tab, so the Cut tool's hint points to the Links panel.
   await page.keyboard.press('Escape');
   await page.keyboard.press('x');
   await expect(noticeBar(page)).toContainText('open a store’s Links');
   await page.keyboard.press('Escape');
 
-  // Among the squares of the links, the arrows move, Enter selects, and X cuts.
+  // In the Links panel's grid, the arrow keys move, Enter selects a link, and X cuts it.
   await fromPanels(page, 'Links');
   await tabTo(page, '.link-square');
   const place = () => page.evaluate(() => (document.activeElement as HTMLElement).dataset['way']);
@@ -196,7 +196,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   expect(await place()).toBe('s3>s2');
   await page.keyboard.press('Enter');
-  // Shift+Tab goes from the panel back to its entity, but passes through the panel on its way to the top bar.
+  // Shift+Tab returns from the toolbar to the selected item. Further presses pass through the side panel to the top bar.
   const square = page.locator('.link-square[data-way="s3>s2"]');
   await expect(entityToolbar(page)).toBeVisible();
   await page.keyboard.press('Tab');
@@ -218,7 +218,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('Shift+H');
   await recorded(page, 'heal', 'restart s1', 'resume s2');
 
-  // Look back, and come back to now.
+  // Step back in time, and then return to the present.
   const back = noticeBar(page).getByRole('button', { name: 'Back to now' });
   await page.keyboard.press(',');
   await back.press('Enter');

@@ -1,4 +1,4 @@
-// The pictures of keys: in their lessons, and in free play.
+// Tests the key views, both in their lessons and in the workbench.
 
 import { run, openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
@@ -36,7 +36,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(entityToolbar(page)).toHaveAccessibleName(/Region 1/);
   await page.keyboard.press('Escape');
 
-  // A leader that moves or is still being elected would add another rejection to the one that is expected below.
+  // Stop leader balancing and let elections finish, because a leader change would add an unexpected rejection below.
   await run(
     'config set schedule.leader-schedule-limit 0',
     'config set schedule.hot-region-schedule-limit 0',
@@ -77,7 +77,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   const advance = (step: number) =>
     page.waitForFunction(
       (wanted) => {
-        // The check and the click happen in one task, so no click comes a step too late.
+        // Check and click in the same task, so that a late click cannot overshoot the step.
         if (document.querySelector(`.lesson[data-step="${wanted}"]`) !== null) return true;
         document.querySelector<HTMLElement>('.scene-next, .lesson-show')?.click();
         return false;
@@ -123,7 +123,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(page.locator('[data-pointed]')).toHaveCount(2);
   expect(await axeFindings(page)).toEqual([]);
 
-  // The bars would answer the open question.
+  // The version bars are hidden here, because they would give away the answer to the open question.
   await open('versions-seek', 7);
   await expect(page.locator('.keys-row')).toHaveCount(10);
   await expect(page.locator('.keys-bar')).toHaveCount(0);

@@ -1,4 +1,5 @@
-// The language sweep: outside the lessons, no screen shows an English word in the pseudo-language, and each fits every size in Chinese.
+// Checks every screen outside the lessons: none may show English in the pseudo-language, and each must fit every window
+// size in Chinese.
 
 import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import { readTranslations } from '../src/scripts/translation-files.mjs';

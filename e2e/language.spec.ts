@@ -13,7 +13,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const speaks = (page: Page, lang: string) =>
   expect(page.locator('html')).toHaveAttribute('lang', lang);
 
-/** This error message is produced in the conductor's worker. */
+/** Triggers an error message that is produced in the simulation's worker, not on the main thread. */
 const refusal = (page: Page): Promise<string> =>
   page.evaluate(async () => {
     const answer = await window.lab.run('kil s1');
@@ -67,7 +67,7 @@ test('the control and the address choose the language, and the cluster does not 
   expect(await cluster()).toEqual(before);
   await expect.poll(() => keptLanguages(page)).toEqual(['zh.language.js', 'zh.language.json']);
 
-  // The choice is stored, and so is the language.
+  // The chosen language survives an offline reload, because both the setting and the translation are stored.
   await context.setOffline(true);
   await reload(page);
   await speaks(page, 'zh-Hans');

@@ -1,4 +1,4 @@
-// Tests the layout of the rule exercises, and that the sweeps' checks are able to fail.
+// Tests the layout of the rule exercises, and that the layout checks really detect problems.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
@@ -7,7 +7,7 @@ import { faultsNow, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
 import { openMoment } from './support/moments.ts';
 
-// The exercises share their screens, so the widest picture of logs and one of timestamps represent them all.
+// All exercises share the same screens, so test only two: the widest log diagram and a timestamp diagram.
 for (const exercise of builtInExercises().filter(
   ({ name }) => name === 'fit' || name === 'conflict',
 ))

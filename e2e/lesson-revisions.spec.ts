@@ -1,4 +1,5 @@
-// Answers that a browser stored before a lesson's question changed keep their grade, for the student and in the gradebook.
+// Tests that answers saved before a lesson's question changed keep their grade, both for the student and in the
+// gradebook.
 
 import { readFileSync } from 'node:fs';
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
@@ -13,7 +14,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 const week = assignmentWith([{ lesson: 'figure-8' }]);
 const TASK = 'lesson:figure-8';
 
-/** The lesson no longer asks this question. */
+/** Saved work with an answer to a question that the lesson no longer asks. */
 const OLD_SHEET = JSON.stringify({
   format: 'loom-work/1',
   assignment: week.id,

@@ -28,7 +28,7 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await expect(showRule(page)).toHaveCount(0);
   await playUntil(page, showRule(page));
   await expectRule(page, /index\D*8.*myIndex\D*9.*false/);
-  // The heading is the principle, so the buttons are followed directly by the reason.
+  // The principle is already the heading, so it is not repeated between the buttons and the explanation.
   await expectRule(page, /Write it yourselfEvery majority includes/);
   await page.getByRole('button', { name: /^See what happens if S3/ }).click();
   await expect(page.getByText('Switched off in this world')).toBeVisible();
@@ -42,7 +42,7 @@ test('a principle shows its decision after the answer, and what ran with the rul
 
   await page.setViewportSize({ width: 390, height: 760 });
   await openLesson(page, 'txn-timestamps&step=7');
-  // Playwright's own click would scroll the column first.
+  // Dispatch the click directly, because Playwright's `click` would scroll the column first.
   await page.getByText('The principle').dispatchEvent('click');
   const gapAboveButton = async (): Promise<number> => {
     const words = (await page.locator('.lesson-rule > span').boundingBox())!;

@@ -1,13 +1,9 @@
-// One visit to each lesson and challenge checks its layout, its marks, its languages and its hash.
-//
-// It looks for overlapping cards, clipped text, hidden controls and a missing picture at several window sizes: at the
-// middle question, at the last step, and at each figure's handles. The last step is also checked in Chinese, for
-// untranslated words that support/untranslated.ts does not list, and for the golden hash. The course's stops have their
-// marks and verdict checked at every step.
-//
-// Each test loads the page once, for several scenes of one picture. A picture's first test has its stops, or else one
-// scene, and the test of the rest begins with "more of". Screenshots are blank, so open the scene at the size that the
-// finding names.
+// Visits each lesson and challenge once, to check its layout, highlights, translations and journal hash. Layout is
+// checked at several window sizes: at the middle question, at the last step, and wherever a figure has draggable
+// controls. The last step is also checked in Chinese, for untranslated words (see support/untranslated.ts), and against
+// the golden hash. Core lessons have their highlights and summary line checked at every step. Each test loads the page
+// once, for several scenes with the same picture. A picture's first test covers its core lessons, or else one scene, and
+// the test named "more of" covers the rest. Screenshots are blank, so open the scene at the size given in the failure.
 
 import { CHALLENGES, SCENES, SCRIPTED } from '../src/lessons/catalogue.ts';
 import { placeOf } from '../src/lessons/road.ts';
@@ -30,7 +26,7 @@ const [WIDE, , , , , PHONE] = SIZES;
 
 const isStop = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop);
 
-/** A challenge has another frame around its picture, so it counts as another kind. */
+/** Groups scenes by their final picture. Challenges form separate groups, because their layout differs. */
 function kindOf({ script, picture, challenge }: SceneSource): string {
   const last = script.at(-1)?.picture ?? picture ?? 'regions';
   return challenge === undefined ? last : `${last} in a challenge`;
@@ -52,7 +48,7 @@ async function speak(page: Page, language: string): Promise<void> {
   await settled(page);
 }
 
-/** The screen fits in English and in Chinese, and the pseudo-language leaves no word in English. */
+/** Expects the screen to fit in English and Chinese, and to show no English in the pseudo-language. */
 async function expectEveryLanguage(page: Page, where: string): Promise<void> {
   await expectFit(page, where);
   await speak(page, 'zh');
@@ -86,7 +82,7 @@ async function playLesson(page: Page, scene: SceneSource): Promise<void> {
       await expectFit(page, `${where}, at its question`);
     }
   }
-  // A case to solve plays like a lesson, but has no golden hash.
+  // Skip the remaining checks for mystery cases, which play like lessons but have no golden hash.
   if (!SCRIPTED.includes(scene)) return;
   await expectWordsOf(page, id);
   expect.soft(await page.evaluate(() => window.lab.hash()), id).toBe(goldenOf(id).hash);
@@ -117,7 +113,7 @@ for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
   test(`${kind}: ${namesOf(sample)}`, async ({ page }) => {
     test.slow();
     for (const scene of sample) await visit(page, scene);
-    // The scenes of one kind share their panels, so only one tries them.
+    // Scenes of the same kind share their panels, so check the panels on only one of them.
     for (const panel of sampled(kind.startsWith('cards') ? PANELS : [], PANELS)) {
       await openPanel(page, panel);
       await expectEveryLanguage(page, `?scene=${sample.at(-1)!.id} with ${panel.name}`);

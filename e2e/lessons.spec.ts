@@ -28,7 +28,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('heading', { name: /is down\.$|^The stores vote/ })).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Nothing is lost.' })).toBeVisible();
 
-  // An explanation can be reread and links to its moment, and a store explains its current state.
+  // A past explanation can be reopened and links to its moment in time, and a store can explain its current state.
   await page.getByRole('button', { name: 'Events' }).click();
   await page
     .getByRole('region', { name: 'What happened' })
@@ -69,10 +69,10 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(page.locator('.picture-verdict')).toHaveText(/joe = 30 was committed, it is lost/);
   await page.getByRole('button', { name: 'Next question' }).click();
   await expect(page.getByRole('heading', { name: /^What happens to S3/ })).toBeVisible();
-  // By mouse, in the picture of the earlier question: Back asks again.
+  // Answer the next question with the mouse.
   await page.getByRole('button', { name: 'It never gets joe' }).click();
   await page.getByRole('button', { name: 'Pick the next lesson' }).click();
-  // The link skipped the first question, so the lesson is only seen.
+  // The link skipped the first question, so the lesson is marked as “Seen” rather than completed.
   await expect(page).toHaveURL(/course=log/);
   await expect(itemRow(page, 'Who can be elected?')).toHaveText(/ Seen$/);
 });
@@ -135,7 +135,7 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await openLoom(page, `${fast}&scene=wrong-total`);
   const button = (name: string | RegExp) => page.getByRole('button', { name });
   const tools = page.getByRole('toolbar', { name: 'What you may do' });
-  // While the script still moves time, there is nothing to press.
+  // While the lesson's script is advancing time, its buttons are unavailable.
   await expect(page.getByText('Time is paused while you read.')).toBeVisible();
   await expect(button('Next')).toBeEnabled();
   await page.evaluate(() => window.lab.run('speed 2ms'));
@@ -194,7 +194,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('Enter');
   const lesson = page.getByRole('region', { name: 'Lesson: Who can be elected?' });
   await expect(lesson.getByRole('status')).toContainText('S1 is the leader.');
-  // A term in the sentence is explained in place.
+  // A glossary term in the text opens its definition in a popup.
   await tabTo(page, /^leader$/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: 'Leader' })).toContainText('handles writes');
@@ -244,7 +244,7 @@ test.describe('on a phone', () => {
     await page.goto(`/${fast}&scene=who-can-win&step=4`);
     await expect(page.getByRole('button', { name: /^Neither/ })).toBeInViewport({ ratio: 1 });
     await fits();
-    // Among cards, the store in the picture is an answer too.
+    // In the `cards` picture, tapping a store also answers the question.
     await page.goto(`/${fast}&${await serveCardsLesson(page)}&step=4`);
     await expect(page.getByRole('button', { name: /^Neither/ })).toBeInViewport({ ratio: 1 });
     await fits();

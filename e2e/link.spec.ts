@@ -13,7 +13,7 @@ import { shoot } from './support/shots.ts';
 import { fromShareMenu, noticeBar } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 
-/** A link to a moment after a write and a kill, with the hash there. */
+/** Runs a write and a kill, and returns a link to that moment along with its journal hash. */
 async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await run(page, 'put ann 43');
@@ -56,7 +56,7 @@ test('a link is followed to the same moment, in a cluster of its own @ci', async
   await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeVisible();
   expect(new URL(other.url()).hash).toBe('');
   await expect(noticeBar(other)).toContainText('This is a shared run.');
-  // A notice offers Replay once, and Share keeps offering it.
+  // Replay is offered once in a notice, and always in the Share menu.
   for (const replay of [
     () => noticeBar(other).getByRole('button', { name: 'Replay' }).click(),
     () => fromShareMenu(other, /^Replay/),
@@ -70,7 +70,7 @@ test('a link is followed to the same moment, in a cluster of its own @ci', async
   expect(await place(other)).toMatchObject({ hash, now, playing: false });
   await other.close();
 
-  // Existing clusters do not change: the link opens another one.
+  // The link opens a new cluster, and leaves the existing ones unchanged.
   const before = await place(page);
   await page.evaluate((to) => (location.hash = to), link);
   await expect(page.getByRole('button', { name: 'From a link' })).toBeVisible();
@@ -120,7 +120,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   expect(at).toBeLessThan((await place(page)).now * 1000 - 1_900_000);
   expect([upTo(count), upTo(count - 1), upTo(count - 2)]).toContain(read.moment.hash);
 
-  // The console says the same, while acting there is refused.
+  // The console's `share` command reports the same moment, although the console refuses to act in the past.
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
   const line = page.getByRole('combobox', { name: 'Command' });
@@ -160,7 +160,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
     await page.getByRole('button', { name: 'Close this notice' }).click();
     await expect(noticeBar(page)).not.toContainText('Loom could not open this link');
   }
-  // The same holds when the page loads with the link: the last open cluster is opened.
+  // A damaged link is also rejected on page load, and the most recent cluster opens instead.
   await page.goto(`/?seed=7&again=1${link.slice(0, 80)}`);
   await waitForPhase(page, 'running');
   await waitForNotice(page, 'link-refused');

@@ -1,4 +1,4 @@
-// Tests the behavior of a lesson's marks. lesson-sweep.spec.ts checks that each step has them.
+// Tests how a lesson's highlights behave. lesson-sweep.spec.ts checks that each step has them.
 
 import { expect, test } from './support/test.ts';
 
@@ -15,7 +15,7 @@ test('a chip lights its thing, and the thing lights its chip @ci', async ({ page
   await expect(ring).toHaveCSS('box-shadow', 'none');
   await card.locator('.replica-head').hover();
   await expect(chip).toHaveAttribute('data-lit');
-  // The entry is inside the card, and the innermost entity wins.
+  // Hovering over a log entry inside a card highlights the entry, because the innermost element wins.
   await card.locator('.log-entry').nth(1).hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
   await page.locator('.lesson-head').hover();

@@ -1,4 +1,5 @@
-// Merges on the page: by mouse, store by store in the cluster's picture, and hundreds of them by PD's own decision.
+// Tests Region merges in the page: started by mouse, shown store by store in the cluster picture, and scheduled by PD in
+// the hundreds.
 
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { expect, test, type Page } from './support/test.ts';

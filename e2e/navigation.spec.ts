@@ -1,4 +1,4 @@
-// Addresses, Back, Forward and reloads between the screens.
+// Tests URLs, Back, Forward and reloading across the screens.
 
 import { clusterCrumb, showView, noticeBar } from './support/bench.ts';
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
@@ -51,7 +51,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   };
   const scrolled = () => page.locator('.road').evaluate((list) => list.scrollTop);
 
-  // The road scrolls only in a short window.
+  // Use a short window, so that the course map scrolls.
   await page.setViewportSize({ width: 1440, height: 580 });
   await openStopped(page, '?host=one');
   await run(page, 'kill s3');
@@ -80,7 +80,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
     if (index === 1) expect(await scrolled()).toBe(60);
   });
 
-  // Closing Help leaves its entry, so one Back leaves the lesson.
+  // Closing Help pops its history entry, so a single Back exits the lesson.
   await page.keyboard.press('Escape');
   await expectScreen(2);
   await page.goBack();
@@ -93,7 +93,7 @@ test('a challenge keeps its work and its referee while another is played', async
   await run(page, 'pause s3');
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
   await openItem(page, 'one-map');
-  // The lesson is left in the middle of a step.
+  // Navigate away from the lesson in the middle of a step.
   await page.locator('.scene-next').click();
   await page.evaluate(() => history.go(-2));
   await expect(page.getByText('1 of 4 actions')).toBeVisible();

@@ -1,4 +1,4 @@
-// Where scripts cannot run, each form of Loom shows only its title and what to do.
+// Tests that with scripts blocked, each build of Loom shows only its title and instructions.
 
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';

@@ -1,4 +1,5 @@
-// Tests “When was it decided?”, from opening it through Why, the palette or a link to its answer and the runs behind it.
+// Tests the “When was it decided?” screen, from opening it (by “Why?”, the palette or a link) to its result and the runs
+// behind it.
 
 import { readFileSync } from 'node:fs';
 import type { ClusterLab } from '../src/lab/lab.ts';

@@ -7,7 +7,7 @@ import { openCourse } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, serviceWorkers: 'allow' });
 
-/** A lesson that this page has not opened before, from its first step to its second. */
+/** Opens a lesson that the page has not loaded yet, and advances it to its second step. */
 async function playLesson(page: Page): Promise<void> {
   await openCourse(page);
   await page.getByRole('button', { name: /^What survives a power cut/ }).click();

@@ -1,4 +1,5 @@
-// Tests that the page's controls respect whether a key is raw or transactional, so there is never a second ann.
+// Tests that the page's controls respect whether a key is raw or transactional, so that a key such as `ann` is never
+// duplicated.
 
 import { fromBar, fromClusterMenu, nodeOf, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';

@@ -1,5 +1,5 @@
-// Tests by mouse, keyboard and touch that each chapter's opening causes its harm and its closing does not, and that both
-// are then shown side by side.
+// Tests by mouse, keyboard and touch that each chapter's naive design (its opening) fails, that TiKV (its closing) does
+// not, and that both are then shown side by side.
 
 import { must } from '../src/base/assert.ts';
 import { OPENINGS } from '../src/lessons/openings/all.ts';
@@ -13,7 +13,10 @@ import { expect, test, type Page } from './support/test.ts';
 
 const FAST = 'host=one&storage=memory';
 
-/** What is true after each chapter's opening, and false after its closing. The last two chapters close with schedules. */
+/**
+ * For each chapter, a failure condition that holds after its opening but not after its closing. The last two chapters
+ * close with transaction schedules instead.
+ */
 const HARMS: Readonly<Partial<Record<Chapter['id'], string>>> = {
   leaders: "client('c1').last.value != '100' || !client('c1').last.ok",
   log: "client('c1').last.ok && client('c2').last.value != '70'",
@@ -27,7 +30,7 @@ async function expectTrue(page: Page, condition: string): Promise<void> {
   expect(answer, JSON.stringify(answer)).toMatchObject({ met: true });
 }
 
-/** A point on the action's entity in the picture, or on its button if it has no entity. */
+/** Returns where to click for a step's action: on its target in the picture, or on its button if it has no target. */
 async function pointOf(page: Page, { on }: StepAction, across = 0.5): Promise<[number, number]> {
   const target = page.locator(on === undefined ? '.lesson .step-action' : '.step-target > i');
   await expect(target).toBeInViewport();
@@ -47,7 +50,7 @@ type Hand = (page: Page, action: StepAction, turn: number) => Promise<void>;
 const HANDS: Readonly<Record<string, Hand>> = {
   mouse: async (page, action) => page.mouse.click(...(await pointOf(page, action))),
   keyboard: (page) => tabToAction(page).then(() => page.keyboard.press('Enter')),
-  // Two quick taps on one spot are a double tap, which counts once.
+  // Alternate the tap position, because two quick taps on the same spot count as one double tap.
   touch: async (page, action, turn) =>
     page.touchscreen.tap(...(await pointOf(page, action, turn % 2 ? 0.25 : 0.75))),
 };

@@ -1,4 +1,4 @@
-// The operator's track from the page alone: the briefing, the command line under the picture, and the referee.
+// Tests the operator challenges through the page alone: the briefing, the command line and the pass or fail verdict.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';

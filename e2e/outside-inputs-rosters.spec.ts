@@ -19,7 +19,7 @@ interface Right {
   readonly note?: RegExp;
 }
 
-/** The only hand-in is Li Liu's, who gets an extra row if the roster lacks her. */
+/** The expected results. Only Li Liu has submitted work, and she gets an extra row if the roster omits her. */
 const WORKSHOP: Readonly<Record<string, Right>> = {
   'first-name-a.csv': { scores: ['Li Liu 25', 'John Johnson 0'] },
   'heading-a.csv': { scores: ['Li Liu 25', 'Mia Park 0'] },

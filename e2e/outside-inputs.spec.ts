@@ -44,7 +44,10 @@ const HAND_INS: Readonly<Record<string, readonly RegExp[]>> = {
   'wrapped.txt': [ANN],
 };
 
-/** The exit code of `check`, and what it says. With 1 the lesson opens and the editor marks it; with 2 both refuse it. */
+/**
+ * The expected exit code and output of `check`. With code 1, the lesson opens and the editor flags the problem. With 2,
+ * both reject it.
+ */
 const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> = {
   'bind-order.yaml': [0, /1 step happens/],
   'capital-allow.yaml': [0, /solution 1: solved/],
@@ -82,7 +85,7 @@ function loom(...args: string[]) {
   return { status, stdout, all: stdout + stderr };
 }
 
-/** Each file with its path and its right result. A file without one fails the test. */
+/** Lists each file with its path and expected result. A file without an expected result fails the test. */
 function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
   const place = resolve(folder ?? '', kind);
   expect(namesIn(place)).toEqual(Object.keys(table));
@@ -115,7 +118,7 @@ if (folder !== undefined) {
         .toMatchObject({ status, all: expect.stringMatching(says) });
       await chooseWith(page, page.getByRole('button', { name: 'Open a lesson from a file' }), path);
       if (status === 2) {
-        // A notice shows code in its own font, without the backticks.
+        // Strip the backticks, because notices render code in a code font instead.
         const shown = RegExp(says.source.replaceAll('`', ''), says.flags);
         await expect(page.getByText(`could not open ${name}`)).toContainText(shown);
         continue;
@@ -161,7 +164,7 @@ if (folder !== undefined) {
       if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
-      // A warning about the file replaces the notice that it is open.
+      // If the file causes a warning, it is shown instead of the usual “opened” notice.
       await expect(
         page.getByText(right[1] ?? 'The recording runs in its own cluster.').first(),
       ).toBeVisible();

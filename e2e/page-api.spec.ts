@@ -9,12 +9,12 @@ import type { Recording } from '../src/sim/recording.ts';
 
 test.use(SMALL_WINDOW);
 
-/** A stopped cluster at its opening instant: the same on every page. */
+/** Opens a paused cluster at its start time, so that its state is identical on every page. */
 async function stoppedAtOpening(page: Page): Promise<void> {
   await openStopped(page, '?seed=31');
 }
 
-/** What a person types, with what they wait for. */
+/** Runs a typical sequence of commands and waits through `window.lab`. */
 const script = async (page: Page): Promise<string> => {
   await page.evaluate(async () => {
     await window.lab.until("leader('r1') == 's1' or leader('r1') == 's2' or leader('r1') == 's3'");

@@ -1,4 +1,5 @@
-// The palette: actions, console lines and the search in one list; completion, earlier lines, answers, and errors with their place.
+// Tests the command palette, which combines actions, console commands and search: completion, history, output and error
+// positions.
 
 import fc from 'fast-check';
 import { chooseMode, clickSteps } from './support/steps.ts';
@@ -73,7 +74,7 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(palette(page)).toBeHidden();
   await expect(story(page)).toContainText('You killed S2');
 
-  // A button's command is among the last commands too, and the selection's actions come first.
+  // Commands issued by buttons also appear in the palette's history, and actions for the selected item are listed first.
   await fromBar(nodeOf(page, 's1'), 'Pause node');
   await nodeOf(page, 's1').click();
   await page.keyboard.press('/');
@@ -155,7 +156,7 @@ test('Show all has what each command caused first, and keeps it in another histo
   ]);
   await shoot(page, 'palette-caused');
   expect(await axeFindings(page, palette(page))).toEqual([]);
-  // Operation 1 of a different history is a different operation.
+  // After starting over, operation ids restart at 1. The new operation 1 must not change the old one's output.
   const before = await answers(page).innerText();
   await page.evaluate(() => window.lab.clusters.startOver());
   await page.evaluate(() => window.lab.stop());
@@ -181,7 +182,7 @@ test('a wait that ends leaves the palette open if it was opened again meanwhile'
   const field = await page
     .getByRole('button', { name: 'Search or type a command' })
     .elementHandle();
-  // Both happen in one task, so the wait cannot end between them.
+  // Press Enter and click in the same task, so that the `wait` command cannot finish between them.
   await promptOf(page).evaluate((prompt, opener) => {
     prompt.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     opener?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
@@ -233,7 +234,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
   await button(page, 'Course').click();
   await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
-  // The manual arrives after the lessons, and its definition of a term then goes above them.
+  // The manual's index loads after the lessons, and its definition of the term is then ranked above them.
   await expect(highlighted(page)).toContainText('A transaction that can lock a key');
   await expect(palette(page)).toContainText('Lock first, or check at the end?');
   await shoot(page, 'palette-course');
@@ -243,7 +244,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
   await expect(story(page)).toContainText('You paused S1');
   await expect(palette(page)).toBeHidden();
 
-  // A story's rule stays secret, and Help opens at the page for the screen.
+  // Help opens at the page for the current screen, and does not give away the rule behind a story's mystery.
   await page.keyboard.type('/the witness who forgot\n');
   await expect(page).toHaveURL(/scene=story-witness/);
   await page.locator('.lesson[data-phase=standing]').waitFor();
@@ -286,7 +287,7 @@ test('damaged lines and links: the page stays, and says what is wrong', async ({
   await button(page, 'Show all').click();
   const lines = SAME_LINES.map(({ line }) => line.replace('MESSAGE', 's1#42'));
   const samples = fc.sample(mutated(lines), { numRuns: 20, seed: 5 });
-  // Plain words are a search, and a number makes them a line.
+  // Use only samples that contain a number, because the palette treats plain words as a search rather than a command.
   for (const line of samples.filter((each) => /\S\s.*\d/.test(each))) {
     await enter(page, line.replaceAll(/\p{Cc}|\p{Cs}/gu, ' ').trim());
     await expect(newest(page).locator('.palette-result').first()).not.toHaveText('…');

@@ -139,7 +139,7 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await logs.getByRole('button', { name: 'Close the logs' }).click();
   await expect(logs).toBeHidden();
 
-  // The first split changes the view although nobody chose another, so the open panels stay.
+  // The first split switches the view automatically. The panels stay open, because the user did not choose that view.
   await openStopped(page, '?bench&seed=7&host=one&storage=memory');
   const title = page.locator('.picture-title');
   await expect(title).toContainText('Region 1');

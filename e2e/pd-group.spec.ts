@@ -1,5 +1,5 @@
-// A PD of three members on the page: tools work on them by mouse and keyboard, each has its own worker and database, and the
-// journal is the one that Node computes, also after a reload.
+// Tests a three-member PD in the page. The fault tools work on each member, each has its own worker and database, and the
+// journal matches Node's, even after a reload.
 
 import type { Recording } from '../src/sim/recording.ts';
 import { sidePanel, selection, entityToolbar } from './support/bench.ts';

@@ -1,4 +1,4 @@
-// The ready-made plans: from the first screen to grades, editing one, and its run sheet on paper.
+// Tests the ready-made teaching plans: using one from the first screen to grading, editing it, and printing its schedule.
 
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
@@ -89,7 +89,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await page.getByLabel('A prediction in a lesson').selectOption('Only if it is right');
   expect(await axeFindings(page)).toEqual([]);
 
-  // Opening another plan in between loses no edit.
+  // Edits survive opening another plan in between.
   await page.goBack();
   await page.getByRole('combobox', { name: 'Week' }).selectOption('Week 2: The log');
   await inPlan(page, 'Six weeks', 'Edit the assignment').click();
@@ -142,7 +142,7 @@ test('stored plans of the first revision still grade their hand-ins', async ({ p
   }, stored);
   await page.goto(`/${CHEAP}&teachers`);
   await expect(inPlan(page, 'Six weeks', 'Save the class file')).toBeEnabled();
-  // Students may already have the stored tasks, so even an unedited plan waits for the teacher's choice.
+  // Even an unedited plan is updated only when the teacher asks, because students may already have its old tasks.
   await expect(page.getByRole('group', { name: 'Six weeks' })).toContainText('5 tasks');
   await inPlan(page, 'Six weeks', 'Use the new plan').click();
   await expect(page.getByRole('group', { name: 'Six weeks' })).toContainText('4 tasks');

@@ -1,4 +1,4 @@
-// The page that follows a playground, while a program talks to it over gRPC.
+// Tests the page that mirrors a playground (Loom's server for real TiKV clients) while a program sends it gRPC requests.
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -21,12 +21,12 @@ import { press } from './support/gestures.ts';
 
 test.use({ fewerFrames: true });
 
-// The build defines this, and the playground runs here from its sources.
+// Define the build id, because the playground runs from source here and only a real build sets it.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-/** The middle of a card belongs to a key, which has a bar of its own. */
+/** Target the card's header, because a click in its middle would select a key instead. */
 const LEADER = '.replica-card[data-mark="leader"] .replica-head';
 
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
@@ -55,10 +55,10 @@ const CALL = '.calls [aria-level="1"]:has([data-result])';
 
 const callsOn = (page: Page): Promise<string[]> => page.locator(CALL).allTextContents();
 
-/** The row of a call, without those of its requests. */
+/** Locates a call's row in the list, excluding the nested rows for its requests. */
 const callRow = (page: Page, words: string) => page.locator(CALL, { hasText: words });
 
-/** No compression makes this fit into a link. */
+/** Returns random text, which stays too large for a link even after compression. */
 const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
 
 test('a program runs while tabs kill its leader, hide, look back, and save the run', async ({
@@ -89,7 +89,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await setHidden(page, false);
     await expect(page.getByRole('treeitem', { name: /put hidden9/ })).toBeVisible();
 
-    // The bar about the past takes its room from the list after the call was chosen.
+    // Use a short window. Selecting a call shows a notice that shrinks the list, and the call must stay in view.
     await page.setViewportSize({ width: 1366, height: 660 });
     await page
       .getByRole('treeitem', { name: /put hidden9/ })
@@ -106,7 +106,8 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
       .first()
       .focus();
     for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-    // A lookup belongs to the call only if the put follows within 200 ms, which a busy machine can miss.
+    // Accept either request. A Region lookup is grouped with the put only if that follows within 200 ms, which a busy
+    // machine can miss.
     const firstRequest = page.getByRole('treeitem', { selected: true, level: 2 });
     await expect(firstRequest).toContainText(/GetRegion|RawPut/);
     await expect(page.getByText('The cluster keeps running.').first()).toBeVisible();
@@ -158,7 +159,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   const server = await servePage({ host: '127.0.0.1', port: 0, playground });
   const put = writerOf(client);
   const file = info.outputPath('run.loom.json');
-  /** Pauses the playground once the page lists the read of this key, and gives what the page shows then. */
+  /** Pauses the playground once the page lists the read of this key, and returns what the page then shows. */
   const pauseAfter = async (key: string) => {
     await expect(callRow(page, `get ${key}`).locator('[data-result="ok"]')).toBeVisible();
     await press(page, 'Space');
@@ -212,7 +213,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   await chooseWith(other, other.getByRole('button', { name: /^Open a recording/ }), file);
   await expect(ending).toBeVisible();
   await shows(long);
-  // A run opens with its calls, whichever view or screen was open.
+  // A saved playground run always opens on its list of calls, whichever view or screen was open before.
   await showView(other, 'Keys');
   await other.goto(`/${link}`);
   await shows(short);

@@ -1,7 +1,7 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
-// Playwright's own compiler needs 20 seconds for the engine in a fresh clone, whereas this one needs two.
+// Replaces Playwright's TypeScript compiler, which takes 20 seconds instead of two on the engine in a fresh clone.
 import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
@@ -10,9 +10,9 @@ const QUICK = '*.quick.spec.ts';
 const tier = process.env['LOOM_TIER'];
 const executablePath = await findChromium();
 
-/** Tuned for pages that live only for seconds, on cores that are all busy. */
+/** V8 flags tuned for short-lived pages on a machine whose cores are all busy. */
 const V8_FLAGS = [
-  // Optimize only what is really hot, and skip the last tier.
+  // Optimize only very hot functions, and skip V8's top compiler tier.
   '--invocation-count-for-maglev=5000',
   '--max-opt=2',
   // Collect garbage rarely and in one thread, and keep compiled code for the next load.
@@ -31,7 +31,7 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
   retries: 0,
-  // On two cores this adds a third worker, because every test is idle now and then.
+  // Run one more worker than there are cores, up to three, because tests spend some of their time idle.
   workers: Math.min(3, cpus().length + 1),
   // A slow machine should not cause a failure.
   timeout: 180_000,
@@ -42,7 +42,7 @@ export default defineConfig({
     actionTimeout: 30_000,
     navigationTimeout: 120_000,
     viewport: { width: 1440, height: 900 },
-    // These tests use the workbench. lessons.spec.ts covers what a first visit shows.
+    // Enable all tools, so that tests start in the workbench. lessons.spec.ts covers the first visit.
     storageState: {
       cookies: [],
       origins: [
@@ -54,7 +54,7 @@ export default defineConfig({
     },
     // Compressing the page for each test would cost more than sending it.
     extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
-    // Installing the service worker copies the whole page, so only the tests that need it allow it.
+    // Block the service worker unless a test needs it, because installing it caches the whole app.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
     launchOptions: {

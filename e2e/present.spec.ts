@@ -1,5 +1,5 @@
 // Tests presentation mode. Everything on the projector must be large enough for the back row, complete and uncovered, and
-// a remote must be able to drive it.
+// a presentation clicker must be able to drive it.
 
 import { whoCanWin } from '../src/lessons/scenes/who-can-win.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -38,7 +38,7 @@ const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]
       const words = element.textContent ?? '';
       const frame = element.closest('.cluster-scroll');
       const least = unit * (frame ? inCluster : element.closest('.figure') ? 19 : 26);
-      // Every picture is scaled as a whole.
+      // Account for the picture's CSS scale, which changes the size at which its text is drawn.
       const picture = element.closest('.keys, .figure, .cluster-picture');
       const scale = picture === null ? 1 : Number(getComputedStyle(picture).scale);
       const drawn =
@@ -93,14 +93,14 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(words).toContainText('Who will be the next leader?');
   await page.keyboard.press('0');
   await expect(words.locator('[data-chosen]')).toContainText('Neither');
-  // Back while the answer plays leads to its question.
+  // Pressing Back while an answer is playing returns to its question.
   await page.keyboard.press('PageDown');
   await expect(page.locator('.present-runs')).toBeVisible();
   await page.keyboard.press('PageUp');
   await expect(page.locator('.present[data-phase="standing"] h1')).toHaveText(
     'Who will be the next leader?',
   );
-  // The class raises its hands; nothing is shown before the next press.
+  // The presenter marks the class's vote, and the answer stays hidden until the next key press.
   const chosen = page.locator('.picture-tag[data-part=chosen]');
   await words.getByRole('button', { name: 'Neither' }).click();
   await expect(words.locator('[data-chosen]')).toContainText('Neither');
@@ -165,7 +165,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(page.locator('.present-words')).toHaveText('Three computers keep the same data.');
   await checkWall(page);
 
-  // The buttons show while one of them has the focus.
+  // Focus a button first, because the controls stay visible while one of them has the focus.
   const kill = page.getByRole('button', { name: /^Kill the leader, or restart/ });
   const down = page.locator('.replica-card[data-mark=down]');
   await expect(page.locator('.replica-card[data-mark=leader]')).toBeVisible();

@@ -1,4 +1,4 @@
-// A puzzle in a real browser: both halves by keyboard, their layout, and the dialog that makes one.
+// Tests a puzzle in a real browser: solving both parts by keyboard, their layout, and the dialog for creating a puzzle.
 
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';

@@ -1,4 +1,4 @@
-// Unsafe recovery: the page names the cost, asks, and follows PD's stages.
+// Tests unsafe recovery in the page: it shows what will be lost, asks for confirmation, and tracks PD's stages.
 
 import { expect, test } from './support/test.ts';
 import { card, chooseByKey, promptOf, type } from './support/gestures.ts';
@@ -43,7 +43,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(view.getByRole('gridcell', { name: /was on disk/ })).toHaveCount(6);
   await expect(button(/^ann, /)).toHaveText([/100/, /60/, /60/]);
   await expect(view.getByText('lost', { exact: true })).toHaveCount(4);
-  // Above its key, a tag would cover the head of the card.
+  // The “lost” label must be below its key, because above it would cover the card's header.
   const [tag, key] = await Promise.all(
     [view.getByText('lost', { exact: true }).first(), button(/^ann, /).nth(1)].map((it) =>
       it.boundingBox(),
@@ -83,7 +83,10 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(page.locator('.recovery-shown')).toContainText(/The recovery lost .*ann = 60/);
 });
 
-/** S3 has the last copy. Neither it nor PD knows that it was removed, and S2's message about that is held. */
+/**
+ * Leaves the last copy on S3, which has been removed from the Region. Neither S3 nor PD knows, because S2's message is
+ * held back.
+ */
 const AT_RISK = [
   'config set schedule.replica-schedule-limit 0; config set schedule.region-schedule-limit 0',
   'config set schedule.leader-schedule-limit 0; wait 3s; transfer-leader r1 s1; join s4; join s5; put ann 1; wait 1s',

@@ -2,7 +2,7 @@
 // and kills and restarts. Each time, replaying the exported recording in Node must give the disks that IndexedDB holds.
 // LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS set the counts, and LOOM_SEED chooses the moments.
 
-// These tests count frames to pick their moments, so they need the browser's own frame rate.
+// Use `freshTest` for the browser's normal frame rate, because these tests pick their timing by counting frames.
 import { expect, freshTest as test, type Page } from './support/test.ts';
 import { equalPlain } from '../src/base/plain.ts';
 import { below, between, newRng, pick } from '../src/base/rng.ts';
@@ -75,7 +75,7 @@ async function stopLoad(page: Page): Promise<void> {
 const acknowledged = (page: Page): Promise<number[]> =>
   page.evaluate(() => JSON.parse(localStorage.getItem('acknowledged') ?? '[]') as number[]);
 
-/** The recording, run again in Node, gives the same journal and the disks that IndexedDB holds. */
+/** Checks that replaying the recording in Node gives the same journal, and the same disk contents as IndexedDB. */
 async function checkAll(page: Page): Promise<void> {
   await stopLoad(page);
   const status = await page.evaluate(() => window.lab.status());
@@ -90,7 +90,7 @@ async function checkAll(page: Page): Promise<void> {
     );
   }
   const empty = (await replayInNode({ ...recording, commands: [], end: null })).disks;
-  /** The latest writes reach the log first, and the disks soon after. */
+  /** Poll the disks, because the latest writes reach the write-ahead log first and the disks shortly after. */
   const onDisks = async () => {
     const stored = await diskDigests(page);
     const digestOf = (node: string) => {

@@ -1,4 +1,5 @@
-// Tests a workshop's review on the projector, from dropping in hand-ins to the last replay. No name or score may appear.
+// Tests the class review on the projector, from dropping in submissions to the last replay. No student's name or score
+// may appear.
 
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
@@ -22,11 +23,11 @@ const NAMES = new RegExp(`${PARTICIPANTS.join(' ').replaceAll(' ', '|')}|\\.loom
 async function expectAnonymous(page: Page): Promise<void> {
   const { hidden, shown } = await page.evaluate(() => {
     const body = document.body.cloneNode(true) as HTMLElement;
-    // The single file has Loom's code in its body.
+    // Remove the scripts first, because the single-file build has Loom's code in its body.
     for (const script of body.querySelectorAll('script')) script.remove();
     const kept = JSON.stringify(sessionStorage);
     const markup = [body.innerHTML, document.title, location.search, location.hash, kept].join();
-    // The picture and a challenge's goals have percentages of their own.
+    // Exclude the picture and the challenge's goals, whose percentages are not scores.
     for (const part of body.querySelectorAll('.review-picture, .goals, style')) part.remove();
     return { hidden: markup, shown: `${document.title} ${body.textContent}` };
   });
@@ -91,7 +92,7 @@ for (const [id, from] of [
       ...pile,
       'Amara again.loom.json': pile['Amara Okonkwo.loom.json'] ?? '',
       'Kavya.loom.json': handInFile({ ...plan, id: 'week-9' }, 'Kavya Raghavan', {}),
-      // The gradebook reports this file in a notice, with its name.
+      // An invalid file named after a student. The gradebook's error notice includes the file name, which must not leak.
       'Lucjan.yaml': 'format: loom-assignment/1\ntasks: none',
     });
     await expect(counts).toContainText('6 people have handed in', { timeout: 120_000 });

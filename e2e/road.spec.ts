@@ -80,7 +80,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await playUntil(page, page.locator(WRONG));
   const question = page.url();
   await answer(WRONG);
-  // The same history entry returns to the question, and is reloaded.
+  // Point the current history entry back at the question, and reload it.
   await page.evaluate((address) => history.replaceState(history.state, '', address), question);
   await page.reload();
   await answer(RIGHT);
@@ -140,14 +140,14 @@ test('the road leads through a chapter’s opening, stops and closing, and remem
   await page.reload();
   await leadsTo(/^Continue: break/, 'log-opening');
 
-  // One step into a stop begins its chapter.
+  // Completing one step of a lesson marks its chapter as started.
   await openItem(page, 'write-done');
   await playUntil(page, page.locator('.lesson:not([data-step="1"])'));
   await openCourse(page);
   await expect(button(page, /^Continue with stop 3/)).toBeVisible();
 });
 
-/** Release 6949fdee stored this after three stops, which had other steps then. */
+/** The progress that release 6949fdee stored after three lessons, whose steps have since changed. */
 const RELEASED_PROGRESS =
   '{"lessons":{"elect":{"answered":["runs-out","leads"],"done":true},"lose-the-leader":{"answered":["elected","read"],"done":true},"power-cut":{"answered":["dark"],"done":true}},"challenges":{},"missed":{"elect":1,"lose-the-leader":1,"power-cut":1},"last":"power-cut"}';
 

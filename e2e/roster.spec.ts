@@ -1,4 +1,5 @@
-// A teacher corrects the columns that Loom guessed for the names, and saves the roster's own table with the grades.
+// Tests that a teacher can correct the name columns that Loom guessed in a roster, and export the roster with grades
+// added.
 
 import { readFileSync } from 'node:fs';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
@@ -107,7 +108,7 @@ test('nothing is missing, scored or saved while hand-ins are being checked', asy
   await page.getByRole('button', { name: 'Keep the roster' }).click();
   await handIn(page);
   await page.getByRole('button', { name: 'Save for my platform' }).click();
-  // The next file is read only when the test lets it.
+  // Block the next file read until the test releases it.
   const gate = await page.evaluateHandle(() => {
     const held = new EventTarget();
     const opened = new Promise((resolve) => held.addEventListener('open', resolve));

@@ -1,5 +1,5 @@
-// Tests rules in the page. The top bar shows whether all invariants hold. A violation stops time and opens its witnesses
-// in the side panel, even after a reload.
+// Tests the safety checks in the page. The top bar shows whether all invariants hold. A violation pauses the cluster and
+// shows its evidence in the side panel, even after a reload.
 
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
@@ -23,7 +23,8 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await expect(chip).toContainText(`All ${await rules.locator('.invariant').count()} `);
   await rules.getByRole('button', { name: 'Break a rule' }).click();
   await menuEntry(page, /^M10/).click();
-  // The next leader commits its first entry alone. A put could break a second rule, depending on when time was stopped.
+  // The next leader commits its first entry without a quorum. Avoid a put, which could violate a second invariant
+  // depending on timing.
   await run(page, 'kill leader');
   const off = rules.getByRole('region', { name: 'Switched off' });
   await expect(off).toContainText('A leader commits entries that only it has.');
@@ -52,7 +53,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await off.getByRole('button', { name: 'Restore the rule' }).click();
   await expect(off).toHaveCount(0);
 
-  // The recording is run again, and judged again.
+  // A reload replays the recording, and finds the same violation again.
   await reload(page);
   await expect(chip).toHaveText(/^\d+ safety checks? failed$/);
   await expect(promise).toBeVisible();

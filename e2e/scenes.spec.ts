@@ -1,5 +1,6 @@
 // Tests playing a scene (a lesson or challenge) alongside the user's cluster. The scene runs in its own cluster, goes
-// back by replaying, detects interference, follows a remote, loads from a file, and leaves the user's cluster unchanged.
+// back by replaying, detects interference, responds to a presentation clicker, loads from a file, and leaves the user's
+// cluster unchanged.
 
 import { devices, expect, test, type Page } from './support/test.ts';
 import { termsOf } from '../src/projections/topics/wording/terms.ts';
@@ -14,10 +15,10 @@ const waitForStep = (page: Page, steps: number) =>
     timeout: 60_000,
   });
 
-/** The next thing to press: Next, or the answer to a question. */
+/** Locates the button that advances the lesson: Next, or the one that reveals a question's answer. */
 const next = (page: Page) => page.locator('.scene-next, .lesson-show').first();
 
-/** Works from a lesson or from the user's own cluster. */
+/** Returns to the workbench by way of the course map, whether or not a lesson is open. */
 async function closeLesson(page: Page): Promise<void> {
   await backToCluster(page, 'bench');
   await expect(page.locator('.lesson')).toHaveCount(0);
@@ -114,7 +115,7 @@ test('what is pressed while a step runs is haste, and changes nothing of it', as
   const { y, height } = (await hurry.boundingBox())!;
   await hurry.click();
   await waitForStep(page, 2);
-  // Next has not moved, and a late click on Speed up cannot reach it.
+  // The Next button has not moved and does not overlap “Speed up”, so a late click cannot hit it by accident.
   expect(await next(page).boundingBox()).toEqual(place);
   expect(y + height).toBeLessThanOrEqual(place!.y);
   const hurried = await hash(page);
@@ -168,7 +169,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await lane.hover({ force: true });
   await expect(lane).toHaveCSS('stroke', red);
   await page.keyboard.press('Escape');
-  // Neither a lookup nor letting time pass counts as a user action.
+  // Read-only commands and advancing time do not count as interfering with the lesson.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');
   await expect(page.getByRole('combobox', { name: 'Command' })).toHaveValue('locks');
@@ -201,7 +202,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
     const options = { subtree: true, childList: true, characterData: true };
     look.observe(document.querySelector('.lesson') ?? document.body, options);
   });
-  // The third step asks first.
+  // The third step begins with a question.
   await expect(page.locator('.lesson-show')).toBeVisible({ timeout: 60_000 });
 });
 
@@ -280,7 +281,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   await chooseFile(page, evil({ expect: [`!${endless}`] }));
   await expect(page.locator('[data-phase="failed"]')).toContainText('is a list of 1.');
 
-  // The condition takes thousands of steps after each input for an hour, so the scene's thread stops responding.
+  // This condition takes thousands of evaluation steps after every event for a virtual hour, so the scene's worker hangs.
   const many = `[${'1,'.repeat(90)}1]`;
   const busy = `${many}.map(a => ${many}).length == 0`;
   await chooseFile(page, evil({ until: busy, within: '60m' }));
@@ -290,7 +291,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   expect(await page.evaluate(() => window.lab.until('op(1).ended'))).toMatchObject({ met: true });
   await expect(page.locator('.top-bar').getByText('Cluster 1')).toBeVisible();
 
-  // Another scene can be opened in its place.
+  // Another scene can still be opened while the first one hangs.
   await chooseFile(page, evil({ until: busy, within: '60m' }));
   await expect(page.locator('.lesson-words')).toHaveText('The lesson’s cluster is starting.');
   await frames(page, 30);
@@ -322,7 +323,7 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await smallTexts(page)).toEqual([]);
 });
 
-/** Everyday words. Any other word in a picture must have its two-line explanation. */
+/** Everyday words that need no definition. Any other word in a picture must have a glossary entry. */
 const PLAIN = new Set(
   `all an and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
   election ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led

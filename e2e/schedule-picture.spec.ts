@@ -16,7 +16,8 @@ async function open(page: Page, address: string): Promise<void> {
 }
 
 async function savePicture(page: Page, name: string): Promise<Buffer> {
-  // The download waits for the squares, so only the test's own limit applies.
+  // Disable the download timeout, because the download waits for the whole grid of results. The test's timeout still
+  // applies.
   const saving = page.waitForEvent('download', { timeout: 0 });
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('menuitem', { name: 'Save as a picture' }).click();
@@ -29,7 +30,7 @@ async function savePicture(page: Page, name: string): Promise<Buffer> {
 const sizeOf = (png: Buffer) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
 
 test('a phone saves the same slide as a desk, and a crash makes it taller', async ({ page }) => {
-  // The first picture is asked for while the squares still run.
+  // Request the first picture while the grid of results is still being computed.
   await page.goto('/?storage=memory&host=one&schedule=read-skew');
   const desk = await savePicture(page, 'picture-desk');
   expect(sizeOf(desk)).toEqual({ width: 2560, height: 1440 });
@@ -54,7 +55,7 @@ test('the single file runs a typed schedule, keeps it over a reload, and saves i
   page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
   const file = await writeClassFile(info.outputDir, 'loom.html', classContent(null, []));
   await open(page, `${file}?storage=memory&host=one&schedule=lost-update`);
-  // One of the workers is the conductor of the user's own cluster.
+  // Expect more than one worker, because one of them runs the user's own cluster.
   expect(page.workers().length).toBeGreaterThan(1);
   for (const text of ['r1(x) r2(x) w1(x) w2(x) c1 c2', 'r1(x) c1 w1(x)']) {
     await field(page).fill(text);

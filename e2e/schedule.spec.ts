@@ -1,4 +1,5 @@
-// A schedule's screen on real workers: dragging by mouse and by finger, its layout, and a search that an edit cancels.
+// Tests the transaction schedule screen with real workers: dragging by mouse and touch, its layout, and that an edit
+// cancels a search.
 
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';

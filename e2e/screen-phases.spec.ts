@@ -10,7 +10,7 @@ import { noticeBar } from './support/bench.ts';
 const { records } = ringFixture();
 const at = 13_705_000;
 
-/** Opens a still in another state of the session. */
+/** Shows a static picture with the given session state. */
 async function open(page: Page, state: Record<string, unknown>): Promise<void> {
   await sendStaticPage(page, { records, at, state });
 }

@@ -20,7 +20,7 @@ import { openCourse } from './support/road.ts';
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
 
-/** The controls that a finger could miss. A new tile grows while the picture glides, so they are measured at rest. */
+/** Lists the controls that are too small to tap. It waits for animations to end, because new tiles grow as they appear. */
 async function smallTargets(page: Page): Promise<string[]> {
   const small = await page
     .locator('button, input, [role^=menuitem], [role=combobox], .replica-card')
@@ -46,7 +46,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await expect.poll(() => smallTexts(page)).toEqual([]);
   expect(await overlappingTexts(page)).toEqual([]);
 
-  // The first tap only says what it would cost.
+  // The first tap only previews the effect of the kill.
   const down = page.getByRole('button', { name: /^S\d, down/ });
   await page.getByRole('button', { name: /^S\d, leader/ }).tap();
   const kill = entityToolbar(page).getByRole('button', { name: 'Kill' });
@@ -119,7 +119,7 @@ test('a long press opens a menu, a square cuts a link, and the count of faults h
   const at = { clientX: (box?.x ?? 0) + 20, clientY: (box?.y ?? 0) + 20 };
   await card.dispatchEvent('pointerdown', { pointerType: 'touch', ...at });
   await menuEntry(page, 'More').waitFor();
-  // Lifting the finger selects nothing.
+  // The click that ends a long press must not select anything.
   await card.dispatchEvent('click', at);
   for (const entry of ['More', 'Clock', 'Skew']) await menuEntry(page, entry).tap();
 

@@ -212,7 +212,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // A long answer keeps the palette open.
+  // The palette stays open to show long output.
   await type(page, 'help');
   await expect(answers(page).getByRole('heading', { name: 'Data' })).toBeVisible();
   await expect(answers(page).getByRole('button', { name: 'put', exact: true })).toBeVisible();
@@ -253,7 +253,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await expect(page.getByRole('menu', { name: /S1|Store 1/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The view is the same after a reload.
+  // The chosen view survives a reload.
   const ring = page.locator('.cluster-picture[data-shape=ring]');
   await page.keyboard.press('Alt+1');
   await expect(page.locator('.picture-title')).toContainText('Region 1');

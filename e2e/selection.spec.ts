@@ -1,4 +1,4 @@
-// A selection takes over the side panel, and gives it back.
+// Tests that selecting something shows its details in the side panel, and that deselecting restores the panel.
 
 import type { Locator, Page } from 'playwright/test';
 import {
@@ -18,7 +18,7 @@ import { shoot, shootThemes } from './support/shots.ts';
 import { clickSteps } from './support/steps.ts';
 import { expect, test } from './support/test.ts';
 
-/** S1 leads Region 1, and S2 leads Region 1001. */
+/** Opens a cluster in which S1 leads Region 1 and S2 leads Region 1001. */
 async function openTwoRegions(page: Page): Promise<void> {
   await openStopped(page, '?bench&seed=7&host=one');
   const lines =
@@ -116,7 +116,7 @@ test('a selection gives the panel back after Esc or a command, and a list keeps 
   await expect(story(page)).toContainText('You killed S3');
 
   await nodeOf(page, 'c1').click();
-  // An open transaction keeps the form for its next request.
+  // The client's form stays open while its transaction is open, and closes on commit.
   for (const steps of [['Read', 'ann'], ['Commit']]) {
     await clickSteps(page, 'c1', ...steps);
     await button(page, 'Send').click();
@@ -166,7 +166,7 @@ test('on a phone, the sheet waits for a double tap, and closes after an action',
   await openTwoRegions(page);
   const store = nodeOf(page, 's2');
   const before = await store.boundingBox();
-  // The events come from one task, so a slow machine cannot turn them into two single taps.
+  // Dispatch all events in one task, so that a slow machine cannot turn the double tap into two single taps.
   await store.evaluate((element) => {
     for (const type of ['pointerdown', 'pointerup', 'click', 'pointerdown'])
       element.dispatchEvent(new PointerEvent(type, { bubbles: true }));
@@ -183,7 +183,7 @@ test('on a phone, the sheet waits for a double tap, and closes after an action',
   await expect(selection(page)).toBeHidden();
   await expect(page.getByText('You killed S2').first()).toBeVisible();
 
-  // At this size, the scroll indicator covers the client's Cut off button.
+  // At this size, the scroll indicator covers the client's “Cut off” button.
   await page.setViewportSize({ width: 360, height: 680 });
   await nodeOf(page, 'c1').click();
   const arrow = selection(page).locator('.whole-lines-more');

@@ -1,4 +1,4 @@
-// The console's `settle` in the page: on workers, in the past, and behind a playground.
+// Tests the console's `settle` command in the page: with workers, in the past, and when connected to a playground.
 
 import { expect, freshTest, test } from './support/test.ts';
 import { labOfRecording, runAll } from '../src/testing/harness/drivers/lab-of.ts';
@@ -7,7 +7,7 @@ import { testPlayground } from '../src/testing/playground/test-playground.ts';
 import { noticeBar } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
 
-// The build defines this, and the playground runs here from its sources.
+// Define the build id, because the playground runs from source here and only a real build sets it.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 const STEPS = ['begin pessimistic', 'get a', 'lock a', 'put a 1', 'commit'];

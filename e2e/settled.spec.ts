@@ -1,5 +1,5 @@
-// Checks the guarantee that the other page tests rely on: once the page has settled, its result is present. No assertion
-// here waits.
+// Tests the guarantee that other page tests rely on: once `settled` returns, the page shows the result. So no assertion
+// here retries.
 
 import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
@@ -35,7 +35,7 @@ test('settled() waits for calls, glides and imports, but not for running time', 
 
 test('the page settles after leaving a lesson that was still starting', async ({ page }) => {
   await openStopped(page, '?course&host=one&storage=memory');
-  // The lesson's thread never receives its first command, so the lesson cannot finish starting.
+  // Drop the first message to the lesson's worker, so that the lesson never finishes starting.
   const asked = page.evaluate(
     () =>
       new Promise<void>((resolve) => {

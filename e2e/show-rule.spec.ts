@@ -1,4 +1,5 @@
-// Tests navigating from an event to the line of code that decided it, and on to What if and the rule's exercise.
+// Tests navigating from an event to the line of code that decided it, and from there to the “What if” view and the rule's
+// exercise.
 
 import { nodeOf, story } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
@@ -21,7 +22,7 @@ async function runAll(page: Page, ...lines: string[]): Promise<void> {
   await settled(page);
 }
 
-/** Clicks the entity, then its Why, then Show the rule. */
+/** Clicks an element, then “Why?”, then “Show the rule”, and expects this code to appear. */
 async function expectCode(entity: Locator, code: RegExp, around?: Locator): Promise<void> {
   const page = entity.page();
   for (const target of [entity, button(around ?? page, 'Why?'), button(page, 'Show the rule')]) {
@@ -128,9 +129,9 @@ test('a new action closes the rule and Why, and time runs again', async ({ page 
   await page.locator('.why-step').first().click();
   await expect(nodeOf(page, 's2')).not.toHaveAccessibleName(/leader|leads/);
   await button(page, 'Show the rule').click();
-  // The rule moves the picture on to the winning vote.
+  // Showing the rule moves the playhead to the winning vote.
   await expect(nodeOf(page, 's2')).toHaveAccessibleName(/leader|leads/);
-  // An action in the past would start a new history, which closes both panels anyway.
+  // Return to the present first, because acting in the past would fork the history and close both panels anyway.
   await page.keyboard.press('End');
   await settled(page);
   await expect(panel(page).getByRole('img')).toBeVisible();
@@ -186,7 +187,7 @@ test('an assignment’s lesson, an open true story and a puzzle give no rule awa
   await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
   await expect(page).toHaveURL(/#a=/);
 
-  // A newly loaded page knows of the assignment only through the browser's storage, as another tab does.
+  // Load the page again, so that it can learn of the assignment only from storage, as a second tab would.
   await openStopped(page, `?scene=who-can-win&step=5${REST}`);
   await button(page, 'Show the rule').click();
   await button(page, 'Open the exercise').click();

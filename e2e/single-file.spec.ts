@@ -60,7 +60,7 @@ test('only a file that cannot be read is called damaged', async ({ page }, { out
   await expect(advice).toBeVisible();
 
   writeFileSync(new URL(address), html);
-  // This holds back the loader, as a busy computer would.
+  // Suppress `DOMContentLoaded` to delay the loader, as on a slow computer.
   await page.addInitScript(() =>
     addEventListener('DOMContentLoaded', (event) => event.stopImmediatePropagation(), {
       once: true,
@@ -143,7 +143,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
     await page.goto(pathToFileURL(week).href);
     await expect(page.getByRole('heading', { name: 'Week 2' })).toBeVisible();
 
-    // Another browser grades with the class's file, whether it is chosen or is the page itself.
+    // A fresh browser can grade with the class's HTML file, either by uploading it or by opening it as the page.
     const asksForRoster = page.getByText('who is missing from “Week 2”');
     await page.evaluate(() => localStorage.clear());
     await page.goto(`${file}?teachers=gradebook`);

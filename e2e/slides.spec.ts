@@ -1,4 +1,4 @@
-// Loom in a reveal.js deck from another origin, with the recipe of hosting.md, and the embed code that puts it there.
+// Tests embedding Loom in a reveal.js deck from another origin, following hosting.md, and the generated embed code.
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -78,7 +78,7 @@ const words = (page: Page) =>
 const expectSlide = (page: Page, number: number) =>
   expect(slide(page)).toHaveAttribute('id', `slide-${number}`);
 
-/** Presses the key once for each expected text, or just once. Every press must end on this slide. */
+/** Presses the key once per expected text, or once if there are none. The deck must stay on slide `number` after each press. */
 async function press(page: Page, key: string, number: number, texts: RegExp[] = []) {
   for (const expected of texts.length === 0 ? [null] : texts) {
     await page.keyboard.press(key);
@@ -126,7 +126,7 @@ for (const mode of ['embed', 'present&storage=memory']) {
     const click = () =>
       expect(async () => {
         await words(page).click({ force: true });
-        // For a second, reveal.js takes the focus back from a new slide's frame.
+        // Wait and retry, because reveal.js steals the focus from a new slide's iframe during its first second.
         await page.waitForTimeout(300);
         expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
       }).toPass();
@@ -162,7 +162,7 @@ for (const mode of ['embed', 'present&storage=memory']) {
     await hurry('PageUp');
     await expectSlide(page, 0);
     expect(await said.textContent()).toBe(first);
-    // A jump over the lesson also leads back to its end.
+    // After jumping past the lesson, going back shows its last step.
     await press(page, 'End', 2);
     await press(page, 'PageUp', 1);
     await expect(words(page)).toHaveText(last ?? '');
@@ -247,7 +247,7 @@ for (const kind of ['embed', 'present&storage=memory'])
     await openDeck(iframe(`${kind}&schedule=w1(x)+c1`, 'data-src'));
     const press = (key: string) => page.keyboard.press(key);
     const shows = (text: string) => expect(frame(page).getByText(text)).toBeVisible();
-    // If the slide returns before reveal.js has unloaded its frame, the blank page can arrive last and stay.
+    // Wait for reveal.js to unload the iframe. If the slide is reopened sooner, the blank page can load last and stay.
     const unloaded = () => expect.poll(() => page.frames()[1]?.url()).toBe('about:blank');
     await press('PageDown');
     await shows('What will each step get?');

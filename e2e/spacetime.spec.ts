@@ -32,7 +32,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
     await page.getByRole('dialog').getByRole('button', { name: entry }).click();
     return readFile(await (await download).path(), 'utf8');
   };
-  /** An image has no access to the page, so it shows how the file looks anywhere else. */
+  /** Saves the SVG and renders it in an `<img>`, which has no access to the page's styles, as it would appear anywhere else. */
   const savedSvg = async (name: string) => {
     const svg = await save(/SVG/);
     expect(svg).not.toMatch(/var\(--|foreignObject|class=/);
@@ -75,7 +75,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
     /font\/woff2;base64.*opacity="0.28".*>leads term 7</s,
   );
 
-  // Why moves the playhead to its steps, and the picture holds still for them.
+  // Clicking a step of a “Why?” explanation moves the playhead, but the diagram keeps its position and selection.
   await panel.getByRole('button', { name: 'Why?' }).click();
   await sidePanel(page)
     .getByRole('button', { name: /You killed S3/ })

@@ -1,4 +1,5 @@
-// A stale read from a key's actions, the console and the client's form, with a worker and a stored disk for each node.
+// Tests issuing a stale read from a key's toolbar, the console and the client's form, with a worker and a database per
+// node.
 
 import { fromClusterMenu, fromMore, nodeOf, sidePanel, story } from './support/bench.ts';
 import { promptOf } from './support/gestures.ts';

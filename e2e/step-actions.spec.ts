@@ -92,7 +92,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await standsAt(page, 2);
   await expect(page.locator('.learn-events')).toBeHidden();
 
-  // The prediction comes first, and stays visible.
+  // The student must make a prediction before the action appears, and the prediction stays visible.
   await expect(target).toBeHidden();
   await page.keyboard.press('2');
   await expect(action).toBeFocused();
@@ -103,7 +103,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await expect(lesson).toContainText('You said: It will not');
   await expect(action).toBeFocused();
 
-  // A figure's store and a link carry an action too.
+  // An action can also target a store in a figure, or a network link.
   await page.touchscreen.tap(...(await middleOfRing(page)));
   await standsAt(page, 4);
   await target.tap();
@@ -122,7 +122,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   }
   expect(await hashOf(page)).toBe(hash);
 
-  // The action also counts from a menu and from the console. Any other command is exploration, which keeps the
+  // The action can also be performed from a menu or the console. Any other command counts as exploring, and keeps the
   // prediction.
   await open(page, 'step=1&tools');
   await page.locator('.stage [data-node=s1]').first().click({ button: 'right' });
@@ -156,10 +156,10 @@ test('a talk and an embed show the action, and a remote needs no more presses', 
 
   await open(page, 'embed&question=1');
   await page.getByRole('button', { name: 'It will not' }).click();
-  // An embed has a style sheet of its own.
+  // Check the styling too, because embeds have a separate style sheet.
   await expect(target).toHaveCSS('position', 'absolute');
   await page.mouse.click(...(await middleOfRing(page)));
-  // The last action has no target entity, but still has its button.
+  // The last action has no target in the picture, but still has its button.
   for (const step of [3, 4, 5]) {
     await standsAt(page, step);
     await target.click();

@@ -1,4 +1,4 @@
-// The browser clears, deletes or upgrades Loom's databases under an open tab.
+// Tests what happens when the browser clears, deletes or upgrades Loom's databases while a tab is open.
 
 import { fromClusterMenu } from './support/bench.ts';
 import {
@@ -70,7 +70,7 @@ for (const query of ['bench', 'host=one', 'host=workers'])
     await run(page, 'restart s2');
     expect((await reload(page)).notices).toEqual([]);
 
-    // This time nothing runs or is written afterward.
+    // Clear the storage again, this time with no activity afterward to trigger a write.
     await clear(page);
     await expect(page.getByText(STORED).first()).toBeAttached();
     expect((await reload(page)).notices).toEqual([]);
@@ -141,7 +141,7 @@ test('an open tab gives way to an upgrade, and a tab that queues behind one says
   await other.evaluate(() => {
     // This connection simulates an earlier release, which never closes for an upgrade.
     Object.assign(window, { earlier: indexedDB.open('loom/clusters') });
-    // The upgrade is undone, so that this version can read what the newer one would find.
+    // Abort the upgrade, so that the test can still read the data that a newer version would find.
     const upgrade = indexedDB.open('loom/clusters', 2);
     upgrade.addEventListener('upgradeneeded', () => upgrade.transaction?.abort());
   });

@@ -91,7 +91,7 @@ freshTest(
       return window.lab.until('op(1).ended', { within: '20s' });
     });
     expect(ended).toMatchObject({ met: true });
-    // The rest of the page may still be on its way.
+    // Ignore routing errors, because the rest of the page may still be downloading.
     await page.unrouteAll({ behavior: 'ignoreErrors' });
   },
 );
@@ -99,7 +99,7 @@ freshTest(
 test('a damaged disk is written again from the history, and a damaged recording costs no data', async ({
   page,
 }) => {
-  // Each store writes to its own disk, so there is no shared log that would rewrite the damaged row.
+  // Use one worker per store, so that there is no shared write-ahead log to repair the corrupted row.
   const id = await written(page, '?host=workers&seed=21');
   const damaged = { store: 'raft_state', key: 1, value: new Date(0) };
   await tamper(page, `loom/${id}/1/s2`, damaged);
@@ -132,7 +132,7 @@ test('a history that cannot be run again is left behind, and every write stays',
 }) => {
   const id = await written(page);
   expect(await complete(page, 'put bob 1')).toMatchObject({ status: 'ok' });
-  // With a different seed, the commands no longer match, as if they came from an engine that predates editions.
+  // Change the stored seed, so that the replay diverges as if an old, unversioned engine had made the recording.
   const recording = { seed: 22, cluster: { stores: 3, clients: 1, settings: {} } };
   const head = { recording: { format: 'loom-recording/1', ...recording }, build: 'of yesterday' };
   await tamper(page, `loom/${id}/session`, { store: 'heads', key: 1, value: head });
@@ -218,7 +218,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 150_000 });
   await written(page, '?host=one&seed=21');
   const kinds = async () => {
-    // The write is answered once there is space.
+    // This write completes only once there is space again.
     await page.evaluate((value) => void window.lab.run(`put big ${value}`), 'x'.repeat(10_000));
     const { notices } = await page.evaluate(() => window.lab.status());
     return notices.map(({ kind }) => kind);
@@ -230,7 +230,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await expect(page.locator('.behind')).toHaveText('waiting for storage');
   await expect(page.locator('.button-play')).toHaveAttribute('aria-label', /Run time/);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
-  // The recording may have hit the full storage first. Its notice stays until it is closed.
+  // Allow one remaining notice: saving the recording may have failed first, and that notice stays until it is dismissed.
   await page.waitForFunction(
     () => window.lab.status().notices.every(({ kind }) => kind === 'recording-not-stored'),
     null,
@@ -272,7 +272,7 @@ test('a cluster has one home: a second tab says so, and makes its own', async ({
   await waitForPhase(second, 'running');
   await second.evaluate(() => window.lab.stop());
   expect(await complete(second, 'put bob 1')).toMatchObject({ status: 'ok' });
-  // The first tab has noticed nothing.
+  // The first tab is unaffected.
   expect(await complete(page, 'get ann')).toEqual(VALUE);
   await page.close();
   expect(await second.evaluate((name) => window.lab.clusters.open(name), id)).toEqual({ ok: true });
@@ -313,7 +313,7 @@ test('clusters are listed with their sizes, renamed, started over, taken back an
   expect(await page.evaluate((name) => window.lab.clusters.remove(name), id)).toEqual({ ok: true });
   await waitForPhase(page, 'running');
   expect(await clusterNames(page)).toEqual(['Second', 'Cluster 1']);
-  // The cluster is only set aside, so undo restores it unchanged, even after a reload.
+  // Deletion is soft, so Undo restores the cluster unchanged, even after a reload.
   expect((await reload(page)).deleted).toMatchObject({ name: 'First' });
   expect(await page.evaluate(() => window.lab.clusters.undoRemove())).toEqual({ ok: true });
   await waitForPhase(page, 'running');

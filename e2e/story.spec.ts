@@ -1,4 +1,4 @@
-// The headline and the story on a laptop.
+// Tests the workbench's headline and Story panel (the activity log) on a laptop screen.
 
 import { sidePanel, noticeBar, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
@@ -48,7 +48,7 @@ test('the headline, its action and five rows are whole, and a row leads to its m
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(/You asked PD to split/i);
   await page.keyboard.press('Escape');
 
-  // A refusal stays until the next action.
+  // An error notice stays until the next action.
   await page.getByRole('button', { name: 'Move money' }).click();
   await expect(noticeBar(page)).toContainText('Not possible');
   await side.locator('.try-next').click();

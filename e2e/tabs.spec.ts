@@ -1,4 +1,4 @@
-// Loom in a second tab, in an iframe, without a clipboard, and in an old browser.
+// Tests Loom in a second tab, in an iframe, without a clipboard, and in an old browser.
 
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -35,7 +35,7 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
 
 test('two tabs that each store a lesson and finish it keep both', async ({ page, context }) => {
   const tabs = Object.entries({ first: page, second: await context.newPage() });
-  // Both tabs have read the storage before either writes to it.
+  // Open both tabs first, so that each has read the storage before either writes to it.
   for (const [, tab] of tabs) {
     await openLoom(tab, '?host=one&storage=memory');
     await openAudiencePage(tab, 'teachers');
@@ -109,7 +109,7 @@ test('the bank fits 1024 by 730', async ({ page }) => {
   await openLoom(page, '?bank&host=one&storage=memory');
   const menu = page.locator('main').getByRole('button', { name: /^Accounts/ });
   const drawer = page.getByRole('button', { name: 'Legend' });
-  // A trial click would scroll until it hits, so the boxes are measured.
+  // Compare bounding boxes, because Playwright's trial click would scroll until it succeeds and hide an overlap.
   const left = await menu.boundingBox();
   const right = await drawer.boundingBox();
   expect.soft(left && left.x + left.width).toBeLessThanOrEqual(right?.x ?? 0);

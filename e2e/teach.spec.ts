@@ -1,4 +1,4 @@
-// What a teacher does around a lesson: a link that opens at a question, and the runs that a class hands in.
+// Tests the teacher's tools around a lesson: links that open at a question, and checking the runs that students submit.
 
 import { expect, test } from './support/test.ts';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
@@ -31,9 +31,9 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await expect(page.locator('.result-said')).toContainText('Copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  // The teacher's browser does not know the challenge.
+  // Clear the storage, to simulate a teacher's browser that has never seen the challenge.
   await page.evaluate(() => localStorage.clear());
-  // A program that waits for the student's name must find that student's run in `window.lab`.
+  // As soon as the student's name appears, `window.lab` must already hold that student's run.
   await page.addInitScript(() =>
     new MutationObserver((_, observer) => {
       if (!document.body?.textContent?.includes('Mia Park')) return;
@@ -53,14 +53,14 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
     .getByLabel('Links')
     .fill([link, link.replace('Mia', 'Tom'), link.slice(0, link.indexOf('&s=') - 9)].join('\n'));
   await page.getByRole('button', { name: 'Check' }).click();
-  // The table does not trust the challenge in a learner's link.
+  // The gradebook does not trust the challenge definition embedded in a student's link.
   await expect(page.getByText('0 of 3 runs solved')).toBeVisible();
   await page.getByLabel('Links').fill(own);
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.getByText('2 of 3 runs solved')).toBeVisible();
   await expect(page.getByRole('row', { name: /^Tom Park .* Mia Park$/ })).toBeVisible();
   await expect(page.getByRole('row', { name: /The end of this link is missing/ })).toBeVisible();
-  // Nor can a learner hand in a challenge that replaces the teacher's.
+  // A student also cannot replace the teacher's challenge by submitting a modified one.
   await page.getByLabel('Links').fill(JSON.stringify({ ...twoLeaders, id: 'mine', seed: 99 }));
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.getByText('2 of 4 runs solved')).toBeVisible();
@@ -91,7 +91,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await page.locator('.scene-next').click();
   await expect(page.getByText('Step 2 of')).toBeVisible();
 
-  // The address has the whole lesson in it, so it opens for others too.
+  // The URL contains the whole lesson, so it also opens in other browsers.
   const address = new URL(page.url());
   expect(address.hash).toMatch(/^#s=1\./);
   const other = await browser.newPage({ baseURL: address.origin });
@@ -114,7 +114,7 @@ script:
   await page.goto(`/${fast}&scene=lessons/mine.yaml`);
   await expect(page.getByText('There is a leader.')).toBeVisible();
   await page.goto(`/${fast}&scene=lessons/none.yaml`);
-  // The notice that the cluster is only in memory comes later, and must not cover the error.
+  // A later notice about in-memory storage must not hide the error.
   await expect(page.getByRole('button', { name: '2 notices' })).toBeVisible();
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });

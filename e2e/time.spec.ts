@@ -1,4 +1,4 @@
-// Tests the time controls: looking back by drag, key and event, running to the next event, and undoing.
+// Tests the time controls: rewinding by drag, key and event, running to the next event, and undoing.
 
 import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -212,12 +212,12 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await expect(page.getByRole('button', { name: '2 faults' })).toBeVisible();
   await expect(status).toContainText('Undone: heal; restart s3.');
 
-  // The notice that the cluster is only in memory still holds.
+  // The notice that the cluster is only in memory is still listed, until it is dismissed.
   await status.getByRole('button', { name: '1 notice' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close this notice' }).click();
   await expect(status.getByRole('button', { name: '1 notice' })).toBeHidden();
 
-  // In the past, the commands that the new history shares with the old one are not part of the action.
+  // When an action forks the history, the commands inherited from the old history do not count as part of that action.
   await run(page, 'wait 2s');
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('Shift+ArrowLeft');

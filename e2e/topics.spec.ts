@@ -1,4 +1,5 @@
-// The pictures that add to the cluster or to Logs: their marks, the distance between zones, and a store's power.
+// Tests the topic overlays on the cluster and Logs pictures: their highlights, the distance between zones, and a store's
+// power switch.
 
 import { must } from '../src/base/assert.ts';
 import { openMoment } from './support/moments.ts';

@@ -1,9 +1,9 @@
-// The one page test of the quick tier: the built page, with a worker and a database for each node.
+// The only page test in the quick tier. It runs the built page, with a worker and a database for each node.
 
 import { complete, openStopped, reload, run } from './support/live-page.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
 
-// A first visit has nothing stored.
+// Start with empty storage, as on a first visit.
 test.use({ storageState: { cookies: [], origins: [] } });
 
 async function until(page: Page, condition: string): Promise<void> {

@@ -1,5 +1,5 @@
-// Tests Traffic with real workers and disks: entering and leaving it, and the clicks that lead from a calm cluster to a
-// hot Region.
+// Tests the Traffic view with real workers and disks: entering and leaving it, and the clicks that lead from a calm
+// cluster to a hot Region.
 
 import type { Locator } from 'playwright/test';
 import {
@@ -22,7 +22,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const action = (page: Page, name: string) =>
   page.getByRole('region', { name: 'Try' }).getByRole('button', { name });
 
-/** Leaves time stopped. */
+/** Expects this cluster to be open with these clock settings, and then pauses it. */
 async function expectCluster(
   page: Page,
   name: string,
@@ -120,11 +120,11 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   await click(button(page, 'More traffic'), 8);
   await expect(headline).toHaveText('One leader cannot keep up.');
   expect.soft(await axeFindings(page)).toEqual([]);
-  // The link to the leader runs through the middle of its queue, and must not take this click.
+  // The link to the leader crosses the middle of its queue, and must not intercept this click.
   await page.getByRole('button', { name: /^S\d: \d\d wait.*where does the time go/ }).click();
   await expect(sidePanel(page).getByRole('img', { name: /goes: S\d’s queue/ })).toBeVisible();
   await button(page, 'Close Why').click();
-  // The sweep ends on a phone, which must show the next step too.
+  // The layout check ends at phone size, where the next step's button must be visible too.
   expect.soft(await faultsAtEverySize(page)).toEqual([]);
   await click(button(page, 'Split the data'), 15);
   await page.setViewportSize(SIZES[1]);
@@ -146,7 +146,7 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
     await click(action(page, name), 3);
     await expect.soft(page.getByText(/^Not possible/), name).toHaveCount(0);
   }
-  // Two at once has opened the Transactions tab.
+  // Switch back to the cluster, because the “Two at once” action opened the Transactions tab.
   await showView(page, 'Cluster');
   expect(await page.evaluate(() => window.lab.export())).not.toContain('"convert"');
   expect(await status()).toMatchObject({ ...REAL, violations: [] });

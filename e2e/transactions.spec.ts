@@ -1,4 +1,4 @@
-// The Transactions tab on real workers and disks, by mouse, keyboard and touch, and its picture on the other screens.
+// Tests the Transactions tab with real workers and disks, by mouse, keyboard and touch, and its table on other screens.
 
 import { Demo } from '../src/package/demo.ts';
 import { menuEntry, showView, sidePanel } from './support/bench.ts';
@@ -30,7 +30,10 @@ const CONFLICT = [
   ['c1', 'Commit'],
 ];
 
-/** With the two presses that open the tab, the commit takes six, and the conflict after it makes 14. */
+/**
+ * Commits a transaction and then causes a conflict. Counting the two clicks that open the tab, they take 6 and 14 clicks
+ * in total.
+ */
 async function commitThenConflict(
   page: Page,
   turn: (client: string, names: string[]) => Promise<void>,
@@ -64,7 +67,7 @@ test('the keyboard does the same, and the focus stays in its column', async ({ p
         wanted.compareDocumentPosition(document.activeElement ?? document.body),
       );
       if (way === 0) break;
-      // 4 means that the focus comes after the target.
+      // 4 is `DOCUMENT_POSITION_FOLLOWING`: the focused element comes after the target, so tab backward.
       await page.keyboard.press(way === 4 ? 'Shift+Tab' : 'Tab');
     }
     await expect(target).toBeFocused();

@@ -3,10 +3,10 @@
 import { BLANK, complete, openLoom, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test } from './support/test.ts';
 
-/** Each rewrites the conductor's script, so that a worker neither answers nor reports an error. */
+/** Rewrites of the simulation worker's script that make a worker hang, without responding or reporting an error. */
 const SILENCED = {
   conductor: () => '',
-  // A route does not reach the script of a worker that another worker starts.
+  // Stub `Worker` in the parent, because Playwright cannot intercept the script of a nested worker.
   node: (script: string) =>
     `self.Worker = class extends EventTarget { postMessage() {} terminate() {} };${script}`,
 };

@@ -1,5 +1,5 @@
-// Tests What if: rerunning with one command changed, then comparing the runs, playing them side by side, and keeping the
-// new one.
+// Tests the “What if” view: rerunning with one command changed, then comparing the runs, playing them side by side, and
+// keeping the new one.
 
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';

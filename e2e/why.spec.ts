@@ -1,4 +1,5 @@
-// Why and the trace behind it: what they show, and what opening and closing them do to time and to the address.
+// Tests “Why?” explanations and their traces: what they show, and how opening and closing them affects playback and the
+// URL.
 
 import {
   clusterCrumb,
@@ -35,7 +36,7 @@ const totalMs = (texts: readonly string[]): number =>
 const isPlaying = (page: Page): Promise<boolean> =>
   page.evaluate(() => window.lab.status().playing);
 
-/** Operation 2 is a write that has to wait for a new leader. */
+/** Sets up a run in which operation 2 is a write that has to wait for a new leader. */
 async function slowWrite(page: Page): Promise<void> {
   await openStopped(page, `?bench${REST}`);
   for (const line of ['wait 3s', 'put ann 1', 'wait 1s', 'kill leader', 'wait 400ms'])

@@ -1,4 +1,5 @@
-// Tests a teaching plan's slides: a full run with a remote, keeping the position, the countdown, and how a class joins.
+// Tests a teaching plan's slides: a full run with a presentation clicker, keeping the position, the countdown, and how a
+// class joins.
 
 import { join } from 'node:path';
 import { decodeQR } from 'qr/decode.js';
@@ -29,7 +30,7 @@ const button = (page: Page | Locator, name: string | RegExp): Locator =>
 const fileWith = (assignment: Assignment | null): Promise<string> =>
   writeClassFile(test.info().outputPath(), 'loom.html', classContent(assignment, []));
 
-/** In this hand-in, each question has its first option as the answer. */
+/** Builds a submission that picks the first option for every question. */
 function handIn(assignment: Assignment): Buffer {
   const tasks = assignment.tasks.flatMap((task) => {
     if (task.kind !== 'lesson') return [];
@@ -42,7 +43,10 @@ function handIn(assignment: Assignment): Buffer {
   return Buffer.from(writeWork({ ...work, tasks: Object.fromEntries(tasks) }));
 }
 
-/** Presses a key until a slide is reached, never waiting for a lesson. Returns the places and texts that went by. */
+/**
+ * Presses a key until the goal slide appears, without waiting for lessons. Returns the positions and texts seen along the
+ * way.
+ */
 async function pressUntil(page: Page, key: string, goal: string) {
   const seen = await page.evaluateHandle(() => {
     const places = new Set<string>();
@@ -54,7 +58,7 @@ async function pressUntil(page: Page, key: string, goal: string) {
       if (kind !== 'lesson') {
         places.add(slide);
         const shown = document.querySelector('#root')!.cloneNode(true) as Element;
-        // In a replay of Traffic, percentages say how busy a store is and how many requests must get through.
+        // Strip the percent signs from traffic replays, where they describe load and goals rather than scores.
         for (const part of shown.querySelectorAll('.review-picture, .goals'))
           part.textContent = part.textContent.replaceAll('%', '');
         texts.add(shown.textContent);

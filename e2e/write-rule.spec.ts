@@ -1,4 +1,4 @@
-// Tests rule exercises and true stories as a student uses them, from the list of lessons, by mouse, keyboard and touch.
+// Tests rule exercises and the lessons about real bugs as a student uses them, by mouse, keyboard and touch.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { openStopped, reload } from './support/live-page.ts';

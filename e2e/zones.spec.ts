@@ -1,4 +1,5 @@
-// Zones in the picture: a new cluster with three, the menus that change them, and a lesson's handle between two.
+// Tests zones in the cluster picture: creating a three-zone cluster, changing zones from menus, and a lesson's control
+// for the latency between two zones.
 
 import { chooseEntry, fromMore, fromClusterMenu, nodeOf } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';

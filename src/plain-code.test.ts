@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { root } from './scripts/project.mjs';
 import { filesUnder } from './scripts/listing.mjs';
 
-/** Parsing is slow, so only files with one of these shapes are parsed. */
+/** A quick filter for suspicious code, so that only matching files need the slow parse. */
 const SUSPECT = /\.\.\.[\s(]*[{[]|\b(?:const|let|var)\s*\[[^;]*?\]\s*(?::[^=;]*)?=[\s(]*\[/;
 
 const bare = (node: ESTree.Node | null): ESTree.Node | null =>
@@ -32,7 +32,7 @@ function packedIn(path: string, source: string): string[] {
     VariableDeclarator(node) {
       const values = bare(node.init);
       if (node.id.type !== 'ArrayPattern' || values?.type !== 'ArrayExpression') return;
-      // With a spread, the pattern really picks from a list.
+      // Allow an array with a spread, because the destructuring then really selects from a list.
       if (values.elements.every((value) => value?.type !== 'SpreadElement'))
         report(node, 'declare each variable by itself');
     },

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { filesUnder } from './scripts/listing.mjs';
 
 const src = fileURLToPath(new URL('.', import.meta.url));
-/** Every folder is read unless it is named here, so that a new one cannot be forgotten. */
+/** The folders to skip. All others are checked, so that a new folder is covered automatically. */
 const UNSHIPPED = ['scripts', 'testing'];
 const FOLDERS = readdirSync(src, { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && !UNSHIPPED.includes(entry.name))
@@ -45,7 +45,10 @@ const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   ],
 ];
 
-/** Lists the text that the code can display: strings, templates and JSX text. Names without a space are left out. */
+/**
+ * Lists the text that the code can display: strings, templates and JSX text. Strings without a space are skipped as
+ * identifiers.
+ */
 function textsOf(path: string, source: string): string[] {
   const texts: string[] = [];
   const walk = (node: unknown): void => {

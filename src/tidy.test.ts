@@ -184,7 +184,7 @@ function importsOf(source: string): string[] {
   return forms.flatMap((form) => [...source.matchAll(form)].map(([, name = '']) => name));
 }
 
-/** Why `path` may not import `name`, or null if it may. */
+/** Returns why `path` may not import `name`, or null if it may. */
 function importProblem(path: string, name: string): string | null {
   if (OUTSIDE_THE_LAYERS.test(path)) return null;
   const [, layer = '', chapter = ''] = path.split('/');
@@ -245,7 +245,7 @@ function chapterProblem(path: string, chapter: string, target: string): string |
     : `${path}: ${chapter} may not import ${target}`;
 }
 
-/** The simulator runs its commands and they act on it, so the two count as one folder. */
+/** Returns a file's folder. `sim/commands` counts as part of `sim`, because the two depend on each other by design. */
 const folderOf = (path: string) => posix.dirname(path).replace('src/sim/commands', 'src/sim');
 
 /** Returns the first cycle in a graph, with its start repeated at the end, or an empty list if there is none. */
@@ -454,7 +454,7 @@ describe('texts', () => {
   });
 
   test('only floors have a README, and it lists no files', () => {
-    // The first release's README sent authors of demos to e2e/demos, so a pointer to the manual stays there.
+    // e2e/demos may keep a README that points to the manual, because the first release's README sent demo authors there.
     const allowed = /^(src(\/[^/]+)?|e2e(\/demos)?|\.ci)\/README\.md$/;
     const fileRow = /^\| \[?`[^`]+\.(tsx?|mjs|css)`/m;
     const readmes = everything.filter((path) => path.endsWith('README.md') && !isTestData(path));

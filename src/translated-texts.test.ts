@@ -1,4 +1,4 @@
-// Every language translates exactly the texts that the built-in lessons and experiments have today.
+// Checks that every language translates exactly the current texts of the built-in lessons and experiments.
 
 import { expect, test } from 'vitest';
 import { builtInTexts } from './lessons/built-in-texts.ts';
@@ -8,7 +8,7 @@ import { languageCodes, readTranslations } from './scripts/translation-files.mjs
 
 const english = builtInTexts();
 
-/** A translation may reorder and repeat these, but not change them. */
+/** Lists a text's placeholders and highlight references, which a translation may reorder or repeat but not change. */
 function slotsOf(text: string): string {
   const placeholders = text.match(/\{\{.*?\}\}/g) ?? [];
   const marks = textSpansOf(text).flatMap(({ ref }) => ref ?? []);

@@ -1,4 +1,5 @@
-// Tests exact demos, in which only the script advances time and a film's length depends on nothing else.
+// Tests exact (deterministic) demos, in which only the script advances time, so a film's length does not depend on the
+// machine.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Camera } from '../../src/cli/camera.ts';
@@ -12,7 +13,7 @@ import { expect, freshTest as test } from '../support/test.ts';
 
 const exact = true;
 
-/** Counts frames, and takes `ms` real milliseconds for each. */
+/** A fake recorder that counts frames, and spends `ms` real milliseconds on each. */
 class Counter extends Take {
   frames = 0;
   ms = 0;

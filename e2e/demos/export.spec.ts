@@ -1,4 +1,5 @@
-// Seeded free play, exported through the page, runs as a demo to its own hash. `LOOM_PLAYS=100..119` chooses other seeds.
+// Tests that a random session, exported from the page as a demo, replays to the same hash. `LOOM_PLAYS=100..119` chooses
+// other seeds.
 
 import { readFileSync } from 'node:fs';
 import { below, between, newRng, pick, type Rng } from '../../src/base/rng.ts';
@@ -19,7 +20,7 @@ const click = (page: Page, name: string) => page.getByRole('button', { name }).f
 
 const STARTS = Object.entries<(page: Page, seed: number) => Promise<unknown>>({
   'the first screen': async (page, seed) => {
-    // A seed in the address would leave out the page's own settings.
+    // Set the seed by stubbing `crypto`, because a seed in the URL would bypass the page's default settings.
     await page.addInitScript((drawn) => {
       const draw = crypto.getRandomValues.bind(crypto);
       Reflect.set(crypto, 'getRandomValues', (list: Uint32Array<ArrayBuffer>) =>
@@ -60,7 +61,7 @@ async function act(page: Page, rng: Rng): Promise<void> {
       await press(page, keys);
     }
   } else if (kind === 1) {
-    // Two at once leads to a tab that has no such buttons.
+    // The “Two at once” action opens the Transactions tab, which lacks these buttons, so switch back first.
     if (await stepsTab(page).isVisible()) await press(page, 'Alt+2');
     const button = page.getByRole('button', { name: pick(rng, ACTIONS) }).first();
     if (await button.isVisible()) await button.dispatchEvent('click');

@@ -1,4 +1,4 @@
-// Tests that an exact demo can watch a `lab.client` call while it is in flight.
+// Tests that an exact (deterministic) demo can observe a `lab.client` call while it is in flight.
 
 import { Demo } from '../../src/package/demo.ts';
 import { expect, freshTest as test } from '../support/test.ts';

@@ -24,7 +24,7 @@ export class ScenePage {
     this.#id = id;
     await this.page.goto(`/?scene=${id}&step=${step}&host=one&storage=memory`);
     await stepEnded(this.page);
-    // Run at top speed, because the animation is only for people.
+    // Play at top speed, because the test does not need to watch the animation.
     await this.page.evaluate(async () => {
       await window.lab.play('max');
       await window.lab.stop();

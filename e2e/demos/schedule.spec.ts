@@ -1,4 +1,4 @@
-// An exact demo of a schedule, in large type and on the ordinary page.
+// Tests a deterministic demo of a transaction schedule, both in large type and on the normal page.
 
 import { Demo } from '../../src/package/demo.ts';
 import { Take } from '../../src/package/take.ts';

@@ -1,4 +1,4 @@
-// A demo can click a button and read Loom's sentence, in large type and on the ordinary page.
+// Tests that a demo can click a button and read the page's headline, both in large type and on the normal page.
 
 import { Demo } from '../../src/package/demo.ts';
 import { expect, freshTest as test } from '../support/test.ts';
@@ -26,7 +26,7 @@ for (const size of ['present=1', 'present=0']) {
     await expect(demo.sentence).toContainText('is down');
 
     await demo.view('ring');
-    // The store's panel takes the headline's place.
+    // The sentence must stay readable while a store's panel replaces the headline.
     await demo.click('store:s1');
     expect(await demo.sentence.innerText({ timeout: 1000 })).toContain('is down');
 

@@ -1,4 +1,4 @@
-// An exact demo of Traffic's four clicks. Its captions quote what the cluster has measured.
+// Tests a deterministic demo of four clicks in the Traffic view, whose captions quote the cluster's real measurements.
 
 import { Demo } from '../../src/package/demo.ts';
 import { expect, freshTest as test } from '../support/test.ts';

@@ -1,6 +1,5 @@
-// Performs actions through the toolbar, the context menu and the keyboard shortcut. With each method, it checks that the
-// recording has the line from the shared table (src/testing/fixtures/same-line.ts), the journal has the event, and the
-// page shows it.
+// Tests that an action, such as killing a store, works from the toolbar, the context menu and the keyboard. Each must
+// record the expected console line (src/testing/fixtures/same-line.ts), emit the expected event and update the page.
 
 import { expect, test, type Locator, type Page } from './test.ts';
 import type { LoomEvent } from '../../src/sim/record.ts';
@@ -11,7 +10,7 @@ import { commands, linesSince, messageInList } from './gestures.ts';
 import { openStopped, run } from './live-page.ts';
 import { shootThemes } from './shots.ts';
 
-/** Performs an action through the UI. An action on messages gets the id of a heartbeat in flight. */
+/** Performs an action through the UI. `message` is the id of an in-flight heartbeat, for actions that need a target. */
 export type PerformAction = (page: Page, message: string) => Promise<void>;
 
 export interface InputMethods {
@@ -21,20 +20,20 @@ export interface InputMethods {
 }
 
 export interface TestedAction extends InputMethods {
-  /** The name of the action's row in the shared table, or any name if `lines` lists what it records. */
+  /** The action's name in same-line.ts. Any name will do if `lines` gives the expected console lines. */
   readonly name: string;
   readonly lines?: readonly string[];
-  /** Whether the action uses the link squares in the drawer. */
+  /** Whether the action needs the Links panel to be open. */
   readonly needsLinks?: boolean;
   /** How long to let time run afterward. */
   readonly wait?: string;
-  /** Part of an event that the journal must then contain, with `MESSAGE` as `sent`. */
+  /** Fields of an event that the journal must contain afterward. `MESSAGE` is a placeholder for the `sent` field. */
   readonly event?: Partial<Record<string, unknown>> & { readonly type: LoomEvent['type'] };
   /** An element that must then be visible. */
   readonly look?: (page: Page, message: string) => Locator;
 }
 
-/** Opens the shared table's cluster, paused and with a leader. These tests are not about threads or disks. */
+/** Opens the test cluster, paused and with a leader. It uses one thread and in-memory disks, since neither is under test. */
 export async function openTableCluster(page: Page): Promise<void> {
   await openStopped(page, `?seed=${START_CLUSTER.seed}&host=one&storage=memory`);
   for (const line of START_CLUSTER.lines) await run(page, line);

@@ -1,4 +1,4 @@
-// The clusters that the sweeps open in the workbench.
+// Console scripts that set up the workbench clusters for the page sweeps.
 
 import type { Page } from 'playwright/test';
 import { hidePaint, openStopped, run, skipPainting } from './live-page.ts';
@@ -12,7 +12,7 @@ export const SLOW_WRITE = [
   'kill leader',
 ].concat('wait 700ms', 'put a 1', 'wait 2s');
 
-/** Each split goes to the last Region, so it has to wait for the one before. */
+/** Returns the console lines that create `regions` Regions. Each split targets the last Region, so they run in sequence. */
 export const splits = (regions: number): string[] =>
   Array.from({ length: regions - 1 }, (_, i) => [
     `split k${10 + i}`,

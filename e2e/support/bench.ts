@@ -11,7 +11,7 @@ export const sidePanel = (page: Page): Locator =>
 export const noticeBar = (page: Page): Locator =>
   page.getByRole('region', { name: 'Notices', exact: true });
 
-/** The rows of the story, or only the newest action if there is no room for more. */
+/** Locates the Story list of recent events. In a small window it shows only the latest action. */
 export const story = (page: Page): Locator => page.getByRole('list', { name: 'Story' });
 
 export const selection = (page: Page): Locator =>
@@ -108,7 +108,7 @@ export async function fromBar(entity: Locator, name: string): Promise<void> {
   await entity.click();
   const button = entityToolbar(entity.page()).getByRole('button', { name, exact: true });
   await button.click();
-  // On a phone, the first tap on a harmful action only shows its cost.
+  // On a phone, a destructive action needs a second tap, because the first only previews its effect.
   const armed = entity.page().locator('[data-asks]');
   if (isPhone(entity.page()) && (await armed.count()) > 0) await armed.click();
   await settled(entity.page());
@@ -120,7 +120,7 @@ export async function fromMore(entity: Locator, name: Name): Promise<void> {
   await chooseEntry(entity.page(), name);
 }
 
-/** Runs an action that is in no menu. */
+/** Runs an action from the command palette, for actions that have no menu item. */
 export async function byPalette(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(name);

@@ -49,7 +49,7 @@ async function start(
     socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
   }).toPass({ timeout: COMMAND_MS, intervals: [250] });
-  // A broken connection shows up as a command without a response.
+  // Ignore socket errors. A broken connection shows up as a command that gets no response.
   return socket.on('error', () => undefined);
 }
 
@@ -57,7 +57,7 @@ export const firefox: Launch = async (home, groups) => {
   const port = await freePort();
   const profile = join(home, 'profile');
   mkdirSync(profile);
-  // Without name resolution, Firefox reaches no update or telemetry server.
+  // Disable DNS, so that Firefox cannot reach update or telemetry servers.
   const preferences = {
     'marionette.port': port,
     'network.dns.disabled': true,
@@ -125,7 +125,7 @@ export const webkit: Launch = async (home, groups) => {
     if (!response.ok) throw new Error(`${path}: ${JSON.stringify(value)}`);
     return value;
   };
-  // The driver starts the MiniBrowser of its own package, with the back/forward cache on.
+  // With no capabilities, the driver starts its bundled MiniBrowser, which has the back/forward cache enabled.
   const { sessionId } = (await post('', { capabilities: {} })) as { sessionId: string };
   return {
     goto: (url) => post(`/${sessionId}/url`, { url }),

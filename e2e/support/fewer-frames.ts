@@ -1,5 +1,5 @@
-// Lowers the page's frame rate in tests. Without a graphics card, 60 frames a second take a whole core while time runs,
-// and a tenth of one while it is stopped.
+// Lowers the page's frame rate in tests. Without a GPU, 60 fps uses a whole core while the simulation runs, and a tenth
+// of a core while it is paused.
 
 /**
  * Runs in the page, and limits it to about 10 frames a second, like a slow machine. The cluster moves just as fast,

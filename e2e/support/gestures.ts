@@ -14,7 +14,7 @@ export async function commands(page: Page): Promise<readonly Command[]> {
   );
 }
 
-/** The commands recorded after the first `before`, as console lines. Waits until there are at least `count`. */
+/** Returns the recorded commands from index `before` on, as console lines. Waits until there are at least `count`. */
 export async function linesSince(page: Page, before: number, count = 1): Promise<string[]> {
   let all: readonly Command[] = [];
   await expect
@@ -50,7 +50,7 @@ export async function press(page: Page, keys: string): Promise<void> {
   }
 }
 
-/** Playwright's own touchscreen can only tap. `timestamp` is an event's time in seconds. */
+/** Returns helpers for touch gestures, because Playwright's touchscreen can only tap. `timestamp` is in seconds. */
 export async function fingerOn(page: Page) {
   const devtools = await page.context().newCDPSession(page);
   const touch =
@@ -77,7 +77,7 @@ export async function fromContextMenu(
   await chooseEntry(page, entry);
 }
 
-/** Does the same with the keyboard alone: opens the focused element's menu, then uses the arrow keys and Enter. */
+/** Chooses a context menu item using only the keyboard. */
 export async function chooseByKey(
   page: Page,
   target: ReturnType<Page['locator']>,
@@ -91,7 +91,7 @@ export async function chooseByKey(
   for (let i = 0; i < 40; i++) {
     if (await wanted.evaluate((item) => item === document.activeElement)) break;
     await page.keyboard.press('ArrowDown');
-    // Radix moves the focus in a timer, and timers of equal length run in order.
+    // Wait for Radix to move the focus. It does so in a zero-delay timer, which fires before this one.
     await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   await page.keyboard.press('Enter');
@@ -102,7 +102,7 @@ export const palette = (page: Page) => page.getByRole('dialog', { name: 'Palette
 export const promptOf = (page: Page) => page.getByRole('combobox', { name: 'Command' });
 export const answers = (page: Page) => page.getByRole('log', { name: 'Answers' });
 
-/** Runs a line in the palette, which then closes unless it has an error or a text to show. */
+/** Runs a console line in the command palette. The palette then closes, unless it has an error or output to show. */
 export async function type(page: Page, line: string): Promise<void> {
   await press(page, '/');
   await promptOf(page).fill(line);
@@ -117,10 +117,7 @@ export const closeClipboard = (page: Page): Promise<unknown> =>
     Object.defineProperty(navigator, 'clipboard', { value: { writeText } });
   });
 
-/**
- * Sends the keys with which an input method picks a word, as Chrome and Safari report them. The page must handle none of
- * them.
- */
+/** Sends the key events of an IME composition, as Chrome and Safari report them, and expects the page to ignore them. */
 export async function pressWhileComposing(field: Locator): Promise<void> {
   const taken = await field.evaluate((element) =>
     ['ArrowDown', 'Enter', 'Escape'].flatMap((key) =>

@@ -12,12 +12,12 @@ export interface LayoutFault {
   readonly what: string;
 }
 
-/** Lists the faults of whatever the page shows. */
+/** Lists the layout problems on the current page. */
 export function layoutFaults(): LayoutFault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
-  /** A student must be able to see how to continue without scrolling. */
+  /** The buttons that advance a lesson. They must be visible without scrolling. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
   const PICTURES =
     '.picture-frame, .cluster-picture, .program-phone, .st, .trace, .inside, .steps-view';
@@ -69,7 +69,7 @@ export function layoutFaults(): LayoutFault[] {
     if (known !== undefined) return known;
     const { overflowX: x, overflowY: y, position, textOverflow, display } = styleOf(element);
     const outer = clipsOf(position === 'fixed' ? null : element.parentElement);
-    // An ellipsis signals that there is more, as a scrollbar does.
+    // Treat an ellipsis as scrollable overflow, because it also tells the user that there is more text.
     const own = {
       by: element,
       box: boxOf(element),
@@ -82,7 +82,7 @@ export function layoutFaults(): LayoutFault[] {
     return found;
   }
 
-  /** The element that cuts off a part of this box that no scrolling can reveal. */
+  /** Returns the ancestor that clips part of this box so that scrolling cannot reveal it, if any. */
   function cutBy(box: Rect, within: Element | null): Element | undefined {
     let { left, top, right, bottom } = box;
     for (const { by, box: edge, x, y } of clipsOf(within)) {
@@ -133,7 +133,7 @@ export function layoutFaults(): LayoutFault[] {
     return lines;
   }
 
-  /** Text may scroll under an element that sticks to more edges than it does, as a table's header does under its corner. */
+  /** Counts the sticky elements from `element` up. Text may scroll under a stickier element, such as a table's corner cell. */
   function stickiness(element: Element | null): number {
     if (element === null) return 0;
     return Number(styleOf(element).position === 'sticky') + stickiness(element.parentElement);
@@ -155,7 +155,8 @@ export function layoutFaults(): LayoutFault[] {
       .filter(({ box }) => width(box) > 0 && height(box) > 0);
     const piled = pairs(seen)
       .filter(([a, b]) => overlap(a.box, b.box) && stickiness(a.owner) === stickiness(b.owner))
-      // A line that ends in an ellipsis is reported twice: whole, and as far as it shows.
+      // Skip a line that overlaps itself. The browser reports two boxes for a truncated line: the full and the visible
+      // one.
       .filter(([a, b]) => a.owner !== b.owner || a.words !== b.words)
       .map(([a, b]) => `${a.words} runs into ${b.words}`);
     const covered = all('.button, .referee').flatMap((cover) => {
@@ -187,7 +188,7 @@ export function layoutFaults(): LayoutFault[] {
       });
   }
 
-  /** The same check after scrolling to the element, as far as a user can. */
+  /** Like `coverOf`, but first scrolls the element into view as far as a user could. */
   function coverAfterScrolling(element: Element): Element | undefined {
     if (coverOf(element) === undefined) return undefined;
     const panels = clipsOf(element.parentElement).filter(({ x, y }) => scrolls(x) || scrolls(y));
@@ -200,7 +201,7 @@ export function layoutFaults(): LayoutFault[] {
     }
     const unscrolled = clips;
     clips = new Map();
-    // Scrolling uncovers a panel's controls, but the page gets the scroll event only after this function has returned.
+    // Clear `data-covered` by hand. The page does so on scroll, but gets that event only after this function returns.
     const isLifted =
       element.hasAttribute('data-covered') && before.some(({ by, top }) => by.scrollTop !== top);
     if (isLifted) element.removeAttribute('data-covered');
@@ -214,10 +215,10 @@ export function layoutFaults(): LayoutFault[] {
   function hiddenControls(): string[] {
     return all(CONTROLS).flatMap((control) => {
       const box = boxOf(control);
-      // A link between two cards is a line without an area, and a term in a sentence may span two lines.
+      // Skip controls without a usable box: network links are thin lines, and inline terms may wrap across two lines.
       if (width(box) < 2 || height(box) < 2 || control.getClientRects().length > 1) return [];
-      // A drawn control is judged by its card, or else by its center, because its clickable area is larger than what is
-      // visible.
+      // For SVG controls and sliders, check the enclosing card or the center, because the hit area exceeds the visible
+      // shape.
       const x = (box.left + box.right) / 2;
       const y = (box.top + box.bottom) / 2;
       const isLoose = control instanceof SVGElement || control.matches('[role=slider]');

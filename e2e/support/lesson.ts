@@ -1,5 +1,4 @@
-// Steps through a lesson by waiting for its phases, so that no click depends on timing, and provides the results to
-// expect.
+// Helpers that step through a lesson and check its results. They wait for each phase, so no click depends on timing.
 
 import { readFileSync } from 'node:fs';
 import { expect, type FrameLocator, type Locator, type Page } from 'playwright/test';
@@ -13,7 +12,7 @@ import { SETTLE_TIMEOUT_MS } from './settled.ts';
 /** Waits until the lesson is between two steps. If a step has failed, it throws the page's error text. */
 export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   const failure = await within.locator('.lesson').evaluate(async (column, ms) => {
-    // The page also settles while a step is playing. Looping here saves a round trip for each frame.
+    // Loop, because the page can also settle in the middle of a step. Looping in the page saves a round trip per frame.
     do {
       dispatchEvent(new Event('awaited'));
       await window.loomTest!.settled(AbortSignal.timeout(ms));

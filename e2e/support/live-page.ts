@@ -6,14 +6,14 @@ import { imageDigest } from '../../src/sim/memory-disk.ts';
 import type { DiskImage } from '../../src/tikv/node/node.ts';
 import { settled } from './settled.ts';
 
-/** For tests of threads and disks. The smallest picture leaves the most CPU time to them. */
+/** A small viewport for tests of threads and disks, so that drawing takes as little CPU time as possible. */
 export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
 
-/** For the same tests. The browser skips layout and painting until the page is reloaded, but the views still run. */
+/** Saves CPU time by skipping layout and painting until the next reload. React still renders the views. */
 export const skipPainting = (page: Page): Promise<void> =>
   page.evaluate(() => document.body.style.setProperty('content-visibility', 'hidden'));
 
-/** Until the page is loaded again, the browser lays it out but paints nothing. */
+/** Disables painting, but not layout, until the next reload. */
 export const hidePaint = (page: Page): Promise<unknown> =>
   page.addStyleTag({ content: 'html { opacity: 0 }' });
 
@@ -26,7 +26,7 @@ export async function openLoom(page: Page, query = '', phase = 'running'): Promi
 /** A file on Loom's origin that runs no code, from which a test can prepare storage. */
 export const BLANK = '/favicon.svg';
 
-/** Opens the page with time stopped from its first frame. Running time takes a whole core to draw. */
+/** Opens the page with the simulation paused from the first frame, because animating it takes a whole core. */
 export async function openStopped(page: Page, query = ''): Promise<SessionState> {
   if (!page.url().endsWith(BLANK)) await page.goto(BLANK);
   await page.evaluate(() => sessionStorage.setItem('loom.clock', '{"playing":false}'));
@@ -34,7 +34,7 @@ export async function openStopped(page: Page, query = ''): Promise<SessionState>
 }
 
 export async function waitForPhase(page: Page, phase: string): Promise<SessionState> {
-  // Check and read the status in one step, because an opening lesson starts its own cluster right afterward.
+  // Check and read the status atomically, because a lesson that is opening replaces the cluster right afterward.
   const found = await page.waitForFunction(
     (wanted) => {
       const status = window.lab?.status();
@@ -131,7 +131,7 @@ export async function diskDigests(page: Page): Promise<Record<string, string>> {
   );
 }
 
-/** Chooses files in the page's file input, given as contents by name. */
+/** Uploads files through the page's file input. `files` maps each file name to its contents. */
 export const addFiles = (page: Page, files: Record<string, string>): Promise<void> =>
   page
     .locator('input[type=file]')

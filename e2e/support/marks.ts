@@ -1,11 +1,11 @@
-// Checks the rule for every step of the course's lessons: whatever a step highlights is in its picture, its text has the
-// same mark, and any picture but the cluster's has a verdict, except while a question is open.
+// Checks the highlights in each lesson step. Whatever a step highlights must be marked in both its picture and its text.
+// Every picture except the cluster view must also show a verdict (a summary line), unless a question is open.
 
 import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';
 import { expect, type Page } from './test.ts';
 import { settled } from './settled.ts';
 
-/** Figures name their own entities, and the other pictures are looked up in a table of selectors. */
+/** Locates the elements for a highlight: by `data-ref` in a figure, and through a table of selectors in other views. */
 const elementsOf = (page: Page, ref: string) =>
   page
     .locator(`.figure [data-ref~="${ref}"], ${selectorOf(ref) ?? ':not(*)'}`)
@@ -29,7 +29,7 @@ export async function expectMarks(page: Page, where: string): Promise<void> {
   const isAsking = await page.locator('.answers').isVisible();
   const verdict = expect.soft(page.locator('.picture-verdict'), where);
   const isCluster = await page.locator('.stage > .cluster-scroll').isVisible();
-  // The table of steps has a verdict only once overlapping transactions have ended.
+  // The transaction steps view shows a summary line only after overlapping transactions have ended.
   const isTable = await page.locator('.steps-view').isVisible();
   if (isCluster) await verdict.toHaveCount(0);
   else if (isAsking) await verdict.toHaveText('');

@@ -4,14 +4,14 @@ import type { Page } from 'playwright/test';
 import { hidePaint } from './live-page.ts';
 import { settled } from './settled.ts';
 
-/** A position in a scene. */
+/** A position in a lesson or challenge. */
 interface Moment {
   readonly scene: string;
-  /** The rest of its URL, such as `step=3`. */
+  /** The query parameters that select the position, such as `step=3`. */
   readonly place: string;
 }
 
-/** For each figure, the lesson that shows the most of it. */
+/** One lesson per diagram, chosen to exercise as much of that diagram as possible. */
 export const PICTURED = [
   'figure-8',
   'split-vote',
@@ -22,7 +22,7 @@ export const PICTURED = [
   'read-nearby',
 ];
 
-/** Only a test's first moment loads the page. Later ones navigate as if a URL were pasted into the open page. */
+/** Loads the page on a test's first call. Later calls navigate within the open page, using the History API. */
 export async function openMoment(page: Page, moment: Moment): Promise<void> {
   const query = `?host=one&storage=memory&lang=en&scene=${moment.scene}&${moment.place}`;
   if (page.url().includes('lang=en'))

@@ -36,7 +36,10 @@ export async function eventfulRecording(seed: number): Promise<HashedRecording> 
   return { recording: conductor.recording(), hash: conductor.hash() };
 }
 
-/** Regions split under a load, a store joins and takes snapshots, another one is emptied; a store loses its power meanwhile. */
+/**
+ * Records a growing cluster: Regions split under load, one store joins and receives snapshots, one is drained and one
+ * loses power.
+ */
 export async function growingRecording(seed: number): Promise<HashedRecording> {
   const settings = { 'replication.max-replicas': 3 };
   const conductor = await Conductor.start({
@@ -166,7 +169,7 @@ function members(rng: Rng): Command[][] {
   const skewed = pick(rng, FOUR);
   const cut = ofAll({ type: 'compact-log', index: null });
   return [
-    // At least one of these two stores is not already the leader.
+    // Transfer leadership to two stores in turn, because one of them may already be the leader.
     ofAll({ type: 'transfer-leader', to: 2 }),
     ofAll({ type: 'transfer-leader', to: 3 }),
     [{ type: 'skew', node: skewed, offset: 120_000, ppm: 5000 }],
@@ -190,7 +193,7 @@ function members(rng: Rng): Command[][] {
   ];
 }
 
-/** The fingerprint of every node's disk at the end of a recording, by node, and the journal's hash. */
+/** Replays a recording in Node, and returns the journal, its hash and the final fingerprint of each node's disk. */
 export async function replayInNode(recording: Recording): Promise<{
   readonly hash: string;
   readonly disks: Record<string, string>;

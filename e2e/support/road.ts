@@ -6,7 +6,7 @@ import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
 
-/** Works from any screen that links to the road, and on the road itself. */
+/** Opens the course map from any screen that links to it. Also works if the map is already open. */
 export async function openCourse(page: Page): Promise<void> {
   const road = page.locator('main.road');
   const course = page.getByRole('button', { name: 'Course', exact: true });
@@ -30,11 +30,11 @@ export async function openAudiencePage(page: Page, who: 'teachers' | 'operators'
   await page.getByRole('heading', { name: `For ${who}` }).waitFor();
 }
 
-/** The button of a stop, or the row of an item in an open sheet. */
+/** Locates a course item by its title, either on the course map or in an open list. */
 export const itemRow = (page: Page, title: string): Locator =>
   page.locator('.road-stop, .road-item').filter({ hasText: title });
 
-/** Opens a built-in lesson, challenge, story, drill or rule by clicking through the road. */
+/** Opens a built-in lesson, challenge or other course item by clicking through the course map. */
 export async function openItem(
   page: Page,
   id: string,
@@ -53,7 +53,7 @@ export async function openItem(
   await settled(page);
 }
 
-/** Returns to the user's own cluster by way of the road. */
+/** Returns to the user's own cluster through the course map. */
 export async function backToCluster(page: Page, screen: 'first' | 'bench'): Promise<void> {
   await openCourse(page);
   const name = screen === 'first' ? 'Loom' : 'Workbench';

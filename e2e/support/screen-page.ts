@@ -1,5 +1,5 @@
-// Helpers for testing the screen: they draw still pictures from records, access the live page through `window.lab`, and
-// check what every picture must satisfy.
+// Helpers for visual tests. They render static pictures from journal records, access the live page through `window.lab`,
+// and check layout and accessibility.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -111,7 +111,7 @@ const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 export async function axeFindings(page: Page, part = page.locator('html')): Promise<string[]> {
   await part.first().waitFor();
   await settled(page);
-  // While time is running, cards may still be animating on a settled page, and they overlap and fade as they move.
+  // Wait for the cards to stop moving. They overlap and fade as they move, which can happen even on a settled page.
   await page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
   return axeFindingsNow(part);
 }
@@ -137,11 +137,11 @@ const scan = (part: Locator): Promise<string[]> =>
     };
     const { dataset } = document.documentElement;
     const changeTheme = () => (dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark');
-    // These two rules look at every element, and never find anything serious.
+    // Disable two rules that scan every element but never report anything serious.
     const first = await findings({
       rules: { region: { enabled: false }, 'aria-allowed-role': { enabled: false } },
     });
-    // The other theme differs only in its colors.
+    // In the other theme, run only the color rules, because nothing else differs.
     changeTheme();
     const second = await findings({ runOnly: ['color-contrast', 'link-in-text-block'] });
     changeTheme();

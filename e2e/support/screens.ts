@@ -14,9 +14,9 @@ import { fileOf, openStopped, run } from './live-page.ts';
 export interface LocalizedPage {
   readonly page: Page;
   readonly language: string;
-  /** Translates a message into that language. */
+  /** Translates an English message into the page's language. */
   readonly say: (english: string) => string;
-  /** The names that the states have put on the page. They are the same in every language. */
+  /** Names that the test has entered, such as students' names. They are never translated. */
   readonly names: string[];
 }
 
@@ -25,7 +25,7 @@ export interface ScreenState {
   /** Opens this state, starting from the previous one in a wide window. */
   readonly open: (reader: LocalizedPage) => Promise<unknown>;
   readonly shows: string;
-  /** A menu or a dialog is meant to cover the page. Escape closes it afterward. */
+  /** Set for a menu or dialog, which is supposed to cover the page. The test closes it with Escape. */
   readonly covers?: boolean;
   /** The state is unavailable on a phone, or closes when the window shrinks to that size. */
   readonly needsDesk?: boolean;
@@ -136,7 +136,7 @@ const HOMEWORK: readonly ScreenState[] = [
   {
     name: 'the gradebook',
     async open(reader) {
-      // Of these six, one hands in a classmate's file and one puts their name on it.
+      // In this class of six, one student submits a classmate's file as is, and another submits one under their own name.
       const students = await generateClass(WEEK, { size: 6, every: 1 });
       reader.names.push(...students.map(({ name }) => name));
       await load('teachers=gradebook')(reader);
@@ -218,7 +218,7 @@ const panel = (name: string): ScreenState => ({
 
 const view = (name: string): ScreenState => ({
   name,
-  // The pseudo-language is so wide that neighboring elements cover the tabs.
+  // Dispatch the click directly, because the pseudo-locale's long labels make other elements cover the tabs.
   open: ({ page, say }) =>
     page
       .locator('.view-tabs')

@@ -1,4 +1,4 @@
-// Waits until the page reports that it has no pending work. Helpers that open a screen or click end with this.
+// Waits until the page has no pending work. Helpers call this after they click or open a screen.
 
 import type { Frame, Page } from 'playwright/test';
 import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';

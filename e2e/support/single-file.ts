@@ -43,7 +43,7 @@ const fill = (page: Driver, text: string): Promise<void> =>
       document.querySelector('input').dispatchEvent(new Event('input', { bubbles: true })))`,
   );
 
-/** Presses a button that saves a file, and returns that file's text. No driver has to manage a download this way. */
+/** Presses a save button and returns the file's text. It intercepts the blob, so drivers need not handle downloads. */
 async function savedBy(page: Driver, button: string): Promise<string> {
   await page.evaluate(`(() => {
     const create = URL.createObjectURL;

@@ -4,7 +4,10 @@ import type { BrowserContext } from 'playwright/test';
 
 const SEED = process.env['LOOM_SLOW_IMPORTS'];
 
-/** Runs in a page or a worker. Both fetch each file before importing it. (src/browser/protocol/downloads.ts) */
+/**
+ * Delays script fetches in a page or worker. That delays imports too, since each file is fetched first.
+ * (src/browser/protocol/downloads.ts)
+ */
 function delayScripts(seed: number): void {
   const MOST_MS = 400;
   const fetchNow = fetch;
@@ -22,7 +25,7 @@ export async function slowDownImports(context: BrowserContext): Promise<void> {
   if (SEED === undefined) return;
   await context.addInitScript(delayScripts, Number(SEED));
   context.on('page', (page) =>
-    // A worker may end before it gets the script.
+    // Ignore errors, because a worker may exit before the script reaches it.
     page.on('worker', (worker) => worker.evaluate(delayScripts, Number(SEED)).catch(() => {})),
   );
 }

@@ -33,7 +33,7 @@ export async function openPanel(page: Page, { press, shows }: Panel): Promise<vo
   await page.setViewportSize(SIZES[0]);
   await settled(page);
   const buttons = page.locator('.learn-parts button, .lesson-link');
-  // A real click would fail on a covered button, which is a finding and must not end the sweep.
+  // Dispatch the event directly. A real click would fail on a covered button, aborting the sweep instead of reporting it.
   for (const words of press)
     await buttons
       .filter({ hasText: RegExp(`^\\s*${words}\\s*$`) })
@@ -70,7 +70,10 @@ export async function faultsAtEverySize(
   return found;
 }
 
-/** Sweeps a rule exercise: the editor with the correct rule, then the reproduction of an unsafe one. Neither shows a cluster. */
+/**
+ * Checks the layout of a rule exercise: the editor with the correct rule, then an unsafe rule's counterexample. Neither
+ * shows a cluster.
+ */
 export async function sweepRule(page: Page, { name, answer }: Exercise): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);

@@ -23,7 +23,7 @@ export { devices, expect, type Frame, type Locator, type Page } from 'playwright
 const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
 const LASTING_IN_CONTEXT = [...LASTING, 'newCDPSession', 'grantPermissions', 'setOffline'];
 
-/** Prefetching the rest of Loom costs as much as opening it, and would hide a test that races an import. */
+/** Disables prefetching, which costs as much as loading the page and would hide races with lazy imports. */
 export const loadOnDemand = (): void => void (window.loomOnDemand = true);
 
 interface Tab {
@@ -66,7 +66,7 @@ async function clearTab({ context, page, devtools }: Tab): Promise<void> {
   const { origin } = new URL(page.url());
   await Promise.all([
     devtools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' }),
-    // Chromium keeps only 50 entries, so a full history would hide the ones that a test counts.
+    // Reset the history, because Chromium caps it at 50 entries and some tests count new entries.
     devtools.send('Page.resetNavigationHistory'),
     page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: 'no-preference' }),
     page.mouse.move(-1, -1),
@@ -89,7 +89,7 @@ async function prepareTab(
   );
 }
 
-/** Gives each test a new context, as Playwright's own `test` does, but needs no new worker and browser for that. */
+/** A fixture that gives each test a new browser context, like Playwright's `test`, but shares the worker and browser. */
 export const freshTest = base.extend<{ fewerFrames: boolean }, { tabs: Map<string, Tab> }>({
   fewerFrames: [false, { option: true }],
   context: async ({ context, serviceWorkers, fewerFrames }, give) => {

@@ -1,16 +1,16 @@
-// A short tour of the page that needs only `goto` and `evaluate`, so that every browser's driver can take it.
+// A short smoke test of the page. It uses only `goto` and `evaluate`, so it works with every browser's driver.
 
 import { expect, test } from 'playwright/test';
 import type { Driver } from './drivers.ts';
 import { eventfulRecording } from './recordings.ts';
 
-/** An expression can throw while the page loads, so errors are reported only if it never reaches the expected value. */
+/** Polls until the expression equals `value`. Errors are ignored until the timeout, because the page may still be loading. */
 export const until = (page: Driver, expression: string, value: unknown = true): Promise<void> =>
   expect
     .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
     .toBe(value);
 
-/** `mark` is gone once another document has replaced the marked one. */
+/** Waits until the cluster is running in a new document. Callers set `window.mark` on the old one before navigating. */
 export const running = (page: Driver) =>
   until(page, 'window.mark ?? window.lab.status().phase.name', 'running');
 

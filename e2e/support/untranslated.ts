@@ -1,4 +1,4 @@
-// Finds the words that a page in the pseudo-language still shows in English. That language has no Latin letters.
+// Finds untranslated text by loading the page in a pseudo-locale without Latin letters, and looking for English words.
 
 import type { JSHandle, Page, ViewportSize } from 'playwright/test';
 import { PEOPLE } from '../../src/base/people.ts';
@@ -89,7 +89,7 @@ const ALLOWED: readonly RegExp[] = [
   /(?<![a-z])[a-z](?![a-z])/gi,
 ];
 
-/** These identifiers are also everyday words, so each is allowed only where it belongs. */
+/** Identifiers that are also ordinary English words, so each is allowed only in specific elements. */
 const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   // An iterator's methods.
   [/^keys-(?:pill|step)$/, /^(?:Seek|Next)$/],
@@ -97,7 +97,7 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^locks-record$/, /^(?:primary|secondaries)$/],
   [/^field-pair$/, /^(?:term|applied|tick|tso)$/],
   [/^fact-table$/, /^(?:Up|Disconnected|Down|Offline|Tombstone)$/],
-  // The lines that a drill's console offers.
+  // The commands that the console suggests in an operator drill.
   [/^input/, /^(?:store|region|operator|scheduler|config|unsafe|join)\b/],
   // The names in a rule's expression.
   [/^rule-(?:tag|sign|handle|steps)/, /(?:index|term|null)$/],
@@ -109,7 +109,7 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^menu-item$/, /^[^a-z]+(?:west|east)$/i],
   // Each language is offered under its own name.
   [/^palette-title$/, /^[^A-Za-z]+English$/],
-  // The console line that What if changes.
+  // The console line being edited in the “What if” view.
   [/^what-if-form$/, /^\d+\. /],
   // The title of an English page of the manual, and the hash of the build.
   [/^help-page\[aria-label\]$/, /./],
@@ -131,7 +131,7 @@ export async function dataOf(page: Page): Promise<string[]> {
 /** A numeric field is an array index, as in a bank's list of accounts. */
 const DATA_FIELD = /^(?:key|value|name|from|to|start|end|prefix|zone|\d+)$/;
 
-/** Turns the pseudo-language back into English, so that a finding says which message it is in. */
+/** Decodes pseudo-locale text back into English, so that a failure shows which message is affected. */
 const readable = (text: string): string =>
   text.replace(/[\u4e20-\u4e7e]+/g, (run) => {
     const english = run.replace(/./g, (char) => String.fromCharCode(char.charCodeAt(0) - 0x4e00));

@@ -7,7 +7,7 @@ type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<R
 
 type Unlisted<T, Names> = Exclude<Field<T>, Words<Names>>;
 
-/** `T` itself. It compiles only if `Names`, separated by spaces, lists every field of `T`. */
+/** Evaluates to `T`, but compiles only if the space-separated `Names` lists every field of `T`. */
 export type AllFields<
   T extends Record<Unlisted<T, Names>, 'handled here, and listed'>,
   Names extends string,

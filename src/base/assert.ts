@@ -1,7 +1,7 @@
-// Runtime assertions. A failed assertion is a bug in Loom: it throws, the node that threw stops, and the journal
-// records `node/panicked` with the message. Refusals are values, never assertions.
+// Runtime assertions. A failed assertion is a bug in Loom: it throws, the node that threw stops, and the journal records
+// `node/panicked` with the message. Expected failures are returned as values instead.
 
-/** A bug found at run time. */
+/** The error thrown when an assertion fails. */
 export class AssertionFailed extends Error {
   override readonly name = 'AssertionFailed';
 }

@@ -1,4 +1,4 @@
-// A table with an entry for each member of a union. A member without an entry does not compile.
+// Dispatches on a union's `type` field through a table of handlers. A missing handler is a compile error.
 
 type Typed = { readonly type: string };
 
@@ -9,7 +9,7 @@ export type ByType<Union extends Typed, Result, Rest extends readonly unknown[] 
   ) => Result;
 };
 
-/** Calls the entry for the value's type. The cast is needed because the compiler cannot match the two. */
+/** Calls the handler for the value's type. The cast is needed because TypeScript cannot correlate handler and value. */
 export const byType = <Union extends Typed, Result, Rest extends readonly unknown[]>(
   table: ByType<Union, Result, Rest>,
   of: Union,

@@ -102,5 +102,5 @@ export const isInRange = (key: Bytes, range: BytesRange): boolean =>
 /** Copies the string into new memory. V8 compares a slice of a longer string much more slowly, and keeps that string alive. */
 export const detached = (bytes: Bytes): Bytes => [bytes.slice(0, 1), bytes.slice(1)].join('');
 
-/** The order of keys on a disk. Unlike `localeCompare`, it is the same everywhere. */
+/** Compares keys bytewise, as they are ordered on disk. Unlike `localeCompare`, this does not depend on the locale. */
 export const compareBytes = (a: Bytes, b: Bytes): number => (a < b ? -1 : a > b ? 1 : 0);

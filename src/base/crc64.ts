@@ -1,5 +1,5 @@
-// The 64-bit CRC of xz, which Go calls ECMA and TiKV uses for checksums. It works on two 32-bit halves, because a
-// bigint for each byte would be slow.
+// Computes the CRC-64 that TiKV uses for checksums (the xz variant, which Go calls ECMA). It works on two 32-bit halves,
+// because bigint arithmetic on every byte would be slow.
 
 import type { Bytes } from './bytes.ts';
 

@@ -1,6 +1,6 @@
-// Evaluates an expression tree against a vocabulary, within a budget of steps. Missing values are null, and so are
-// members of null and arithmetic with null. A condition about something that does not exist yet is therefore simply not
-// met.
+// Evaluates an expression tree within a step budget, looking up names and functions in a `Vocabulary`. Missing values are
+// null, and null propagates through member access and arithmetic, so a condition about something that does not exist yet
+// is simply not met.
 
 import { assertNever } from './assert.ts';
 import {
@@ -22,8 +22,8 @@ import type { Mistake, ValueKind, ExpectedArgument } from './expression-mistake.
 /** The step limit for one evaluation. Visiting a node costs one step. */
 export const BUDGET = 10_000;
 /**
- * The step limit for testing one value with a closed predicate. Each value is tested only once, so these steps are
- * charged at a discount.
+ * The step limit for testing one value with a closed predicate (one that depends only on its parameter). Each value is
+ * tested only once, so these steps are charged at a discount.
  */
 const BUDGET_ALONE = 200;
 const COST_ALONE = 1 / 1000;
@@ -32,7 +32,7 @@ const PER_STEP = 100;
 /** The maximum length of a string that an expression can build, which stops repeated doubling. */
 const LONGEST_TEXT = 100_000;
 
-/** What `join` writes for an item that is neither text nor a number. It is a value of the language, not a sentence. */
+/** The placeholders that `join` writes for items other than strings and numbers. They are values, not UI messages. */
 const JOINED: Readonly<Partial<Record<ValueKind, string>>> = {
   nothing: 'nothing',
   list: 'a list',

@@ -45,7 +45,7 @@ type SyntaxMistake =
       readonly name: string;
       readonly min: number;
       readonly max: number;
-      /** Null for a method. */
+      /** The call signature to show in the message, or null for a method. */
       readonly usage: string | null;
     }
   | { readonly type: 'value-called'; readonly name: string }
@@ -69,10 +69,10 @@ type EvaluationMistake =
   | { readonly type: 'unknown-function'; readonly name: string }
   | { readonly type: 'not-a-list'; readonly method: string; readonly found: ValueKind }
   | { readonly type: 'wrong-argument'; readonly wanted: ExpectedArgument }
-  /** A function of the vocabulary refused its arguments, in its own words. */
+  /** A vocabulary function rejected its arguments and supplied its own error message. */
   | { readonly type: 'refused-arguments'; readonly sentence: string };
 
-/** The type of a part of a written rule. */
+/** The type of a subexpression in a user-written rule. */
 export type RuleType = 'number' | 'number or null' | 'boolean' | 'text' | 'null';
 
 /** A position in a user-written rule that requires a boolean. */

@@ -1,5 +1,5 @@
-// Parses an expression. Every error that can be found without running it is reported here, with its position:
-// an unknown name, a wrong number of arguments, an assignment, or a function in a place that takes none.
+// Parses an expression, and reports the position of any error that can be found without running it: an unknown name, a
+// wrong number of arguments, an assignment, or a misplaced arrow function.
 
 import { closestWord } from './closest-word.ts';
 import {
@@ -27,7 +27,7 @@ const MAX_DEPTH = 100;
 /** Memoized, because the runs of an experiment parse the same few expressions repeatedly. */
 const tokensOf = memoizeByText(readTokens);
 
-/** Parses `text` over the names of `vocabulary`. */
+/** Parses `text`, accepting only the names and functions in `vocabulary`. */
 export function parseExpression(text: string, vocabulary: Vocabulary): ParseResult {
   if (text.length > MAX_EXPRESSION_LENGTH) {
     const mistake: Mistake = { type: 'too-long', limit: MAX_EXPRESSION_LENGTH };
@@ -234,7 +234,7 @@ class Parser {
     if (this.#isSign('(')) return this.#call(token);
     const depth = this.#arrows.findLastIndex((arrow) => arrow.parameter === text);
     if (depth >= 0) {
-      // Using an outer parameter means that the arrow functions nested inside it are no longer closed.
+      // Arrow functions nested inside the one that declares this parameter now capture it, so they are not closed.
       for (const arrow of this.#arrows.slice(depth + 1)) arrow.closed = false;
       return { type: 'name', name: text, from, to };
     }
@@ -285,7 +285,7 @@ class Parser {
     return this.#expression();
   }
 
-  /** `at` is the position of its parameter, and `tokens` is how many tokens precede its body. */
+  /** Parses an arrow function. `at` is the parameter's token index, and `tokens` is the token count before the body. */
   #arrow(at: number, tokens: number): ArrowExpression {
     const name = this.#tokens[at] as ExpressionToken;
     this.#next += tokens;

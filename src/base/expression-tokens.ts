@@ -111,7 +111,7 @@ function nextToken(
   if (word !== null) {
     const place = { from, to: from + word.length };
     const typed = text.slice(from, place.to);
-    // Scenes and rules replace names in the text itself, so a name must be spelled exactly.
+    // Reject full-width letters in a name, because other code substitutes names in the original text by exact match.
     return typed === word
       ? { type: 'word', text: word, ...place }
       : { ...place, mistake: { type: 'wrong-sign', written: typed, meant: word } };
@@ -137,7 +137,7 @@ function nextToken(
   return { from, to, mistake: { type: 'foreign-text', text: rest } };
 }
 
-/** Reads a string in curly quotes. Quotes around the whole expression are an error: they were meant for YAML or a shell. */
+/** Reads a string in curly quotes. Quotes around the whole expression, left over from YAML or a shell, are an error. */
 function curly(text: string, from: number): ExpressionToken | ExpressionProblem {
   const [all = '', single, double] =
     /^(?:[‘’‚](.*?)[‘’'](?!\p{L})|[“”„](.*?)[“”"])/u.exec(text.slice(from)) ?? [];

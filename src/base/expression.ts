@@ -1,6 +1,6 @@
-// The expression language of conditions and goals: a subset of JavaScript expressions, with its own syntax tree and
-// interpreter. An expression cannot loop forever, call anything outside the vocabulary, or change anything, so it is
-// safe to take from untrusted sources.
+// Defines the expression language for conditions and goals, a subset of JavaScript with its own syntax tree and
+// interpreter. An expression cannot loop forever, modify anything, or call anything but the functions supplied in a
+// `Vocabulary`, so untrusted expressions are safe to run.
 
 import type { Mistake } from './expression-mistake.ts';
 
@@ -118,7 +118,7 @@ export interface VocabularyFunction {
   readonly max: number;
   /** Throws `BadArgument` if the arguments are invalid. */
   call(args: readonly CallArgument[]): Value;
-  /** Suggests what the first argument may have been meant to be, when the call's result is falsy. */
+  /** Suggests a correction for the first argument when the call returns a falsy value. */
   readonly instead?: (given: Value) => { readonly text: string; readonly value: string } | null;
 }
 

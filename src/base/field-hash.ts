@@ -1,5 +1,5 @@
-// Hashes plain data to 31 bits, for the journal's fingerprint. An object's hash is built from the sum of its fields, so
-// their order does not matter, and code that knows the fields can add them up without looking up their names.
+// Hashes plain data to 31 bits, for the fingerprint of the event journal. An object's hash is based on the sum of its
+// fields' hashes, so field order does not matter, and code that knows the fields can skip looking up their names.
 
 import { unitAt } from './hash.ts';
 
@@ -49,7 +49,7 @@ export const ofText = (value: string): FieldHash => {
   return mix(TEXT, sum);
 };
 
-/** The size of the cache of recent names, which is indexed by length and two letters. This is faster than a Map. */
+/** The number of slots in the name cache. Indexing by a name's length and two of its letters is faster than a Map. */
 const SLOTS = 2048;
 const names = Array.from({ length: SLOTS }, () => '');
 const sums = new Int32Array(SLOTS).fill(ofText(''));

@@ -60,7 +60,7 @@ export function parseCheckedRule(text: string): FlatRule {
   return { text, expression: parsed.expression };
 }
 
-/** Returns the rule's yes-or-no answer for these facts. */
+/** Evaluates the rule against the given input values. */
 export const evaluateRule = (rule: FlatRule, facts: Facts): boolean =>
   isTrue(evaluatePart(rule.expression, facts));
 
@@ -169,7 +169,7 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
     case '||': {
       const a = typeOf(left, types);
       const b = typeOf(right, types);
-      // As in JavaScript, `term - myTerm || index - myIndex` is the first difference that is not 0.
+      // Allow numeric operands, so that `term - myTerm || index - myIndex` gives the first nonzero difference.
       if (isNumeric(a) && isNumeric(b)) return commonType(node, a, b);
       checkSide(left, a, operator);
       return checkSide(right, b, operator);

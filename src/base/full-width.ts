@@ -15,7 +15,7 @@ const FULL_WIDTH = /[！-～。、《》【】￥]/g;
 /** The offset from an ASCII character to its full-width form. */
 const SHIFT = 0xfee0;
 
-/** The result has the same length, so positions in the text remain valid. */
+/** Converts full-width characters to ASCII. The length is unchanged, so positions in the text remain valid. */
 export const toHalfWidth = (text: string): string =>
   text.replace(
     FULL_WIDTH,

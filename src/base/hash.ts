@@ -5,7 +5,7 @@
 
 const { imul } = Math;
 
-/** The running state of a hash. It is plain data, so that it can be saved with the conductor. */
+/** The running state of a hash. It is plain data, so that it can be saved with the rest of the simulation state. */
 export interface Hash {
   a: number;
   b: number;
@@ -42,7 +42,7 @@ export function hashWords(hash: Hash, words: Int32Array): void {
   hash.b = b;
 }
 
-/** V8 has many string representations. Once a loop has seen several, `value.charCodeAt` does a method lookup per character. */
+/** A faster `value.charCodeAt(i)`, which V8 looks up on every call once it has seen several string representations. */
 export const unitAt = (value: string, i: number): number =>
   String.prototype.charCodeAt.call(value, i);
 
@@ -97,7 +97,7 @@ export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
   }
 }
 
-/** Starts the hash of a list of `length` items with those in `head`. The caller adds the rest with `hashPlain`. */
+/** Starts hashing a list of `length` items, beginning with `head`. The caller adds the rest with `hashPlain`. */
 export function hashOfHead(length: number, head: readonly unknown[]): Readonly<Hash> {
   const hash = newHash();
   hashWord(hash, TAG.list);
@@ -121,9 +121,9 @@ function sortedKeys(fields: Record<string, unknown>): string[] {
   return keys;
 }
 
-/** Sixteen hexadecimal digits. */
+/** Formats the hash as sixteen hexadecimal digits. */
 export function hashDigits(hash: Hash): string {
-  // Half a lane is a small integer, which JavaScript engines convert to a string much faster.
+  // Format 16 bits at a time, because JavaScript engines convert small integers to strings much faster.
   const hex = (half: number): string => (half & 0xffff).toString(16).padStart(4, '0');
   return hex(hash.a >> 16) + hex(hash.a) + hex(hash.b >> 16) + hex(hash.b);
 }

@@ -1,5 +1,5 @@
-// A priority queue, earliest first. The caller's comparison orders items of the same instant and never reports a tie,
-// so the order of insertion cannot matter.
+// A priority queue ordered by time, earliest first. The caller supplies a tie-breaker that fully orders simultaneous
+// items, so insertion order never matters.
 
 import { newList } from './lists.ts';
 

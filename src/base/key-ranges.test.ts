@@ -1,4 +1,4 @@
-// Range deletes from a Map, with and without its index.
+// Tests deleting key ranges from a Map, with and without an index.
 
 import { expect, test } from 'vitest';
 import { deleteKey, deleteKeyRange, setKey } from './key-ranges.ts';

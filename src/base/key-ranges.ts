@@ -3,7 +3,7 @@
 
 import { SortedMap } from './sorted-map.ts';
 
-/** A smaller map is cheaper to scan than to index. */
+/** The size at which a map gets an index. Smaller maps are cheaper to scan. */
 const INDEXED_FROM = 256;
 
 const indexes = new WeakMap<object, SortedMap<null>>();
@@ -18,7 +18,7 @@ export function deleteKey(map: Map<string, unknown>, key: string): void {
   if (map.delete(key)) indexes.get(map)?.delete(key);
 }
 
-/** The keys with `from` ≤ key < `to`. Null means no end. */
+/** Returns the keys with `from` ≤ key < `to`. A null `to` means no upper bound. */
 export function keysInRange(map: Map<string, unknown>, from: string, to: string | null): string[] {
   if (map.size >= INDEXED_FROM && !indexes.has(map))
     indexes.set(map, SortedMap.of([...map.keys()].map((key) => [key, null])));

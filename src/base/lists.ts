@@ -1,9 +1,9 @@
-// Lists that nearly always hold at most one item. They avoid an array's first `push`, which allocates room for
-// seventeen.
+// Fast helpers for lists that nearly always hold at most one item. They avoid an array's first `push`, which allocates
+// room for seventeen items.
 
 /**
- * The shared empty list. It is not a frozen array, which makes JavaScript engines take a slower path, nor `[]`, which
- * they treat as a list of numbers.
+ * The shared empty list. JavaScript engines are slower with frozen arrays and treat `[]` as an array of numbers, so
+ * neither is used.
  */
 export const NONE: readonly never[] = [null].slice(1) as never[];
 

@@ -1,4 +1,4 @@
-// The first names that Loom uses as sample keys. A name cannot be mistaken for a word in a sentence or a log entry.
+// The first names that Loom uses as sample keys. Names are easy to tell from ordinary words in sentences and logs.
 
 /** Sorted in key order. Recordings of `load names` replay with this list, so it must never change. */
 export const PEOPLE: readonly string[] = `

@@ -7,10 +7,10 @@ export interface Phrase {
   readonly values: Readonly<Record<string, string | number | Phrase>>;
 }
 
-/** Tells apart two messages with the same English, as in `Split (context: noun)`. It is never shown. */
+/** Matches the hidden suffix that distinguishes messages with the same English text, as in `Split (context: noun)`. */
 export const CONTEXT = / \(context: [^()]+\)$/;
 
-/** The message extractor collects the first argument, so it must be a string literal. */
+/** Creates a phrase. `message` must be a string literal, so that the message extractor can find it. */
 export const phrase = (message: string, values: Phrase['values'] = {}): Phrase => ({
   message,
   values,

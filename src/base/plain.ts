@@ -41,7 +41,7 @@ export const withFields = <Base extends object, Fields extends object>(
   fields: Fields,
 ): Base & Fields => Object.assign({}, base, fields);
 
-/** Freezes a value recursively. One test host does this to everything that a node outputs. */
+/** Freezes a value recursively. A test host freezes all node output this way, to catch later mutation. */
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== 'object' || Object.isFrozen(value)) return value;
   Object.freeze(value);

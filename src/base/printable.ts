@@ -4,7 +4,7 @@ import { bytesOf, bytesOfHex, hexOf, textOf, type Bytes } from './bytes.ts';
 
 /** These characters would control a terminal, break the line, or reorder the text around them. */
 const CONTROLS = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
-/** A backslash that would look like an escape, and the bytes that `textOf` can mistake for the start of a character. */
+/** Matches a backslash that would look like an escape, and bytes that `textOf` could mistake for a UTF-8 lead byte. */
 const AMBIGUOUS = /\\(?=x[0-9a-fA-F]{2})|[\xf8-\xff]/g;
 /** An escape sequence or a surrogate pair. */
 const INSEPARABLE = /\\x[0-9a-f]{2}|\\u[0-9a-f]{4}|[\ud800-\udbff][\udc00-\udfff]/g;
@@ -12,7 +12,7 @@ const LONGEST_ESCAPE = 6;
 
 const escaped = (bytes: Bytes): string => hexOf(bytes).replace(/../g, '\\x$&');
 
-/** A key or a value as text. `bytesOfPrintable` reads it back, so no two keys get the same text. */
+/** Formats a key or value for display. `bytesOfPrintable` reverses this, so distinct keys never get the same text. */
 export const printable = (bytes: Bytes): string =>
   escapeControls(textOf(bytes.replace(AMBIGUOUS, escaped)));
 
@@ -23,7 +23,7 @@ export const escapeControls = (text: string): string =>
 export const bytesOfPrintable = (text: string): Bytes =>
   bytesOf(text).replace(/\\x([0-9a-fA-F]{2})/g, (_, hex: string) => bytesOfHex(hex)!);
 
-/** The nearest places before and after `at` where the text can be cut. Both are `at` if it can be cut there. */
+/** Finds the nearest positions around `at` where a cut would not split an escape or a surrogate pair. */
 export function cutsAround(text: string, at: number): { before: number; after: number } {
   const from = Math.max(0, at - LONGEST_ESCAPE);
   for (const found of text.slice(from, at + LONGEST_ESCAPE).matchAll(INSEPARABLE)) {

@@ -9,7 +9,7 @@ export interface Rng {
   d: number;
 }
 
-/** A stream for `owner` under `seed`. The same pair gives the same stream in every host. */
+/** Creates a random stream for `owner`. The same seed and owner give the same stream on every platform. */
 export function newRng(seed: number, owner: string): Rng {
   let h1 = 0x9e3779b9 ^ seed;
   let h2 = 0x243f6a88 ^ Math.floor(seed / 4294967296);
@@ -34,7 +34,7 @@ export class RngStreams {
     this.#seed = seed;
   }
 
-  /** A new stream for `owner`. */
+  /** Creates and registers a stream for `owner`. */
   open(owner: string): Rng {
     const rng = newRng(this.#seed, owner);
     this.#byOwner.set(owner, rng);

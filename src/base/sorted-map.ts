@@ -41,7 +41,7 @@ export class SortedMap<V> {
     return this.#tree.valuesArray();
   }
 
-  /** An independent map with the same entries, in O(1); either may change afterwards. */
+  /** Returns an independent copy in O(1). Either map can be modified afterwards. */
   snapshot(): SortedMap<V> {
     return new SortedMap(this.#tree.clone());
   }

@@ -1,6 +1,6 @@
 // Helpers for sorting lists and for binary search.
 
-/** Counts the elements that satisfy `holds`. They must all come before the others. */
+/** Counts the leading elements that satisfy `holds`, by binary search. No later element may satisfy it. */
 export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): number {
   let low = 0;
   let high = list.length;
@@ -12,7 +12,7 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
   return low;
 }
 
-/** The nearest rank is used, so every quantile is one of the values. Null if there are none. */
+/** Returns a percentile by the nearest-rank method, or null if the list is empty. */
 export const quantile = (sorted: readonly number[], percent: number): number | null =>
   sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
 

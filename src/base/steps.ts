@@ -1,7 +1,7 @@
 // Represents a long computation as a generator that yields its progress, so a caller can run it all at once or pause
 // between steps.
 
-/** Each number counts the keys, rows or operations that were handled since the last one. */
+/** Each yielded number is the count of keys, rows or operations processed since the previous yield. */
 export type Steps<Result> = Generator<number, Result, void>;
 
 export function finishSteps<Result>(steps: Steps<Result>): Result {

@@ -4,7 +4,7 @@
 type JobTable = Readonly<Record<string, (job: never) => unknown>>;
 
 export interface Pool<Jobs extends JobTable> {
-  /** This many jobs run at once, and the others wait in order. */
+  /** The maximum number of concurrent jobs. Further jobs are queued. */
   readonly size: number;
   work<Kind extends keyof Jobs & string>(
     kind: Kind,
@@ -28,7 +28,7 @@ export const thisThread = <Jobs extends JobTable>(jobs: Jobs): ThreadPool<Jobs> 
     end: () => undefined,
   }));
 
-/** A job that `cancel` has ended is rejected with this error. */
+/** The error with which `cancel` rejects unfinished jobs. */
 export class Canceled extends Error {
   override readonly name = 'Canceled';
 }
@@ -67,13 +67,13 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
   warm(): void {
     while (this.#idle.length + this.#busy.size < this.size) {
       const thread = this.#start();
-      // A thread that cannot start fails the first job that it gets.
+      // Ignore a startup failure here. It is reported when the thread is given its first job.
       thread.catch(() => undefined);
       this.#idle.push(thread);
     }
   }
 
-  /** Rejects every open job, and ends the threads that were working on one. */
+  /** Rejects all unfinished jobs and terminates the busy threads. */
   cancel(): void {
     for (const order of [...this.#waiting.splice(0), ...this.#busy.keys()])
       order.reject(new Canceled());
@@ -81,7 +81,7 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
     this.#busy.clear();
   }
 
-  /** Ends the idle threads too. A later job starts a new one. */
+  /** Cancels all jobs and terminates all threads. A later job starts a new thread. */
   end(): void {
     this.cancel();
     for (const thread of this.#idle.splice(0)) endThread(thread);

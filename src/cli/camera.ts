@@ -1,5 +1,5 @@
-// Captures the frames of a `loom film` recording: one by one if the demo is exact, and otherwise whenever the browser
-// draws.
+// Captures the frames of a `loom film` video. An exact demo (one whose script controls time) is captured frame by frame,
+// and any other whenever the browser paints.
 
 import type { CDPSession } from 'playwright';
 import type { DemoStage } from '../package/stage.ts';
@@ -10,7 +10,7 @@ import type { TerminalProgress } from './progress.ts';
 
 const QUALITY = 90;
 
-/** Measures an exact film without taking pictures. */
+/** Measures a film's length by counting frames, without capturing them. Used by `--dry-run`. */
 export class Stopwatch extends Take {
   #frames = 0;
 
@@ -36,7 +36,7 @@ export class Camera extends Take {
   readonly #size: FilmSize;
   readonly #progress: TerminalProgress;
   #stage: DemoStage | null = null;
-  /** Set only for an exact film. */
+  /** The DevTools session, set only when capturing frame by frame. */
   #devtools: CDPSession | null = null;
   #isSkipping = false;
   #skippedMs = 0;
@@ -72,7 +72,7 @@ export class Camera extends Take {
   override async frame(stage: DemoStage): Promise<void> {
     if (this.#devtools === null) return super.frame(stage);
     await stage.remote('drawFrame', FRAME_MS);
-    // Playwright's own screenshot prepares the page again each time, which is too slow for a thousand frames.
+    // Capture through DevTools, because Playwright's screenshot has too much overhead for a thousand frames.
     const window = stage.page.viewportSize() ?? this.#size;
     const { data } = await this.#devtools.send('Page.captureScreenshot', {
       format: 'jpeg',
@@ -84,12 +84,12 @@ export class Camera extends Take {
 
   override async hold(stage: DemoStage, ms: number): Promise<void> {
     if (!stage.look.exact) {
-      // The browser drops pictures that follow each other closely, and a still page sends no later one.
+      // Take a screenshot now, because the screencast may have dropped the last frame and a static page sends no more.
       await this.#shoot(stage);
       return super.hold(stage, ms);
     }
     for (let frame = 0; frame < Math.round(ms / FRAME_MS); frame++) {
-      // Once three frames in a row are equal, everything has come to rest.
+      // After three identical frames the page is static, so repeat the last frame instead of capturing it again.
       const [first, ...others] = frame < 3 ? [] : this.pictures.slice(-3);
       if (first && others.every(({ data }) => data === first.data)) this.#keep(first.data);
       else await this.frame(stage);
@@ -97,7 +97,7 @@ export class Camera extends Take {
     return undefined;
   }
 
-  /** An animation takes its start time from its first frame, so it needs two. */
+  /** Runs all animations to their end. This takes two frames, because the first only sets their start time. */
   override async finishMotion(stage: DemoStage): Promise<void> {
     await stage.remote('drawFrame', MOTION_MS);
     await stage.remote('drawFrame', MOTION_MS);
@@ -115,7 +115,7 @@ export class Camera extends Take {
     }
   }
 
-  /** Takes the last picture, and returns the stage that it shows. */
+  /** Captures the final frame, and returns the page that was filmed. */
   async end(): Promise<DemoStage> {
     const stage = this.#stage;
     if (stage === null)
@@ -132,7 +132,7 @@ export class Camera extends Take {
     this.#keep(await page.screenshot({ type: 'jpeg', quality: QUALITY }));
   }
 
-  /** Equal pictures share their memory. */
+  /** Appends a frame. Identical consecutive frames share one buffer to save memory. */
   #keep(data: Buffer): void {
     if (this.#isSkipping) return;
     const last = this.pictures.at(-1)?.data;

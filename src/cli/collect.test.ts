@@ -1,4 +1,4 @@
-// Tests that no student is dropped: each submission in a folder gets a row with the right name and reason.
+// Tests that grading drops no student: each submission in a folder gets a row with the right name and reason.
 
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -61,7 +61,7 @@ test('a folder with copies, a form, a mail and things that are no runs', async (
       /^vic: Cannot be read: This file cannot be read/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
-  // A student's own second hand-in is not a copy, but the same name from elsewhere may be.
+  // A student's own resubmission is not flagged as a copy, but one under the same name from another source may be.
   expect(rows[1]?.[6]).toBe('Tom Roy, Mia Park (again.txt), =1+1 and Pat');
   expect(listCsv(book)).toMatch(/^name,.*,note,file\r\n/);
   expect(listSpreadsheet(book)).toMatch(

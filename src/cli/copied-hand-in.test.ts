@@ -1,4 +1,4 @@
-// Bo's Moodle folder holds a link that Ann signed. Every table calls it a copy.
+// Tests that every gradebook export flags a copy when one student's Moodle folder holds a link signed by another.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -77,7 +77,7 @@ beforeAll(async () => {
   zoe = read.work;
 });
 
-/** Shared, so that the week's lesson is played only once for all tests. */
+/** One grader for all tests, so that the assignment's lesson is played only once. */
 const weekMarker = markerOf(week);
 
 const marked = (
@@ -169,7 +169,7 @@ test('a challenge that is won before the solution’s last line counts as solved
 
 test('a built-in challenge that fails with some seeds needs a fixed one, whatever the sample says', async () => {
   const unlucky = { 'lose-a-write': 'student 5', 'read-old': 'student 3' };
-  // The last one fails with the seed of `student 56`, which takes seconds to show.
+  // `full-disk` is not played here, because its failure with the seed of `student 56` takes seconds to reproduce.
   expect(LIBRARY.needFixedSeed).toEqual([...Object.keys(unlucky), 'full-disk']);
   for (const [challenge, name] of Object.entries(unlucky)) {
     const task = challengeOf(assignmentWith([{ challenge }]));

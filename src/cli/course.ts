@@ -54,7 +54,7 @@ function textOf(file: string, max?: number, decode?: Decode): string {
 
 const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
 
-/** A pipe can be read only once, so only regular files are inspected. */
+/** Checks whether `name` is an assignment file or a built-in class plan. Pipes are skipped, as they can be read only once. */
 export function isAssignment(name: string): boolean {
   if (!isFile(name)) return meetingNamed(name) !== undefined;
   try {
@@ -65,11 +65,11 @@ export function isAssignment(name: string): boolean {
   }
 }
 
-/** A file takes precedence over a plan with the same name. */
+/** Looks up a built-in class plan, unless a file has the same name. */
 const planNamed = (name: string): Meeting | undefined =>
   isFile(name) ? undefined : meetingNamed(name);
 
-/** Reads an assignment's file, or takes the current revision of the plan with that name. */
+/** Loads an assignment from a file, or from the current revision of the built-in class plan with that name. */
 export function assignmentIn(file: string): Assignment {
   const meeting = planNamed(file);
   if (meeting !== undefined) return assignmentOf(meeting);
@@ -130,7 +130,7 @@ export async function checkTasks(
   );
 }
 
-/** `loom check`, for assignments and scenes in any mix. */
+/** Implements `loom check` for any mix of assignments, lessons and challenges. */
 export async function checkAny(names: readonly string[]): Promise<void> {
   const files = names.filter(isAssignment);
   const others = names.filter((name) => !files.includes(name));
@@ -195,7 +195,7 @@ export async function writeScorm(args: readonly string[]): Promise<void> {
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }
 
-/** Only the grades are kept, so a class takes little memory beyond its archive. */
+/** Grades all submissions under `place`. Only the grades are kept, so that a large class needs little memory. */
 export async function gradeClass(
   assignment: Assignment,
   place: string,
@@ -238,7 +238,7 @@ const LIST_USAGE =
 const GRADEBOOK_USAGE =
   'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--names COLUMNS] [--headings yes|no] [--return FILE] [--into COLUMN] [--out-of NUMBER] [--replace]';
 
-/** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
+/** Implements `loom grade`. For a single challenge without a roster, it lists the runs instead of building a gradebook. */
 export async function gradeAnything(args: string[]): Promise<void> {
   const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
   const [name = '', place = '', more] = loose.positionals;
@@ -258,7 +258,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
   const fill =
     back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
-  // A file may be an edited plan, so only a plan's name brings in the plan's earlier revisions.
+  // Accept earlier revisions only for a built-in class plan, because a file may be an edited copy of one.
   const earlier = planNamed(name) === undefined ? [] : plannedRevisions(name).slice(0, -1);
   const book = await gradeClass(assignment, place, roster.students, {
     given: give.map(String),
@@ -279,7 +279,7 @@ const save = (file: string, table: string): Promise<void> =>
 
 function checkOutputs(flags: GradeFlags, isList: boolean): void {
   const { out, roster, return: back } = flags;
-  // The two tables were released with different exit codes for this mistake.
+  // The exit code differs between the two kinds of table, for compatibility with earlier releases.
   for (const file of [out, back])
     if (file !== undefined && !existsSync(dirname(file)))
       throw new ExitError(

@@ -1,4 +1,4 @@
-// Prints the immediate effects of a script's commands as they happen, below the line that made time pass.
+// Prints the immediate effects of a script's commands as they happen, below the script line that advanced time.
 
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
@@ -24,7 +24,7 @@ export class EffectPrinter {
   readonly #numbers = new RecordNumbers();
   #open: TrackedCommand[] = [];
 
-  /** Call this before the lab folds the record, because lines describe the world before it. */
+  /** Call this before the record is applied to the cluster state, because event lines describe the state before the event. */
   take({ world }: ClusterLab, record: JournalRecord): void {
     this.#numbers.take(record);
     listRecord(this.#list, world, record);

@@ -54,7 +54,7 @@ export async function orExit<T>(work: () => T | Promise<T>, what?: string): Prom
   }
 }
 
-/** A refusal may quote an author's text, so no control character reaches the terminal. */
+/** Exits if reading failed. The message may quote untrusted text, so its control characters are escaped. */
 export function orRefuse<Found>(place: string, read: Read<Found>): Found {
   if (!read.ok) throw new ExitError(2, safeLines(`${place}: ${read.reason}`));
   return read;

@@ -10,7 +10,7 @@ const folder = mkdtempSync(join(tmpdir(), 'loom-experiment-'));
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Only the bundled program starts threads, so it runs in a process of its own. */
+/** Runs the CLI in a child process, because only the bundled program can start worker threads. */
 async function loom(...args: string[]): Promise<{ stdout: string }> {
   const entry = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts'];
   const cwd = new URL('../..', import.meta.url);

@@ -1,4 +1,4 @@
-// `loom experiment`: runs an experiment on every core, and prints one line for each point.
+// Implements `loom experiment`, which runs an experiment on all cores and prints one line per parameter combination.
 
 import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
@@ -133,7 +133,7 @@ function printResults(experiment: Experiment, runs: readonly ExperimentRun[]): v
     title,
     ...paragraphs.map(textOfParts),
   ];
-  // Use ordinary spaces: a terminal does not wrap at spaces anyway, and a search for `156 ms` should match.
+  // Replace non-breaking spaces, which a terminal does not need, so that a search for `156 ms` matches.
   say(lines.join('\n').replaceAll('\u00A0', ' '));
 }
 
@@ -176,9 +176,9 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
   if (!run.ok) throw new ExitError(1, failureWords(experiment, run));
 }
 
-/** This is the part of `loom check` for experiments. It returns null if the name means something else. */
+/** Implements `loom check` for an experiment. Returns null if `name` is not an experiment. */
 export async function experimentChecks(name: string): Promise<SceneFinding[] | null> {
-  // Standard input can be read only once, and may hold a scene.
+  // Leave standard input unread, because it can be read only once and may contain a lesson.
   const file = name === '-' ? null : readAuthored(name);
   const isExperiment =
     file?.ok === true ? isExperimentText(file.text) : EXPERIMENT_IDS.includes(name);

@@ -14,7 +14,7 @@ export function runFfmpeg(
   return { log: run.stderr ?? '', failure: failureOf(run) };
 }
 
-/** The error code is not reliable: a broken program may give ENOENT, and an unreadable folder on the path gives EACCES. */
+/** Searches PATH, because spawn errors mislead: a broken ffmpeg can give ENOENT, and an unreadable directory EACCES. */
 const hasFfmpeg = (): boolean =>
   (process.env['PATH'] ?? '')
     .split(delimiter)

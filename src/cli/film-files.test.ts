@@ -48,7 +48,7 @@ test('a subtitle ends at the next title, and a new take replaces only the pictur
   expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
 });
 
-// The fake ffmpeg is a shell script.
+// Skipped on Windows, because the fake ffmpeg is a shell script.
 test.skipIf(process.platform === 'win32')('a failed ffmpeg is an error, and spoils nothing', () => {
   const { folder, pictures, footage, output } = studio();
   const video = join(folder, 'talk.mp4');

@@ -1,4 +1,4 @@
-// Writes a film: its pictures, chapters and subtitles, and a video or a GIF if ffmpeg is installed.
+// Writes the output of `loom film`: frames, chapters and subtitles, plus a video or GIF if ffmpeg is installed.
 
 import { mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ export interface CapturedPicture {
 export interface Footage extends Pick<Demo, 'chapters' | 'captions'> {
   readonly pictures: readonly CapturedPicture[];
   readonly length: number;
-  /** Whether there is one picture for each frame. */
+  /** Whether the film was captured frame by frame, at a fixed rate. */
   readonly isExact: boolean;
 }
 
@@ -36,7 +36,7 @@ export interface FilmOutput {
   readonly keepsPictures: boolean;
 }
 
-/** Returns a message for the user. If no video is produced, the pictures are always kept. */
+/** Saves the film and returns a message for the user. If no video is produced, the captured frames are always kept. */
 export function saveFilm(footage: Footage, output: FilmOutput): string {
   const { pictures, length, isExact } = footage;
   const { to, format } = output;
@@ -48,12 +48,12 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
     writeFileSync(join(folder, name), data);
     return [`file ${name}`, `duration ${((pictures[i + 1]?.at ?? length) - at) / 1000}`];
   });
-  // ffmpeg ignores the duration of the last file.
+  // Repeat the last file, because ffmpeg ignores the duration of the list's final entry.
   list.push(list.at(-2) ?? '');
   writeFileSync(join(folder, 'list.txt'), `${list.join('\n')}\n`);
   writeFileSync(join(folder, 'chapters.txt'), chapterMarks(footage));
   writeFileSync(`${to}.vtt`, subtitles(footage));
-  // ffmpeg rounds the list's times to a 25th of a second, which would make an exact film stutter.
+  // Pass fixed-rate frames as an image sequence, because ffmpeg rounds list times to 1/25 s, which would cause stutter.
   const frames = isExact
     ? ['-framerate', `${FRAMES_PER_SECOND}`, '-i', '%05d.jpg']
     : ['-f', 'concat', '-i', 'list.txt'];
@@ -87,7 +87,7 @@ function removeOwnFiles(folder: string): void {
     if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt)$/.test(name)) rmSync(join(folder, name));
 }
 
-/** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */
+/** Builds ffmpeg's filter chain. A GIF stores only changed pixels, so few colors and no dithering keep it small. */
 function filtersOf({ format, size, cropsBand }: FilmOutput, isExact: boolean): string {
   const picture = cropsBand
     ? `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`
@@ -105,7 +105,7 @@ function chapterMarks({ chapters, length }: Footage): string {
   return `;FFMETADATA1\n${marks.join('')}`;
 }
 
-/** A subtitle lasts as long as its caption: until the next caption or title. */
+/** Formats the captions as WebVTT subtitles. Each lasts until the next caption or chapter title. */
 function subtitles({ captions, chapters, length }: Footage): string {
   const time = (ms: number) => new Date(ms).toISOString().slice(11, 23);
   const cues = captions.flatMap(({ at, words }, i) => {

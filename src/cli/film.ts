@@ -118,7 +118,7 @@ export async function makeFilm(args: string[]): Promise<void> {
   }
 }
 
-/** A failure names the script's line, if the stack has it. */
+/** Runs the film script. On failure, reports the script's line number if the stack trace contains it. */
 async function play(script: Script, demo: Demo, name: string): Promise<void> {
   try {
     await script(demo);
@@ -138,7 +138,7 @@ function timetable({ chapters, captions }: Demo, length: number): string {
     .join('\n');
 }
 
-/** H.264 stores color for blocks of two by two pixels, so both sides must be even. */
+/** Parses `WxH`. Both sides must be even, because H.264 stores color in blocks of two by two pixels. */
 function readSize(options: string): FilmSize {
   const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(options)?.map(Number) ?? [];
   if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
@@ -149,10 +149,10 @@ function readSize(options: string): FilmSize {
   );
 }
 
-/** The stage fits into this height, at which a 16:9 window has a whole number of pixels. */
+/** A window height that fits the filmed page and gives a 16:9 window a whole-number width. */
 const WINDOW_HEIGHT = 810;
 
-/** A larger film has the same layout with more pixels, so that its type can be read from as far away. */
+/** Picks a window size and pixel ratio so that a larger film keeps the same layout, and its text stays as readable. */
 function windowFor({ width, height }: FilmSize): { viewport: FilmSize; deviceScaleFactor: number } {
   const scale = Math.min(width / STAGE_SIZE.width, height / WINDOW_HEIGHT);
   const viewport = { width: Math.round(width / scale), height: Math.round(height / scale) };
@@ -191,7 +191,7 @@ export async function launchChromium(): Promise<Browser> {
   const named = process.env['LOOM_CHROMIUM'];
   if (executablePath === null && named)
     throw new ExitError(1, `LOOM_CHROMIUM names ${named}, and there is no such file.`);
-  // Playwright may have only its headless shell, which it finds by itself.
+  // With no path, let Playwright choose, because it may have only its headless shell installed.
   return chromium.launch(executablePath === null ? {} : { executablePath }).catch((error) => {
     const problem =
       executablePath === null

@@ -1,4 +1,4 @@
-// The flags and exit codes of the subcommands, each with the smallest input that shows them.
+// Tests the subcommands' flags and exit codes, each with a minimal input.
 
 // @ci
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { folderWith } from '../testing/fixtures/folder.ts';
 import { Playground } from './playground/playground.ts';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';
 
-/** `words` is split at spaces, and the other arguments are passed unchanged. */
+/** Runs the CLI in this process. `words` is split at spaces, and the other arguments are passed unchanged. */
 async function loom(
   words: string,
   ...more: string[]

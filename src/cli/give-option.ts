@@ -1,4 +1,4 @@
-// Parses `loom grade --give FILE=STUDENT`, which assigns a hand-in to a student, as a teacher can below the page's
+// Parses `loom grade --give FILE=STUDENT`, which assigns a submission to a student, as a teacher can in the page's
 // gradebook.
 
 import { handInKey, type Decisions } from '../grading/attribution.ts';
@@ -9,7 +9,7 @@ import { ExitError } from './exit-error.ts';
 export const GIVE_ADVICE =
   "To say whose a hand-in is, add --give 'FILE=STUDENT', with the student’s email address, ID or name in the table.";
 
-/** `book` is the gradebook before any decision. */
+/** Resolves each `FILE=STUDENT` option against the gradebook as it stands before any manual assignment. */
 export function parseGiveOptions(
   given: readonly string[],
   { outcomes, roster }: Gradebook,

@@ -22,7 +22,7 @@ export function reviewSummary(book: Gradebook): string {
   const { rows, looks, short } = book;
   const missing = withoutHandIn(book);
   const counts = `${plural(rows.length, 'student')}, ${plural(handInCount(book), 'hand-in')}`;
-  // The command line cannot ask who an unknown name is, so it prints the row's notes.
+  // The CLI cannot ask the teacher to identify an unknown name, so it prints the row's notes instead.
   const wordsOf = ({ kind, concern, rows: [row] }: ReviewItem) => {
     if (kind !== 'unknown' || row === undefined) return rowNoteWords(concern, short);
     if (concern.kind === 'stray') return rowNote(row, short);
@@ -44,7 +44,7 @@ function revisionLine({ assignment, rows, waiting }: Gradebook): string[] {
     : [`Graded by revision ${revisionNumber(assignment)}: ${shortList(names)}.`];
 }
 
-/** The files and the students that `--give` can name. */
+/** Lists the files and candidate students that the teacher can pass to `--give`. */
 function choiceWords(book: Gradebook, { entries, unknown }: GradeRow): string {
   const files = `It came from ${listed(entries.map(locationWords))}.`;
   const students = unknown?.namesakes.map((student) => studentWords(book, student)) ?? [];

@@ -36,16 +36,16 @@ const READ =
 test('the manual lists the URL parameters that the page reads, and no others', () => {
   const code = ['browser', 'ui'].flatMap(sourcesOf);
   const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
-  // The HTML chooses the language, before any module has arrived.
+  // Also collect the parameters that index.html reads itself, to choose the language before any module loads.
   const early = readFileSync(`${src}index.html`, 'utf8').match(/(?<=\[\?&\])[a-z]+(?=\(?=)/g) ?? [];
   const hosting = readFileSync(`${src}manual/hosting.md`, 'utf8');
   const section = (title: string) => hosting.split(`## ${title}`)[1]?.split('\n## ')[0] ?? '';
   const listed = [
-    // A name with a dot is an example of a setting.
+    // Skip names with a dot, which are examples of cluster settings.
     ...section('URL parameters').matchAll(/^\| `\??([a-z]+)[=`]/gm),
     ...section('Addresses').matchAll(/[?&]([a-z-]+)/g),
   ];
-  // `still` is for the picture tests. The others are written only by Loom, into a hand-in's URL.
+  // Undocumented parameters: `still` is for the picture tests, and only Loom writes the others, into a submission's URL.
   const unlisted = ['still', 'run', 'rev', 'by', 'hints'];
   const known = [...read, ...early, ...ROUTE_PARAMETERS].filter(
     (name = '') => !unlisted.includes(name),

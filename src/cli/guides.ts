@@ -19,7 +19,7 @@ import { SUBCOMMANDS } from './subcommands.ts';
 import { viewParts } from './reference/views.ts';
 
 const MANUAL = 'src/manual';
-/** A marker must start its line, so that a page can quote one in a sentence. */
+/** Matches a generated section. Its marker must start a line, so that a page can mention a marker mid-sentence. */
 const GENERATED = /^(<!-- generated: (.+?) -->)[^]*?<!-- end -->/gm;
 
 const allParts = async (): Promise<ManualParts> => ({
@@ -37,7 +37,7 @@ const allParts = async (): Promise<ManualParts> => ({
   ...subcommandParts(SUBCOMMANDS),
 });
 
-/** Every page by its path, with its generated parts up to date, and the one generated source file. */
+/** Returns the up-to-date text of every manual page and of the one generated source file, keyed by path. */
 export async function freshPages(): Promise<Map<string, string>> {
   const parts = await allParts();
   const unused = new Set(Object.keys(parts));

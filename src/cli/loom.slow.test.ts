@@ -81,7 +81,7 @@ test('--edition overrides a script’s header and a recording’s own edition', 
 });
 
 test('a script is told of editions if one can have stopped it, and an empty one gets a warning', async () => {
-  // Progress is due while the cluster starts, as on a slow machine, but no line is running then.
+  // Simulate a slow machine, so that a progress report falls due during startup, before any script line is running.
   const later = performance.now() + 60_000;
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
@@ -294,7 +294,7 @@ test('whoever reads only the first lines ends it quietly', async () => {
     child.stdout.destroy();
   });
   await once(child, 'close');
-  // A run that takes a while, as on a busy machine, reports its progress there.
+  // Ignore the progress lines that a slow run prints to stderr.
   const complaints = stderr.replaceAll(/^Running line .*\n/gm, '');
   expect([stdout, complaints]).toEqual([expect.stringContaining('wait until'), '']);
 });
@@ -319,7 +319,7 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(await lab('run', link.slice(0, -3))).toBe(2);
   expect(err).toContain('The end of this link is missing.');
 
-  // A file states its hash, so an edit is noticed even where every command still fits.
+  // A recording includes its hash, so an edit is detected even if every command still replays.
   writeFileSync(
     file('e.json'),
     JSON.stringify({ ...recording, edition: 1 }).replace('"43"', '"44"'),

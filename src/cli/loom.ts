@@ -1,4 +1,4 @@
-// `npm run lab`: the `loom` command of a checkout, with the subcommands that work on Loom's own sources.
+// The entry point of `npm run lab`: the `loom` command, plus subcommands for working on Loom's own sources.
 
 import { checkScenes } from './scenes.ts';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';

@@ -1,4 +1,5 @@
-// `loom odds`: measures the odds of an outcome along a run, and names the random draws that decided it.
+// Implements `loom odds`, which estimates how likely an outcome was at each point of a run, and finds the random draws
+// that decided it.
 
 import { oddsAnswerOf, methodWords } from '../experiments/odds/answer.ts';
 import { oddsSvg } from '../experiments/odds/chart/odds-chart.ts';

@@ -7,11 +7,11 @@ import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 
-/** The world keeps only each client's latest operations, so this class records them as they end. */
+/** Records operations as they end, because the cluster state keeps only each client's latest ones. */
 export class OperationLog {
   readonly #ended = new Map<number, string>();
 
-  /** Call this right after the lab has processed the record. */
+  /** Call this right after the record has been applied to the cluster state. */
   take({ world }: ClusterLab, { id, event }: JournalRecord): void {
     if (event.type === 'client/op-ended') this.#note(world.clients[id.node]?.ended.slice(-1));
     else if ('node' in event) this.#note(world.clients[event.node]?.ended);

@@ -12,11 +12,11 @@ import { say } from './program.ts';
 
 const ANIMATION = 'four-acts';
 const NAMES = [...Object.keys(SCREENSHOT_SCRIPTS), ANIMATION];
-/** Git ignores this folder. */
+/** The folder for intermediate images, which Git ignores. */
 const DRAFTS = 'films';
 const MARGIN = 16;
 
-/** Returns ffmpeg's log. */
+/** Runs ffmpeg and returns its log. */
 function ffmpeg(...args: string[]): string {
   const run = runFfmpeg(args);
   if (run === null) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
@@ -24,7 +24,7 @@ function ffmpeg(...args: string[]): string {
   return run.log;
 }
 
-/** Crops a still to what is drawn. With few colors, a lossless file is small and its text stays sharp. */
+/** Crops a screenshot to its content and reduces its colors, so that the lossless file is small and its text stays sharp. */
 function finish(still: string, picture: string): void {
   const log = ffmpeg('-i', still, '-vf', 'format=gray,negate,bbox=12', '-f', 'null', '-');
   const [crop] = /crop=[\d:]+/.exec(log) ?? [];

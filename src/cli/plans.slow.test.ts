@@ -1,5 +1,5 @@
-// Tests the teaching plans on the command line. The page hands them out without trying their seeds, so these tests try
-// them.
+// Tests the teaching plans on the command line. This includes checking their seeds, which the page skips for built-in
+// plans.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { everyNth } from '../testing/harness/whole-matrix.ts';
 
 test.each(everyNth(4, MEETINGS))(
   '$id is ready for a class',
-  // A case of Keep up is played under heavy traffic, once for each of 20 seeds.
+  // Allow a long time, because each “keep up” challenge is played under heavy traffic with 20 seeds.
   { timeout: 900_000 },
   async ({ id }) => {
     const lines: string[] = [];

@@ -1,5 +1,5 @@
-// Runs Loom's console commands in a playground, from standard input and `--script`. Time follows the wall clock here, so
-// a waiting command lets time pass instead of advancing it.
+// Runs console commands from standard input and `--script` in a playground (a cluster that serves real TiKV clients).
+// Time follows the wall clock here, so a waiting command sleeps instead of advancing time.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isTrue } from '../base/expression-interpreter.ts';
@@ -80,7 +80,7 @@ export class PlaygroundConsole {
     }
   }
 
-  /** The wait ends early if time is paused, or if the playground starts a new segment. */
+  /** Waits for `isDone`, but stops early if time is paused or the playground starts a new recording segment. */
   async #waitFor(isDone: () => boolean, within: Micros): Promise<boolean> {
     const playground = this.#playground;
     const { lab } = playground;
@@ -99,7 +99,7 @@ export class PlaygroundConsole {
 
   async #passInOrder(line: string): Promise<string | null> {
     const awaitEffect = this.#order.follow(this.#playground.lab, line);
-    // A request that waits for a lock gets its answer only after a later line.
+    // Do not wait for the response, because a request blocked on a lock may be released only by a later line.
     const refusal = await this.#pass(line, false);
     const warning = refusal === null ? await awaitEffect() : null;
     if (warning !== null) say(warning);

@@ -15,7 +15,7 @@ const VALUE = 'v'.repeat(50_000);
 
 let bundle = '';
 
-// Another test may be rebuilding the bundle of `npm run lab`.
+// Build a private bundle, because another test may be rebuilding the one for `npm run lab`.
 beforeAll(async () => {
   bundle = mkdtempSync(join(tmpdir(), 'loom-'));
   await bundleForNode(['src/cli/bin.ts'], bundle);
@@ -26,7 +26,7 @@ interface Ending {
   readonly end: (child: ChildProcess) => void;
   /** JavaScript that the process runs first. */
   readonly preload?: string;
-  /** The largest file that the process may write, in the shell's blocks. */
+  /** The maximum file size that the process may write, in `ulimit` blocks. */
   readonly blocks?: number;
 }
 
@@ -37,7 +37,7 @@ const runs = (code: string): Ending => ({
   preload: `process.on('SIGUSR2', () => { ${code} });`,
 });
 
-/** The signal comes when the file is open, and nothing is in it yet. */
+/** Sends the signal in the middle of a save, after the file is opened but before anything is written. */
 const duringSave = (name: NodeJS.Signals): Ending => ({
   ...signal('SIGTERM'),
   preload: `import fs from 'node:fs/promises';
@@ -67,7 +67,7 @@ async function after({ end, preload = '', blocks }: Ending) {
   );
   end(child);
   const [code, killedBy] = await ended;
-  // A killed process cannot remove its temporary file.
+  // No temporary file may remain, except after SIGKILL, which leaves no chance to remove it.
   if (killedBy !== 'SIGKILL') expect(namesIn(folder)).toEqual(['run.json']);
   return { exit: code ?? killedBy, text: readFileSync(file, 'utf8') };
 }

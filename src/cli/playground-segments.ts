@@ -1,5 +1,5 @@
-// Checks the invariants for each segment (consecutive recording) of a playground, and saves finished segments or keeps
-// them in memory.
+// Checks invariants for each segment of a playground's run, and saves finished segments or keeps them in memory. A long
+// run is recorded as a series of segments to limit its size.
 
 import { format, parse } from 'node:path';
 import type { ClusterLab } from '../lab/lab.ts';
@@ -20,7 +20,7 @@ interface EndedSegment {
   readonly hash: string;
 }
 
-/** `run.json` becomes `run.3.json`. */
+/** Adds a segment number to a file name, so that `run.json` becomes `run.3.json`. */
 function numbered(file: string, number: number): string {
   const { dir, name, ext } = parse(file);
   return format({ dir, name: `${name}.${number}`, ext });
@@ -42,7 +42,7 @@ function* chunksOf({ recording, hash }: Saved): Generator<string> {
   yield `${chunk}\n`;
 }
 
-/** A full disk must not end the playground, so a failure is only reported. */
+/** Saves a segment. A failure is only reported, because a full disk must not stop the playground. */
 async function write(file: string, saved: Saved): Promise<boolean> {
   try {
     await writeChunks(file, chunksOf(saved));
@@ -83,7 +83,7 @@ export class PlaygroundSegments {
     return done;
   }
 
-  /** Waits only for earlier segments, so that unchecked ones cannot pile up. */
+  /** Ends a segment and checks it in the background. Waits for earlier checks first, so that they cannot pile up. */
   async end(lab: ClusterLab): Promise<void> {
     const checker = this.#judged;
     this.#judged = new RunChecker();

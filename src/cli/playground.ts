@@ -58,7 +58,7 @@ function readPlan(args: string[]) {
   const { values: options } = parseArgs({ args, options: OPTIONS });
   const port = wholeNumber('port', options.port);
   if (port > PORT_MAX) throw usageError(`--port must be at most ${PORT_MAX}, not ${port}.`);
-  // Node would treat an empty host as all of the machine's addresses.
+  // Reject an empty host, which Node would treat as “listen on every address”.
   if (options.host === '') throw usageError('The host is empty. Try: --host 127.0.0.1');
   const gcLifeTime = durationOf(options['gc-life-time']) ?? 0;
   if (gcLifeTime < 1_000_000)
@@ -127,7 +127,7 @@ async function start(plan: Plan, segments: PlaygroundSegments): Promise<Playgrou
   throw new ExitError(1, 'This cluster never elects a leader. Check --set and --break.');
 }
 
-/** Programs can use the playground without its page, so a page that cannot be served is only reported. */
+/** Starts serving the web page. A failure is only reported, because client programs work without the page. */
 async function startPage(
   { host, port }: Plan,
   playground: Playground,
@@ -142,7 +142,7 @@ async function startPage(
 }
 
 async function readInput(console: PlaygroundConsole): Promise<void> {
-  // A background job that reads its terminal gets an error, which only means that there is no console.
+  // Ignore read errors. A background job gets one when it reads its terminal, and then simply has no console.
   try {
     for await (const line of createInterface({ input: process.stdin })) {
       const refusal = await console.run(line);
@@ -153,14 +153,14 @@ async function readInput(console: PlaygroundConsole): Promise<void> {
   }
 }
 
-/** The listeners stay, so that neither a second signal nor a line that cannot be printed cuts the save short. */
+/** Calls `quit` on a signal or output error. The listeners stay installed, so that a second one cannot interrupt the save. */
 function onEnd(quit: () => void): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'])
     process.on(signal, quit);
-  // The listener from closed-pipe.mjs would exit at once.
+  // Replace the error listener from closed-pipe.mjs, which would exit without saving.
   for (const stream of [process.stdout, process.stderr])
     stream.removeAllListeners('error').on('error', quit);
-  // Node restores the modes of its open terminals as it exits, and aborts if one of them has hung up.
+  // Close hung-up terminals before exiting, because Node aborts if it cannot restore their modes.
   for (const terminal of [0, 1, 2].filter(isatty))
     process.on('exit', () => isatty(terminal) || closeSync(terminal));
 }
@@ -182,7 +182,8 @@ export async function runPlayground(args: string[]): Promise<number> {
     if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
     const save = async (file: string): Promise<boolean> => {
-      // Do not hold the turn while the file is written, or time would stop meanwhile.
+      // Wrap the promise so that `inTurn` does not await it. Otherwise the cluster would freeze while the file is
+      // written.
       const { saved } = await playground.live.inTurn(async (lab) => ({
         saved: segments.save(lab, file),
       }));

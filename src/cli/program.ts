@@ -23,7 +23,7 @@ export async function runProgram(
   }
 }
 
-/** True for the errors of `parseArgs`, whose message says what is wrong. */
+/** Checks for an error thrown by `parseArgs`, whose message can be shown to the user. */
 const isParseArgsError = (error: unknown): error is TypeError =>
   error instanceof TypeError &&
   'code' in error &&

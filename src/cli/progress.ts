@@ -2,7 +2,7 @@
 
 /** Work that finishes sooner than this prints nothing. */
 const QUIET_MS = 2000;
-/** A terminal shows one line that changes. A log gets a new line each time, so it gets fewer. */
+/** The update interval. It is longer for a log, where each update adds a line instead of overwriting one. */
 const EVERY_MS = { terminal: 200, log: 5000 };
 
 type Output = Pick<NodeJS.WriteStream, 'write' | 'isTTY'>;
@@ -19,7 +19,7 @@ export class TerminalProgress {
     this.#dueMs = wallMs() + QUIET_MS;
   }
 
-  /** Safe to call often, because `words` is called only when a line is due. */
+  /** Shows the progress text. Safe to call often, because `words` is evaluated only when an update is due. */
   show(words: () => string): void {
     const now = this.#wallMs();
     if (now < this.#dueMs) return;
@@ -29,7 +29,7 @@ export class TerminalProgress {
     this.#out.write(isTTY ? `\r${words()}\x1b[K` : `${words()}\n`);
   }
 
-  /** Erases the terminal's line before anything else is printed. A log keeps its lines, so it gets `ending` instead. */
+  /** Erases the progress line from a terminal. A log cannot be erased, so `ending` is appended to it instead. */
   clear(ending?: string): void {
     if (!this.#isShown) return;
     if (this.#out.isTTY) this.#out.write('\r\x1b[K');

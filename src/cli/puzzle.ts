@@ -51,7 +51,7 @@ const OPTIONS = {
 
 /** A puzzle's text is untrusted, so control characters must not reach the terminal. */
 const print = (...blocks: (string | null)[]): void =>
-  // People search this output, and would not type a no-break space.
+  // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
   say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
 
 function puzzleFrom(name: string): Puzzle {
@@ -126,7 +126,7 @@ async function runOf(plan: RunPlan, order: string): Promise<string> {
   return `${table}\n\n${verdict.headline}\n${verdict.reason}`.trimEnd();
 }
 
-/** Like the two functions after it, this returns what went wrong, or null. */
+/** Runs the puzzle's steps in this order and prints the result. Returns null if that breaks the puzzle, or else a message. */
 async function tryOrder(puzzle: Puzzle, order: string): Promise<string | null> {
   const isBroken = await breaksPuzzle(puzzle, order);
   const run = await runOf(planOfPuzzle(puzzle), order);
@@ -172,9 +172,9 @@ async function search(puzzle: Puzzle): Promise<SceneFinding[]> {
   ];
 }
 
-/** This is the part of `loom check` for puzzles. It returns null if the name means something else. */
+/** Implements `loom check` for a puzzle. Returns null if `name` is not a puzzle. */
 export async function puzzleChecks(name: string): Promise<SceneFinding[] | null> {
-  // Standard input can be read only once, and may hold a scene.
+  // Leave standard input unread, because it can be read only once and may contain a lesson.
   const file = name === '-' ? null : readAuthored(name);
   const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;
   if (!isPuzzle) return null;

@@ -7,10 +7,10 @@ import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
 export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
 
-/** A file is read several times to detect its kind, but its encoding is noted only once. */
+/** The files already read, so that an encoding warning is printed only once even if a file is read again. */
 const noted = new Set<string>();
 
-/** `-` is standard input. Throws if the file cannot be opened. A guess at the encoding is noted on standard error. */
+/** Reads a file, or standard input for `-`, and warns if the encoding was guessed. Throws if the file cannot be opened. */
 export function readLimited(
   file: string,
   max = FILE_BYTES_MAX,
@@ -25,7 +25,7 @@ export function readLimited(
   return { ok: true, text: read.text };
 }
 
-/** Reads a scene, an exercise or an experiment. Returns null if no such file can be opened. */
+/** Reads a lesson, exercise or experiment file. Returns null if it cannot be opened. */
 export function readAuthored(file: string): Read<{ readonly text: string }> | null {
   try {
     return readLimited(file, SCENE_BYTES_MAX);
@@ -43,7 +43,7 @@ export function readBytes(
     const { size } = fstatSync(input);
     const buffer = Buffer.alloc(65_536);
     const chunks: Buffer[] = [];
-    // A pipe has no size, so what has been read counts too.
+    // Check the running total too, because a pipe reports no size.
     for (let total = 0; ;) {
       const problem = sizeProblem(Math.max(size, total), max);
       if (problem !== null) return refuse(problem);

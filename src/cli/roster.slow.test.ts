@@ -1,5 +1,5 @@
-// Tests that the roster assigns each hand-in to a student, keeps students with the same name apart, and is fully
-// preserved in the saved table.
+// Tests that the roster matches each submission to a student, keeps students with the same name apart, and is fully
+// preserved in the exported table.
 
 // @ci
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -38,7 +38,10 @@ const twoOf = (one: string, other = one): Files => ({
   'b.json': signed(other, 'wrong'),
 });
 
-/** The real referee takes seconds, so here a rule's text is used as its verdict. */
+/**
+ * Builds a gradebook with a fake rule checker that takes the answer's text as the verdict, because the real one takes
+ * seconds.
+ */
 async function bookOf(
   files: Files,
   roster: string,
@@ -270,7 +273,7 @@ test('a number in quotes is named as the cause', () => {
   expect(assignmentWith([{ rule: '1' }])).toEqual(assignmentWith([{ rule: 1 }]));
 });
 
-/** Grades two hand-ins that are both signed Ann Lee, and returns the saved table and the summary. */
+/** Grades two submissions that are both signed Ann Lee, and returns the exported table and the summary. */
 async function grade(roster: string | Uint8Array, ...flags: string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'loom-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,5 @@
-// A platform's table comes back with one column filled in, and flags choose the columns that Loom cannot.
+// Tests that an LMS's grade table is returned with one column filled in, and that flags select the columns that Loom
+// cannot guess.
 
 import { strToU8, zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -18,7 +19,7 @@ afterEach(() => vi.restoreAllMocks());
 
 const week = assignmentWith([{ rule: 'vote' }, { rule: 1, points: 2 }]);
 
-/** The one hand-in earns a third of the points. */
+/** Grades one submission that earns a third of the points, and returns the filled-in table. */
 async function returned(
   roster: string,
   flags = {},

@@ -72,7 +72,7 @@ function layoutOf(text: string, names?: string, headings?: string): RosterLayout
   return { hasHeader, nameColumns: [...new Set(chosen)] };
 }
 
-/** Reports on standard error what Loom guessed, and which rows it left out or counted only once. */
+/** Parses a roster, and prints any guesses and any skipped or duplicate rows to standard error. */
 export function parseRoster(
   file: string,
   text: string,
@@ -115,7 +115,7 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   );
 }
 
-/** Resolves the column immediately, so that a mistake is reported before a whole class is graded. */
+/** Returns a function that fills grades into the roster. The column is resolved first, so that errors show before grading. */
 export function prepareReturn(
   table: RosterTable | null,
   title: string,

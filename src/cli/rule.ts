@@ -1,4 +1,4 @@
-// `loom rule`: judges an answer to a rule exercise, and prints the evidence and the verdict.
+// Implements `loom rule`, which tests a student's expression for a rule exercise and prints the evidence and the verdict.
 
 import { existsSync } from 'node:fs';
 import { closestWord } from '../base/closest-word.ts';
@@ -32,7 +32,7 @@ export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--
 const OPTIONS = { save: { type: 'string' }, json: { type: 'boolean' } } as const;
 
 function readArgs(args: readonly string[]) {
-  // An expression may begin with a minus sign, and no option has just one dash.
+  // Keep an expression that starts with a minus sign from being parsed as an option. All options start with two dashes.
   const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
   const { values, positionals } = parseOptions(guarded, OPTIONS, RULE_USAGE);
   if (positionals.length > 2)
@@ -48,9 +48,9 @@ function exerciseIn(file: string, text: string): CutFile {
   return read;
 }
 
-/** The exercise in this file, or null if the file does not claim to hold one. */
+/** Reads an exercise from a file, or returns null if the file is not marked as an exercise. */
 export function exerciseFile(file: string): CutFile | null {
-  // Standard input can be read only once, and may hold a scene.
+  // Leave standard input unread, because it can be read only once and may contain a lesson.
   const read = file === '-' ? null : readAuthored(file);
   return read?.ok === true && isExerciseText(read.text) ? exerciseIn(file, read.text) : null;
 }

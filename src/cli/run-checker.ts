@@ -30,7 +30,7 @@ export class RunChecker {
     );
   }
 
-  /** The operation history as a file: see README.md. */
+  /** Returns the operation history in the file format described in README.md. */
   operationHistory(): string {
     return operationHistoryText(this.#operationHistory.entries());
   }
@@ -60,7 +60,7 @@ export class RunChecker {
     const entries = this.#operationHistory.entries();
     const order = yield* checkLinearizableInSteps(entries, { fromEmpty });
     const operations = plural(entries.length, 'operation');
-    // Transactions have a different kind of operation history, which is not checked here.
+    // An empty history may mean that the run had only transactions, which are not checked for linearizability.
     if (entries.length === 0)
       lines.push('history no raw reads or writes, so there is nothing to check');
     else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);

@@ -1,5 +1,5 @@
-// Bundles everything that reads the journal in `loom run`: the lab, the event printer, the invariant checkers, the trace
-// and the exports.
+// Bundles the consumers of the event journal in `loom run`: the cluster state, the event printer, the invariant checkers,
+// the trace and the exports.
 
 import { writeSync } from 'node:fs';
 import type { ClusterLab } from '../lab/lab.ts';
@@ -14,7 +14,7 @@ export class RunReaders {
   readonly lab: ClusterLab;
   judged = new RunChecker();
   operations = new OperationLog();
-  /** Null with `--quiet`. */
+  /** Prints each command's effects. Null with `--quiet`. */
   telling: EffectPrinter | null;
   exports: Exports | undefined;
   readonly #openExports: (() => Exports) | undefined;
@@ -36,7 +36,10 @@ export class RunReaders {
     this.exports = options.openExports?.();
   }
 
-  /** Called when the script switches histories. A trace may be a pipe, so it continues with the new history's first record. */
+  /**
+   * Resets the readers when the script switches histories. The trace may be a pipe, so it is appended to instead of
+   * restarted.
+   */
   reset(): void {
     this.judged = new RunChecker();
     this.operations = new OperationLog();

@@ -127,7 +127,7 @@ export function readSeed(text: string): number {
   return seed;
 }
 
-/** Parses a comma-separated list of rules, each by any of its names. */
+/** Parses a comma-separated list of rule names or aliases into rule ids. */
 export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
@@ -216,7 +216,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     if (printer === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
-      // People search this output, and would not type a no-break space between a number and its unit.
+      // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
       say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));
       continue;
     }
@@ -233,7 +233,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
   warn(await orderAdvice(lab, changed, ran));
 }
 
-/** Returns notices about any differences between the replay and the recording. */
+/** Replays a recording, and returns notices about any differences from the original run. */
 async function runRecording(
   { recording, hash }: RecordingFile,
   plan: Plan,
@@ -255,7 +255,7 @@ function divergenceLines(
   rebased: RebaseResult,
 ): readonly string[] {
   const changed = rebased.recording;
-  // With another seed, edition, setting or rule, a different history is expected.
+  // A different seed, engine version, setting or rule is expected to change the history, so report only dropped commands.
   if (
     changed.seed !== recording.seed ||
     changed.edition !== recording.edition ||
@@ -275,7 +275,7 @@ function printResult({ lab, judged, operations }: RunReaders): boolean {
   return isFine;
 }
 
-/** Reads a link to a moment. Returns null if `name` is a file name. */
+/** Parses a shared link to a point in a run. Returns null if `name` is a file name. */
 function linkOf(name: string): LinkedMoment | null {
   const found = findLinks(name).find(({ fragment }) => fragment.startsWith('#m='));
   const link = found?.fragment ?? name;
@@ -287,7 +287,7 @@ function linkOf(name: string): LinkedMoment | null {
   return read.moment;
 }
 
-/** A misspelled field is null, which can make an expectation true in every run. */
+/** Warns about misspelled fields. They evaluate to null, which can make an expectation pass in every run. */
 export function warnOfTypos(expectation: string): void {
   const typos = new Typos();
   typos.condition(expectation, [], new Map());
@@ -343,13 +343,13 @@ function readNamed({ name, edition }: Plan): Source {
   return read;
 }
 
-/** Creates a lab that parses lines according to the script's edition. */
+/** Creates a simulation that parses console lines according to the script's engine version. */
 function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): ClusterLab {
   const edition = ('script' in source ? source.script.edition : null) ?? NEWEST_EDITION;
   return new ClusterLab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
 }
 
-/** The recording whose commands are numbered. A script has one only after it has run. */
+/** Returns the recording for `--commands` and `--without`. A script has to be run first to produce one. */
 async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
   if ('recording' in source) return changedRecording(source.recording, plan);
   const lab = labFor(source);
@@ -357,7 +357,7 @@ async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
   return lab.conductor.recording();
 }
 
-/** Returns notices about any differences between the replay and the recording. */
+/** Runs a script or recording, and returns notices about any differences from the recorded run. */
 async function runSource(
   source: Source,
   plan: Plan,

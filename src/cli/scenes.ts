@@ -27,7 +27,7 @@ import { puzzleChecks } from './puzzle.ts';
 import { readAuthored } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
 
-/** Relative to the project's root, where the program is started. */
+/** The expected results of the built-in lessons. The path is relative to the project root, where the command is run. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
 
 /** Plays one scene, step by step. `--json` and `--yaml` print it instead, and `--save FILE` writes its recording. */
@@ -60,7 +60,7 @@ const OPTIONS = {
   save: { type: 'string' },
 } as const;
 
-/** Runs the checks that an author needs before a class plays these files. */
+/** Implements `loom check`, which an author runs on these files before giving them to a class. */
 export async function checkFiles(names: readonly string[]): Promise<void> {
   const usage = 'Write: check NAME|FILE…';
   if (names.length === 0 || names.some((name) => name.startsWith('-')))
@@ -81,7 +81,7 @@ export function labelOf({ ok, isAdvice }: SceneFinding): string {
   return isAdvice ? 'NOTE ' : 'ok   ';
 }
 
-/** Prints the title first, because checking takes a while. */
+/** Checks one file. Its title is printed first, because the checks take a while. */
 async function checksOf(name: string): Promise<readonly SceneFinding[]> {
   const ofExperiment = await experimentChecks(name);
   if (ofExperiment !== null) return ofExperiment;
@@ -109,7 +109,7 @@ const lostIn = (cuts: readonly YamlLineProblem[] = []): SceneFinding[] =>
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 
-/** A built-in scene, or one from a file. */
+/** Loads a built-in lesson or challenge by its id, or else from a file. */
 export function sceneNamed(name: string): Scene {
   const { read } = readNamed(name);
   if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
@@ -168,7 +168,7 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
     );
 }
 
-/** If `golden` is null, the run is not compared with it. */
+/** Returns why the lesson failed or differs from its golden values, or null. A null `golden` skips the comparison. */
 function verdictOf(played: PlayedScene, golden: GoldenScene | undefined | null): string | null {
   const failed = played.steps.find((step) => !step.ok);
   if (failed !== undefined && !failed.ok) return failureWords(failed);

@@ -1,4 +1,4 @@
-// `loom schedule`, and the library's orders and crashes, which it prints.
+// Tests `loom schedule`, and the library functions for interleavings and crash points whose results it prints.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -61,7 +61,7 @@ interface Report {
   readonly broken: readonly string[];
 }
 
-/** Starting threads takes longer than they save on fewer runs. */
+/** The minimum number of runs for which threads are worth their startup time. */
 const THREADED_MIN = 300;
 const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
   right: '.',
@@ -69,7 +69,7 @@ const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
   failed: 'f',
   wrong: 'X',
 };
-/** The maximum length of a row of marks, and how much of a line an error shows on each side of its position. */
+/** The width of the results grid, and the number of characters of context on each side of an error. */
 const WIDTH = 50;
 const FILE_NAME = /^[^()[\]=:\n]*(?:\.\p{L}{2,}|[\\/][^()[\]=\n]*)$|^\p{L}:\\/u;
 
@@ -88,7 +88,7 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   const jobs = jobCount(given.jobs);
   const report = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
   const { data, blocks, broken } = await report(read, given, jobs);
-  // People search this output, and would not type a no-break space.
+  // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
   say(given.json ? safeJson(data) : framed(name, read, blocks, given).replaceAll('\u00a0', ' '));
   if (broken.length > 0)
     throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
@@ -126,13 +126,13 @@ function marked(text: string, from: number, to: number): string {
   return `${heading}\n${lead}${visible(shown)}\n${' '.repeat(lengthInLetters(lead))}${carets}`;
 }
 
-/** JSON itself escapes only the control characters below the space. */
+/** Formats JSON with all control characters escaped. `JSON.stringify` escapes only those below U+0020. */
 const safeJson = (data: unknown): string =>
   JSON.stringify(data, null, 2).replace(/[^\n -~]/g, (char) =>
     escapeControls(char) === char ? char : `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-/** An example tells its story first, and names its anomaly only afterward. */
+/** Adds a header to the results. A built-in example also gets its story before them, and its explanation after. */
 function framed(
   name: string,
   { plan }: ReadPlan,

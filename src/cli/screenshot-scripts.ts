@@ -17,10 +17,7 @@ const inLesson =
     return demo.loom.locator('.learn-picture');
   };
 
-/**
- * Opens the workbench and runs the console commands in `lines`. If `typed` is given, it is then entered in the command
- * palette, which is the only way to open some views.
- */
+/** Opens the workbench view and runs `lines`. Then enters `typed` in the command palette, the only way to open some views. */
 const onBench =
   (view: string, lines: readonly string[], typed?: string): ScreenshotScript =>
   async (demo) => {

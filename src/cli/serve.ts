@@ -42,13 +42,13 @@ function readPlan(args: string[]): { port: number; host: string; mayMove: boolea
       'or-next': { type: 'boolean', default: false },
     },
   });
-  // PowerShell swallows the `--` before npm's arguments, and npm then keeps the flags for itself.
+  // Accept a bare port or host, because PowerShell drops the `--` and npm then consumes the flags itself.
   for (const word of positionals) values[/^\d+$/.test(word) ? 'port' : 'host'] = word;
   const { port = '4173', host } = values;
   const example = `Try: ${command()} 0.0.0.0 5000`;
   if (!/^\d+$/.test(port) || Number(port) > PORT_MAX)
     throw new ExitError(2, `\`${port}\` is not a port. ${example}`);
-  // Node would treat an empty host as all of the machine's addresses.
+  // Reject an empty host, which Node would treat as “listen on every address”.
   if (host === '') throw new ExitError(2, `The host is empty. ${example}`);
   const mayMove = !values.exact && (values['or-next'] || values.port === undefined);
   return { port: Number(port), host, mayMove };

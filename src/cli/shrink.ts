@@ -1,5 +1,4 @@
-// `loom shrink`: shortens a script, a recording or a link while preserving its violation, or while a condition stays
-// true.
+// Implements `loom shrink`, which minimizes a run while it still violates the same invariant or meets a given condition.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { ClusterLab } from '../lab/lab.ts';

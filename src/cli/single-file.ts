@@ -10,7 +10,7 @@ import { ExitError, orExit } from './exit-error.ts';
 import { say } from './program.ts';
 import { sceneNamed } from './scenes.ts';
 
-/** `names` holds at most one assignment and any number of lessons. */
+/** Writes the HTML file. `names` may list one assignment and any number of lessons to embed. */
 export async function writeSingleFile(
   file: string,
   names: readonly string[],

@@ -17,7 +17,7 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
   LESSON         a lesson or challenge of your own that the file’s course lists
   --update       overwrites an earlier copy of Loom, and leaves all other files alone`;
 
-/** Source maps and the README's animation are not part of the page, and only Loom's server uses embed.html. */
+/** Files not to copy: source maps, the README's animation, and embed.html, which only Loom's own server uses. */
 const NOT_HOSTED = /\.map$|\.gif$|^embed\.html$/;
 /** A folder with all of these files is a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
@@ -42,7 +42,7 @@ function checkFolder(folder: string, update: boolean): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory())
     throw new ExitError(2, `${folder} is a file. Name a new or empty folder.`);
-  // A fresh repository for a site holds nothing but `.git` and the like.
+  // Ignore hidden files, so that a new repository with only `.git` counts as empty.
   const names = readdirSync(folder).filter((name) => !isHidden(name));
   if (names.length === 0) return;
   if (!MARKS.every((name) => names.includes(name)))
@@ -57,7 +57,7 @@ function checkFolder(folder: string, update: boolean): void {
     );
 }
 
-/** Returns the number of files. `assets` is copied first, so a live site never refers to a missing script. */
+/** Copies a folder and returns the file count. `assets` goes first, so that a live site never refers to a missing script. */
 function copyFolder(from: string, to: string): number {
   mkdirSync(to, { recursive: true });
   let count = 0;

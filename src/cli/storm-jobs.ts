@@ -24,7 +24,7 @@ type MixedProfile = keyof typeof MIXES;
 export interface StormJob {
   readonly seed: number;
   readonly profile: StormPlan['profile'] | MixedProfile | 'lost-majority';
-  /** Command-line overrides of the values that a mix draws or a profile assumes. */
+  /** Command-line overrides for values that would otherwise be chosen at random or set by the profile. */
   readonly given: Partial<Pick<StormMix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
   readonly shrinks: boolean;
@@ -36,7 +36,10 @@ interface RuleJob {
   readonly shrinks: boolean;
 }
 
-/** With a rule off, most storms may fail, so shrinking gets only a few seconds each. `loom shrink` can take it further. */
+/**
+ * The budget for shrinking one failure: a few seconds, since most runs may fail with a rule off. `loom shrink` can go
+ * further.
+ */
 const SHRINK_RECORDS = 2_000_000;
 
 export const isMixed = (profile: StormJob['profile']): profile is MixedProfile => profile in MIXES;
@@ -60,13 +63,13 @@ async function storm(
   const { profile, shrinks } = job;
   const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
-  // A violation with a known cause is not what made a mixed storm fail.
+  // Do not shrink a violation with a known cause in a mixed run, because it is not why the run failed.
   const isCause = harm !== null && (!isMixed(profile) || harm.harm.knownCause === null);
   const reproduction = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
   return { ...result, reproduction };
 }
 
-/** Starts a timer. Older versions of Node cannot measure one thread's CPU time, so it falls back to the wall clock. */
+/** Starts a CPU timer. Falls back to wall-clock time in older Node versions, which cannot measure a single thread. */
 function stopwatch(): () => string {
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
   const used = () => (isMainThread ? process.cpuUsage() : threadCpuUsage?.call(process));
@@ -76,7 +79,7 @@ function stopwatch(): () => string {
   return () => `${(seconds() - began).toFixed(1)} ${used() === undefined ? 's' : 'processor s'}`;
 }
 
-/** Returns null for a rule that is harmless to switch off alone. */
+/** Searches for a run that fails with the rule disabled. Returns null if disabling that rule alone is known to be safe. */
 async function rule(job: RuleJob): Promise<(StormSearchResult & { readonly took: string }) | null> {
   if (whyHarmless(job.rule) !== null) return null;
   const took = stopwatch();

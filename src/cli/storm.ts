@@ -1,5 +1,6 @@
-// `loom storm` injects random faults into a cluster under load, once per seed, so a seed is enough to reproduce a
-// failure. It prints each mixed storm's random choices, any failures, and totals. It exits with 1 if a storm fails.
+// Implements `loom storm`. A storm is a randomized test that injects faults into a cluster under load, and is
+// reproducible from its seed. The command prints each mixed storm's random configuration, any failures, and totals, and
+// exits with 1 if a storm fails.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -85,8 +86,8 @@ interface StormRunOptions {
 }
 
 /**
- * Switches off each rule in turn, and runs storms to see whether a safety check fails without it. Returns the exit
- * code, which is 1 if no storm fails for some rule that is not known to be harmless.
+ * Disables each rule in turn, and runs randomized fault tests to confirm that a safety check then fails. Returns exit
+ * code 1 if none fails for a rule that is not known to be harmless.
  */
 async function breakEach(
   names: readonly string[],

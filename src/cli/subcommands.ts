@@ -63,7 +63,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   --no-page         serves no page
 
   Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every safety check passed.`,
-    // gRPC is large, and no other command needs it.
+    // Load the playground lazily, because its gRPC dependency is large and no other command needs it.
     main: async (args) => (await import('./playground.ts')).runPlayground(args),
   },
   {
@@ -213,7 +213,7 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
       );
     const [word] = args;
     if (word === undefined) return say(`${overview(table)}\n\n${helpText(null)}`);
-    // The console has a `run` command too.
+    // `loom help run` describes the console's `run` command, not the subcommand of the same name.
     const meant = word === 'run' ? undefined : named(word);
     say(meant === undefined ? helpText(word) : helpOf(meant));
   });

@@ -7,7 +7,10 @@ import { isHidden, personOfPath } from '../grading/files/people.ts';
 import { ExitError } from './exit-error.ts';
 import { readBytes } from './read-file.ts';
 
-/** Returns the files sorted, with paths relative to `place`. `-` is standard input. Only an unreadable `place` is an error. */
+/**
+ * Lists the files in sorted order, with paths relative to `place` (`-` means standard input). Fails only if `place`
+ * itself is unreadable.
+ */
 export function sourcesUnder(place: string): Source[] {
   try {
     const stats = place === '-' ? null : statSync(place);
@@ -29,7 +32,7 @@ function fail(): never {
   throw new Error('it is not an ordinary file.');
 }
 
-/** `seen` holds the folders visited so far, since a symbolic link may lead back to one. */
+/** Lists a folder recursively. `seen` holds the folders visited so far, to guard against symbolic link cycles. */
 function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
   if (seen.has(realpathSync(folder))) return [];
   seen.add(realpathSync(folder));

@@ -1,5 +1,5 @@
-// Spreads storms, experiments, odds and schedules over threads. Each thread runs the `loom` program again, so no bundle
-// needs a second entry.
+// Runs the CLI's heavy jobs (fault tests, experiments, odds and schedules) on worker threads. Each thread runs the `loom`
+// program again, so the bundle needs no second entry point.
 
 import { once } from 'node:events';
 import { realpathSync } from 'node:fs';
@@ -20,20 +20,20 @@ const JOB_THREAD = 'loom jobs';
 
 export const isJobThread = workerData === JOB_THREAD;
 
-/** Tests import the sources, which a thread cannot load. */
+/** Threads are used only in the bundled CLI, because they cannot load the TypeScript sources that tests import. */
 const isBundled = !import.meta.url.endsWith('.ts');
 
 /** An upper limit on `--jobs`, because more threads only use more memory. */
 const THREADS_MAX = Math.max(16, availableParallelism());
 
-/** Each thread may be this many jobs ahead of the oldest unfinished one. Their results wait in memory. */
+/** How many jobs per thread may run ahead of the oldest unfinished one. Their results are buffered in memory. */
 const AHEAD = 32;
 
 /** Reads the value of `--jobs`. The default is one for each core. */
 export const jobCount = (option?: string): number =>
   option === undefined ? availableParallelism() : wholeNumber('jobs', option, 1);
 
-/** A job that throws ends the thread, and the error reaches the caller that waits for its result. */
+/** Serves jobs in a worker thread. If a job throws, the thread ends and the waiting caller gets the error. */
 export function serveJobs(): void {
   parentPort?.on('message', ([kind, job]: [string, unknown]) => {
     void doJob(JOBS, kind, job).then((result) => parentPort?.postMessage(result));
@@ -83,7 +83,7 @@ export async function* runInOrder<Kind extends keyof Jobs>(
     for (let next = 0; next < count; next++) {
       while (open.length < Math.min(ahead, count - next)) {
         const result = pool.work(kind, jobAt(next + open.length));
-        // A failure is reported in its turn, after the results before it.
+        // Avoid an unhandled rejection. The failure is reported in order, after the earlier results.
         result.catch(() => undefined);
         open.push(result);
       }

@@ -5,10 +5,10 @@ import { whatIf, whatIfLines, type WhatIf } from '../lab/what-if/what-if.ts';
 import type { Recording } from '../sim/recording.ts';
 import { ExitError } from './exit-error.ts';
 
-/** An error lists the commands, unless there are more than this. */
+/** The maximum number of commands to list in an error message. */
 const LISTED_MAX = 40;
 
-/** The index of the command that `--without` names. */
+/** Parses the 1-based argument of `--without` into a command index. */
 export function readWithout(text: string): number {
   if (/^\d{1,9}$/.test(text) && Number(text) > 0) return Number(text) - 1;
   throw new ExitError(

@@ -1,4 +1,4 @@
-// Writes files atomically. The text goes into a hidden draft next to the file, which then replaces it.
+// Writes files atomically, through a hidden temporary file (a draft) that is then renamed over the target.
 
 import {
   chmodSync,
@@ -26,7 +26,7 @@ interface Draft {
   readonly discard: () => void;
 }
 
-/** A draft's name ends with this much of the file's name, so that a name that the system forbids fails early. */
+/** How much of the target's name goes into the temporary file's name, so that an invalid name fails early. */
 const NAME_KEPT = 50;
 
 export function cannotWrite(file: string, error: unknown): string {
@@ -44,7 +44,7 @@ function orRefuse<T>(file: string, work: () => T): T {
   }
 }
 
-/** A file may be writable but not replaceable: its folder is read-only, or it is mounted by itself. */
+/** Detects a file that can be written but not replaced, such as one in a read-only folder or a bind mount. */
 const cannotReplace = (error: unknown): boolean =>
   ['EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '');
 
@@ -58,13 +58,13 @@ function targetOf(file: string): string {
 
 const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
 
-/** Write to the draft's `path`, call `finish` on success, and always call `discard`. */
+/** Creates a temporary file for `file`. Write to its `path`, call `finish` on success, and always call `discard`. */
 export function draftOf(file: string): Draft {
   const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
   const earlier = statSync(file, { throwIfNoEntry: false });
   const namesFolderOrStream = /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file);
   if (namesFolderOrStream || earlier?.isFile() === false) return inPlace;
-  // Renaming would replace a read-only file too.
+  // Check write permission first, because renaming would otherwise overwrite a read-only file.
   if (earlier !== undefined) checkOpens(file);
   const target = targetOf(file);
   const unique = crypto.randomUUID().slice(0, 8);
@@ -96,7 +96,7 @@ function withDraft(file: string, work: (draft: Draft) => void): void {
   }
 }
 
-/** Call this before long work, so that a wrong path does not lose its results. It leaves no file behind. */
+/** Exits if the file cannot be written, so that a bad path is caught before long work. Leaves no file behind. */
 export const ensureWritable = (file: string): void =>
   withDraft(file, ({ path }) => checkOpens(path));
 
@@ -106,11 +106,11 @@ export const writeOut = (file: string, text: string): void =>
     finish();
   });
 
-/** Yields to other work after each chunk. Rejects with the system's error. */
+/** Writes a file asynchronously, one chunk at a time. Rejects with the system's error. */
 export async function writeChunks(file: string, chunks: Iterable<string>): Promise<void> {
   const { path, flush, finish, discard } = draftOf(file);
   await writeFile(path, chunks, { flush }).then(finish).finally(discard);
 }
 
-/** Opens the file itself, for a trace that is useful even if its run does not end. */
+/** Opens the file directly instead of atomically, so that a partial trace survives an interrupted run. */
 export const openForWriting = (file: string): number => orRefuse(file, () => openSync(file, 'w'));

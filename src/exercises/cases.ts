@@ -1,5 +1,5 @@
-// The first stage of grading a student's rule: compares it with the right answer on every small combination of facts that
-// can occur, and groups those cases into a table by kind.
+// The first stage of grading a student's rule. It compares the rule with the right answer on every possible combination
+// of small input values (the inputs are called facts), and groups those cases into a table.
 
 import type { Expression } from '../base/expression.ts';
 import { filledIn, evaluateRule, type Facts, type FlatRule } from '../base/flat-rule.ts';
@@ -17,8 +17,8 @@ export function compileExerciseRule(exercise: Exercise, text: string): FlatRule 
 }
 
 /**
- * Returns a function that gives the right answer for any facts. The students' copy knows only the small cases, and gives
- * null for others.
+ * Returns a function that gives the right answer for a case. In a student's copy of a custom exercise, only the small
+ * cases are known, and others give null.
  */
 export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | null {
   const { outcomes } = exercise;
@@ -32,7 +32,7 @@ export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | nu
   };
 }
 
-/** Whether a cluster can ever ask the rule about these facts. */
+/** Checks whether this combination of inputs can occur in a real cluster. */
 export const canOccur = (exercise: Exercise, facts: Facts): boolean =>
   evaluateRule(compileExerciseRule(exercise, exercise.possible), facts);
 
@@ -70,17 +70,17 @@ function sortedCases(exercise: Exercise): SortedCases {
 
 export const smallCases = (exercise: Exercise): readonly Facts[] => sortedCases(exercise).all;
 
-/** A teacher may leave the table out, and all cases are then of one kind. */
+/** Whether the exercise groups its cases into kinds. A teacher may omit the table, leaving a single group. */
 export const hasKinds = ({ table }: Exercise): boolean =>
   table.rows.length * table.columns.length > 1;
 
 export interface CaseTableCell {
   readonly says: 'yes' | 'no' | 'depends';
-  /** A case of this kind, to load into the picture. */
+  /** A sample case of this kind, to show in the exercise's diagram. */
   readonly example: Facts;
 }
 
-/** The rule's answer to each kind of case, by row and column. A kind that cannot occur is null. */
+/** Evaluates the rule for each cell of the exercise's table of cases. A cell with no possible cases is null. */
 export function caseTable(exercise: Exercise, rule: FlatRule): (CaseTableCell | null)[][] {
   return sortedCases(exercise).cells.map((row) =>
     row.map((cases) => {
@@ -103,7 +103,7 @@ export function cellOf(exercise: Exercise, facts: Facts): { row: number; column:
   };
 }
 
-/** The numbers that the rule compares with or adds. Factors are skipped, because they only weigh one fact against another. */
+/** Collects the constants that the rule compares with or adds. Multipliers are skipped, because they are not thresholds. */
 function thresholds(node: Expression): number[] {
   switch (node.type) {
     case 'literal':
@@ -121,7 +121,7 @@ function thresholds(node: Expression): number[] {
   }
 }
 
-/** Cases around each large number in the rule, which the small ones never reach. */
+/** Generates cases around each large constant in the rule, because the small cases never reach those thresholds. */
 function casesAtThresholds(exercise: Exercise, rule: FlatRule): Facts[] {
   const large = [...new Set(thresholds(rule.expression))].filter((n) => n > 2 && n < 2 ** 50);
   return large.slice(0, 4).flatMap((n) => {
@@ -135,14 +135,14 @@ function casesAtThresholds(exercise: Exercise, rule: FlatRule): Facts[] {
 }
 
 /**
- * Large enough to expose a factor or a ratio that works only for small numbers, as in `term * 100 + index` or
+ * Values large enough to expose a rule that works only for small numbers, such as `term * 100 + index` or
  * `copies / voters > 0.55`.
  */
 const FAR_VALUES = [1, 2, 5, 6, 9, 11, 999];
 
 const far = new WeakMap<Exercise, readonly Facts[]>();
 
-/** A custom exercise gets no extra cases, because only the teacher knows which values its facts can have. */
+/** Generates cases with large values. Custom exercises get none, because only their author knows which values are valid. */
 function farCases(exercise: Exercise): readonly Facts[] {
   if (exercise.number === null) return [];
   const widened = exercise.facts.map((fact) => {
@@ -157,7 +157,7 @@ function farCases(exercise: Exercise): readonly Facts[] {
 export interface CaseComparison {
   readonly total: number;
   readonly differing: number;
-  /** Null if the rule agrees with the right one on every case. */
+  /** A case that the rule gets wrong, or null if there is none. */
   readonly wrongCase: WrongCase | null;
 }
 
@@ -189,7 +189,7 @@ export function mistakeAt(exercise: Exercise, facts: Facts): RuleMistakeAdvice |
   );
 }
 
-/** Numbers count by their difference, and any other fact that differs counts as 1. */
+/** Measures how different two cases are: numbers contribute their difference, and any other mismatch counts as 1. */
 export const distanceBetween = (exercise: Exercise, one: Facts, other: Facts): number =>
   exercise.facts.reduce((sum, { name }) => {
     const a = one[name];

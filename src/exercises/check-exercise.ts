@@ -1,5 +1,5 @@
-// Checks a teacher's rule exercise before a class gets it: its scenarios must play, and its sample answers must be graded
-// as intended.
+// Validates a teacher's rule exercise before it is assigned: its scenarios must run, and its sample answers must be
+// graded as intended.
 
 import { t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
@@ -24,7 +24,7 @@ const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
 
 const STORMS_TO_COMPARE = 6;
 
-/** `given` is the copy that grades the class, if that differs from the teacher's own. */
+/** Checks the exercise. Sample answers are graded with `given`, the students' copy, which may differ from the teacher's. */
 export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
   given: Exercise = exercise,
@@ -49,7 +49,7 @@ export async function checkExercise(
   return checks;
 }
 
-/** The scenarios must play, and the answer must match TiKV's whenever a run evaluates the rule. */
+/** Checks that the scenarios run, and that the exercise's answer matches TiKV's decision every time the rule is evaluated. */
 async function checkRuns(exercise: Exercise): Promise<SceneFinding[]> {
   const checks: SceneFinding[] = [];
   const witnesses: RuleWitness[] = [];
@@ -57,7 +57,7 @@ async function checkRuns(exercise: Exercise): Promise<SceneFinding[]> {
     const { witness, brokeOff } = await playScenario(exercise, exercise.answer, scenario);
     witnesses.push(witness);
     if (exercise.scenes?.includes(scenario) !== true) continue;
-    // A scenario may time out waiting for something that only a wrong rule allows.
+    // Accept a timeout, because a scenario may wait for something that only a wrong rule allows.
     const ok = brokeOff === null || brokeOff.kind === 'timed-out';
     const { title } = scenario;
     const says =

@@ -150,7 +150,7 @@ export interface ExerciseFile {
   readonly file: File;
 }
 
-/** Thrown to stop reading at the first problem. `readExercise` catches it and returns a refusal. */
+/** Thrown to stop reading at the first problem. `readExercise` catches it and returns an error result. */
 class ExerciseError extends Error {
   readonly path: readonly (string | number)[];
 
@@ -166,7 +166,7 @@ class ExerciseError extends Error {
 
 export type ExerciseRead = Read<ExerciseFile> & { readonly path?: ExerciseError['path'] };
 
-/** Validates an exercise file. Invalid input results in a refusal, never in an exception. */
+/** Validates an exercise file. Invalid input gives an error result, never an exception. */
 export function readExercise(data: unknown): ExerciseRead {
   try {
     const file = fileOf(data);

@@ -1,4 +1,4 @@
-// Reads a teacher's exercise from YAML. Each error has its line.
+// Reads a teacher's exercise from YAML, and reports errors with their line numbers.
 
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
@@ -6,11 +6,11 @@ import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExercise, type ExerciseFile } from './exercise-file.ts';
 
-/** Whether a text claims to be an exercise rather than a scene. */
+/** Checks whether the text's `format` field marks it as a rule exercise. */
 export const isExerciseText = (text: string): boolean =>
   /format"?\s*:\s*["']?loom-rule\//i.test(text);
 
-/** Never throws on invalid text. */
+/** Parses and validates an exercise. Invalid text gives an error result, never an exception. */
 export function readExerciseText(text: string): YamlRead<ExerciseFile> {
   if (text.length > SCENE_LENGTH_MAX)
     return refuse(

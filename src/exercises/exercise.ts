@@ -1,5 +1,5 @@
-// Defines a rule exercise, in which a student writes one of the protocol's decisions as an expression. An exercise is
-// plain data, so it can be sent to a worker, and teachers can write one in YAML.
+// Defines a rule exercise, in which a student writes one of the protocol's decisions as an expression over a few named
+// inputs, called facts. An exercise is plain data, so it can be sent to a worker, and teachers can write one in YAML.
 
 import {
   compileRule,
@@ -15,11 +15,11 @@ export interface Fact {
   readonly type: FactType;
   /** A description, such as "the candidate’s last index". */
   readonly about: string;
-  /** The values that the small cases try. */
+  /** The sample values from which test cases are generated. */
   readonly values: readonly FactValue[];
 }
 
-/** The drawing that illustrates the facts. `facts` shows a simple control for each one. */
+/** The diagram that illustrates the rule's inputs. `facts` is the generic one, with a simple control for each input. */
 export type ExercisePicture =
   | 'two-logs'
   | 'ballot'
@@ -39,7 +39,7 @@ export interface CaseKind {
   readonly when: string;
 }
 
-/** The feedback for a student whose rule gives the wrong answer to facts for which `when` is true. */
+/** The feedback shown when a student's rule gets a case wrong and that case satisfies `when`. */
 export interface RuleMistakeAdvice {
   readonly when: string;
   /** Set if the wrong answer can violate safety. Other mistakes only slow the cluster down or stop it. */
@@ -50,11 +50,11 @@ export interface RuleMistakeAdvice {
   readonly think: string;
 }
 
-/** Each text has one character for each combination of the facts' values, in the order of `everyCase`. */
+/** The expected results, encoded as strings with one character per test case, in the order of `everyCase`. */
 export interface CaseOutcomes {
   /** `y` or `n`, and `-` for a case that cannot occur. */
   readonly answers: string;
-  /** The index of the mistake that explains the case, or `-`. Missing if the mistakes have their conditions. */
+  /** For each case, the index of the feedback in `Exercise.mistakes`, or `-`. Omitted if the mistakes have `when` conditions. */
   readonly mistakes?: string;
 }
 
@@ -73,23 +73,23 @@ export interface Exercise {
   /** The engine decision that the student's expression replaces. */
   readonly rule: string;
   readonly facts: readonly Fact[];
-  /** True for the combinations of facts that can occur. */
+  /** An expression that is true for the combinations of inputs that can occur. */
   readonly possible: string;
   /** The right answer. Empty in the students' copy of a teacher's exercise, which has `outcomes` instead. */
   readonly answer: string;
   readonly outcomes?: CaseOutcomes;
   readonly hints: readonly string[];
   readonly picture: ExercisePicture;
-  /** The facts that the picture shows first. */
+  /** The input values that the diagram shows initially. */
   readonly example: Facts;
   readonly table: {
     readonly caption: string;
     readonly rows: readonly CaseKind[];
     readonly columns: readonly CaseKind[];
   };
-  /** The first matching mistake is used. */
+  /** Feedback for wrong answers. The first matching entry is used. */
   readonly mistakes: readonly RuleMistakeAdvice[];
-  /** A teacher's custom scenarios, which `loom-rule/1` calls `scenes`. The referee also plays its built-in ones for `rule`. */
+  /** A teacher's custom scenarios (`scenes` in the file format). The built-in scenarios for `rule` are played too. */
   readonly scenes?: readonly RuleScenario[];
 }
 
@@ -102,7 +102,7 @@ export interface RuleScenario {
   readonly script: string;
 }
 
-/** The line of a script that holds a caption. */
+/** Formats a caption as a script line. */
 export const caption = (text: string): string => `# ${text}`;
 
 /** Compiles the student's text as a rule over the exercise's facts, or returns its first error with the position. */

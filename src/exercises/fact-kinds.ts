@@ -1,4 +1,4 @@
-// Shorthands for the facts of the built-in exercises.
+// Shorthands for declaring the facts (named rule inputs) of the built-in exercises.
 
 import type { Fact } from './exercise.ts';
 

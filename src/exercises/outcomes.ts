@@ -1,10 +1,10 @@
-// Encodes an exercise's answer for the students' copy as the outcome of each small case, without the expression behind
-// it. Students' links depend on the order of the cases, so it must never change.
+// Encodes an exercise's answer as the expected result of each test case, so that the students' copy does not reveal the
+// expression. Existing links depend on the order of the cases, so it must never change.
 
 import type { Facts } from '../base/flat-rule.ts';
 import type { Fact, CaseOutcomes } from './exercise.ts';
 
-/** Every combination of the facts' values, possible or not. The last fact changes fastest. */
+/** Lists every combination of the facts' values, including impossible ones. The last fact varies fastest. */
 export function everyCase(facts: readonly Fact[]): Facts[] {
   let cases: Facts[] = [{}];
   for (const { name, values } of facts)
@@ -23,7 +23,7 @@ export function caseIndexOf(facts: readonly Fact[], given: Facts): number | null
   return place;
 }
 
-/** The case with each number replaced by its rank among the others. */
+/** Returns a key for a case, with each number replaced by its rank, so that only the numbers' relative order matters. */
 function shapeOf(facts: readonly Fact[], given: Facts): string {
   const values = facts.map(({ name }) => given[name] ?? null);
   const numbers = values.filter((value) => typeof value === 'number');
@@ -34,8 +34,8 @@ function shapeOf(facts: readonly Fact[], given: Facts): string {
 const shapes = new WeakMap<CaseOutcomes, Map<string, string>>();
 
 /**
- * A run has larger numbers than the small cases, so it gets the mistake of the small cases whose numbers are in the same
- * order, if they all agree.
+ * Returns the index of the feedback for a case. A case with larger numbers borrows it from the listed cases whose numbers
+ * are in the same relative order, if they all agree.
  */
 export function mistakeIn(
   facts: readonly Fact[],

@@ -1,4 +1,4 @@
-// Plays one scenario on a learner's rule, and then checks that the cluster still makes progress.
+// Runs one scripted scenario with a student's rule in place, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
@@ -13,12 +13,12 @@ import { isAboutTransactions } from './scenarios.ts';
 import type { RuleReproductionStep } from './verdict.ts';
 import { RuleWitness, type RuleHarm } from './witness.ts';
 
-/** The kind of progress that stopped. */
+/** Describes what the cluster failed to do when it got stuck. */
 export type RuleStall =
   | { readonly what: 'leader' | 'write' | 'read' | 'transaction' }
   | { readonly what: 'replica' | 'talk'; readonly store: string };
 
-/** A run up to a moment. */
+/** A snapshot of a run so far. */
 export interface RunSnapshot {
   readonly recording: Recording;
   readonly hash: string;
@@ -27,13 +27,13 @@ export interface RunSnapshot {
 
 export interface ScenarioResult extends RunSnapshot {
   readonly title: string;
-  /** True for a scenario, whose steps take time. A storm's steps are instants. */
+  /** True for a scripted scenario, whose steps take time, and false for a random fault test, whose steps are instantaneous. */
   readonly isScenario: boolean;
   readonly witness: RuleWitness;
   /** The first safety violation, and the clients' wrong answers if there are any. */
   readonly harms: readonly RuleHarm[];
   readonly stall: RuleStall | null;
-  /** The line at which the scenario could not continue, and why. With the right rule, a scenario's last wait may end that way. */
+  /** The line at which the scenario stopped early, and why. With a correct rule, the last wait may legitimately time out. */
   readonly brokeOff: {
     readonly line: string;
     readonly kind: RefusalKind;
@@ -44,9 +44,9 @@ export interface ScenarioResult extends RunSnapshot {
 /** How long a healed cluster may take to serve a client. */
 export const PROGRESS_TIMEOUT: Micros = 30_000_000;
 const POLL_EVERY: Micros = 100_000;
-/** No scenario comes near this many records with the right rule. */
+/** The cutoff for a runaway scenario. With a correct rule, none comes close to this many records. */
 const RECORDS_MAX = 150_000;
-/** Scenarios leave this client alone, so it can check for progress. */
+/** The client that checks for progress after a scenario. Scenarios never use it. */
 const PROBER = 'c3';
 
 class CutOff extends Error {
@@ -66,7 +66,7 @@ export async function playScenario(
       witness.take(records);
       if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
     },
-    // A teacher's script may hold `run` or `stop`, which only a paced lab accepts.
+    // Use paced mode, because a teacher's script may contain `run` or `stop`, which are otherwise rejected.
     lab: { paced: true },
   });
   await lab.give({ type: 'write-rule', rule: exercise.rule, text });
@@ -95,7 +95,7 @@ export async function playScenario(
 }
 
 class ScenarioRun {
-  /** The run up to its latest violation. */
+  /** A snapshot of the run at its latest safety violation, or null if there was none. */
   harmed: (RunSnapshot & { readonly harms: readonly RuleHarm[] }) | null = null;
   brokeOff: ScenarioResult['brokeOff'] = null;
   readonly #lab: ClusterLab;
@@ -124,7 +124,10 @@ class ScenarioRun {
     this.#steps.push({ at, records, text, kind: 'step' });
   }
 
-  /** A caption is kept only if all of its lines succeeded, so it never describes something that did not happen. */
+  /**
+   * Runs the script. A caption is kept only if all its lines succeed, so that it never describes something that did not
+   * happen.
+   */
   async script(script: string): Promise<void> {
     for (const part of script.split(/^(?=\s*#)/m)) {
       const lines = part.split('\n').map((line) => line.trim());
@@ -164,7 +167,7 @@ class ScenarioRun {
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
       );
-    // A leader that was stopped for sending messages endlessly leaves no replica to compare with.
+    // The store to report as lagging. The default covers a leader that was stopped for sending endless messages.
     let store = 's1';
     const isLevel = (): boolean => {
       store = behind()?.store ?? store;
@@ -191,7 +194,7 @@ class ScenarioRun {
     return (await this.#serves(lines)) ? null : { what: 'transaction' };
   }
 
-  /** Whether the client gets OK for all these lines in a row. After a failure it waits, and tries again. */
+  /** Runs the lines in order, starting over after any failure. Returns true if they all succeed before the timeout. */
   async #serves(lines: readonly string[]): Promise<boolean> {
     const lab = this.#lab;
     const deadline = lab.conductor.now + PROGRESS_TIMEOUT;

@@ -22,7 +22,10 @@ const RECORDS_MAX = 30_000;
 /** The shrinker's budget in records, which takes a few seconds. */
 const SHRINK_RECORDS = 250_000;
 
-/** The ten built-in exercises keep their three or five voters. Other rules get the storm that is known to depend on them. */
+/**
+ * Picks the fault profile for a rule. Built-in exercises keep a fixed set of voters, and other rules get the profile that
+ * is known to exercise them.
+ */
 function planOf(
   rule: string,
   seed: number,
@@ -41,7 +44,7 @@ function planOf(
 
 export interface RuleStormResult {
   readonly witness: RuleWitness;
-  /** Null if the storm did no harm. */
+  /** The recording and the violation that it caused, or null if the run was safe. */
   readonly failed: { readonly recording: Recording; readonly harm: RuleHarm } | null;
 }
 
@@ -87,7 +90,7 @@ const sameHarm =
     };
   };
 
-/** `onRun` is called after each run of the shrinker, and may yield the thread. */
+/** Minimizes a failing run. `onRun` is called after each attempt, and may yield to other work. */
 export async function shrinkStorm(
   exercise: Exercise,
   title: string,

@@ -1,4 +1,4 @@
-// The seven exercises on Raft.
+// Defines the seven built-in Raft exercises, in each of which a student writes one of Raft's rules as an expression.
 // Untranslated file: the strings outside messages are expressions.
 
 import { t } from '../language/translate.ts';

@@ -1,6 +1,6 @@
-// Scenarios that expose wrong answers to the Raft exercises. The learner's rule applies from the first election on, so
-// each scenario reaches its critical point through the most ordinary decisions, and waits for states. Entry 6 is the
-// first leader's own, and 7 is ann = 1.
+// Scripted scenarios that expose wrong answers to the Raft exercises. The student's rule applies from the first election
+// on, so each script sets up its critical moment with only routine decisions, and waits for the cluster to reach each
+// state. In all of them, entry 6 is the first leader's empty entry and entry 7 is ann = 1.
 // Untranslated file: a script is console lines, and only its captions are messages.
 
 import { t } from '../language/translate.ts';
@@ -8,7 +8,7 @@ import { counted, nodeName, nodeNames } from '../projections/state/format.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import { caption, type RuleScenario } from './exercise.ts';
 
-/** Without check-quorum, an old leader does not step down by itself, and an election can be called at any time. */
+/** Turn check-quorum off, so that an old leader never steps down by itself and a script can call an election at any time. */
 const STAGED: SettingChanges = {
   'raftstore.check-quorum': false,
   'raftstore.raft-election-timeout-ticks': 20,
@@ -29,7 +29,7 @@ const follows = (store: string): string => until(`peer('${store}').role == 'foll
 const restart = (store: string): string => `restart ${store}
 ${until(`count('raftstore/store-started', e => e.node == '${store}') == 2`)}`;
 
-/** A store ignores votes for one election timeout after it starts. */
+/** The opening of every scenario. It waits first, because a store ignores votes for one election timeout after starting. */
 const start = (leader = 's1'): string => `
 ${caption(t('{store} is elected, and every store gets ann = 1.', { store: nodeName(leader) }))}
 wait 2s
@@ -84,7 +84,7 @@ const scenario = (title: string, script: string, stores = 3, settings = STAGED):
   script,
 });
 
-/** This scenario relies entirely on the progress check that the referee runs after every scenario. */
+/** Kills a minority of the stores. The real test is the progress check that runs after every scenario. */
 export const storesFail = (title: string, stores: number): RuleScenario => {
   const gone = range(1, (stores - 1) / 2);
   const failure = t('{stores} {count, plural, one {loses} other {lose}} power.', {
@@ -114,7 +114,7 @@ wait until {leader('r1') == 's3'} within 300ms
 ${read('c2', 'joe')}`,
   );
 
-/** S1's log ends in an older term than S3's. With two writes it is just as long. */
+/** The old leader S1 campaigns with a log that ends in an older term than S3's. With two writes, both are equally long. */
 export const oldLeaderRuns = (title: string, writes: number): RuleScenario =>
   scenario(
     title,
@@ -185,7 +185,10 @@ ${read('c2', 'joe')}`,
     NO_PREVOTE,
   );
 
-/** After one election, the leader's first message to S1 matches its log. After two, it names an entry that S1 lacks. */
+/**
+ * The old leader S1 rejoins. The first append matches its log after one election, and follows an entry that it lacks
+ * after two.
+ */
 export const oldLeaderFollows = (title: string, writes: number, elections: 1 | 2): RuleScenario =>
   scenario(
     title,
@@ -202,7 +205,7 @@ heal
 wait 500ms`,
   );
 
-/** S1 leads again, and names an entry at whose index S2 has one of a newer term. */
+/** S1 regains leadership and sends an append to S2, which has an entry from a newer term at the previous index. */
 export const newerEntry = (title: string, goesOn: boolean): RuleScenario =>
   scenario(
     title,
@@ -227,7 +230,7 @@ const resendWords = (hasMoreWrites: boolean): string =>
     ? t('S1 takes more writes and joe = 30, and sends everything again. S3 acknowledges it.')
     : t('S1 takes joe = 30, and sends everything again. S3 acknowledges it.');
 
-/** The late message ends `writes` entries before S3's log does. */
+/** A delayed append reaches S3 after its log has grown `writes` entries past the end of that message. */
 export const lateAppend = (title: string, writes: number): RuleScenario =>
   scenario(
     title,

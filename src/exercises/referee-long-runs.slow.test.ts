@@ -1,4 +1,5 @@
-// Tests the verdicts for which the referee has to run all of its storms, or wait out a busy stall.
+// Tests the slow verdicts on rule exercises: those that need every randomized fault test, or that wait for a stall to be
+// confirmed.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -1,6 +1,6 @@
-// Grades a learner's rule in three stages: small cases, prepared scenarios, and storms (random faults). A rule is unsafe
-// only if a run violates safety, and stuck only if a run makes no progress. All work is counted in records, so every
-// machine gets the same result.
+// Grades a student's rule in three stages: small test cases, scripted scenarios, and storms (randomized fault tests). A
+// rule is unsafe only if a run violates safety, and stuck only if a run makes no progress. Limits are counted in journal
+// records rather than time, so every machine gets the same result.
 
 import type { ExpressionProblem } from '../base/expression.ts';
 import { oneLine, type FlatRule } from '../base/flat-rule.ts';
@@ -19,17 +19,17 @@ import {
 } from './verdict-words.ts';
 import type { RuleTestOutcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict.ts';
 
-/** Called after each scenario, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
+/** Called after each test run. Grading awaits it, so it may yield to other work. */
 export type RefereeListener = (progress: RefereeProgress) => void | Promise<void>;
 
-/** Describes the referee's finding in the current language. `exercise` must be in that language too. */
+/** Describes the grading result in the current language. `exercise` must be in that language too. */
 type Wording = (exercise: Exercise) => VerdictFinding;
 
 export type RefereeResult =
   | { readonly ok: true; readonly verdict: RuleVerdict; readonly wording: Wording }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-/** Returns the verdict on this text, or the error that keeps it from compiling. */
+/** Grades a student's rule. Returns the verdict, or the error that keeps the rule from compiling. */
 export async function judgeRule(
   exercise: Exercise,
   text: string,
@@ -104,7 +104,7 @@ class Trial {
     return all;
   }
 
-  /** Returns the first storm that causes a violation, shrunk. */
+  /** Runs the randomized fault tests, and returns a minimized version of the first one that violates safety, if any. */
   async #playStorms(): Promise<ScenarioResult | null> {
     await this.#report({ stage: 'storms' });
     for (let i = 0; i < STORMS; i++) {

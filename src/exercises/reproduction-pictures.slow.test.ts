@@ -1,4 +1,4 @@
-// Tests that the picture at a reproduction's deciding step shows exactly the facts that the rule was evaluated on.
+// Tests that the picture at a counterexample's deciding step shows exactly the facts that the rule was evaluated on.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
-// Builds one picture for each step of the run that refutes a student's rule. The recording is replayed, and each picture
-// is read from the world at the end of its step: the stores' logs for a Raft rule, or the keys' versions for a
+// Builds a diagram for each step of a run that shows a student's rule failing. The recording is replayed, and each
+// diagram shows the cluster state at the end of its step: the stores' logs for a Raft rule, or the keys' versions for a
 // transaction rule.
 
 import { filledIn, type Facts } from '../base/flat-rule.ts';
@@ -21,15 +21,15 @@ type Refusal = Pick<WrongDecision, 'node' | 'facts' | 'said'>;
 
 export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
-  /** Set for a step where the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
+  /** The wrong decision made in this step, if any. Its timestamps are replaced by the small ordinals that the UI displays. */
   readonly decision: WrongDecision | null;
-  /** If that answer refused a store, that store's own latest refusal. Two such answers block each other. */
+  /** If the decision denied a store its vote, that store's own latest denial, which shows that the two block each other. */
   readonly refusal: Refusal | null;
-  /** The index of the entry that the answer was about, where the facts give only its term. */
+  /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;
 }
 
-/** Indexes, terms and counts stay far below this, and PD's timestamps far above. */
+/** The threshold for recognizing a timestamp. Indexes, terms and counts are far below it, and PD's timestamps far above. */
 const SMALLEST_TIMESTAMP = 1_000_000;
 
 function withPositions({ transactions }: World, facts: Facts): Facts {
@@ -41,7 +41,10 @@ function withPositions({ transactions }: World, facts: Facts): Facts {
   return Object.fromEntries(entries);
 }
 
-/** Reads the world after the store's step, because the journal records the leader's new progress after the rule's answer. */
+/**
+ * Finds the log entry that a commit decision was about. `world` must be the state after the store's step, because the
+ * leader's new progress is recorded after the decision.
+ */
 function judgedEntry(
   world: World,
   region: RegionId,
@@ -57,7 +60,7 @@ function judgedEntry(
   return entry?.index ?? null;
 }
 
-/** The rule sees a vote as a replica's id, while the picture names stores. */
+/** Adds a note naming the store that was voted for, because the rule's input is only a replica id. */
 function withVote(
   row: ReproRow,
   world: World | undefined,
@@ -99,7 +102,7 @@ export async function reproductionPictures(
         while (n >= (steps[worlds.length]?.records ?? Infinity)) worlds.push(keepWorld(world));
         judgeBefore(record.at);
         foldRecord(world, record);
-        // The events after the rule's answer show which Region it was evaluated in.
+        // Find out which Region the rule was evaluated in from the first Raft event after its decision.
         if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
           region ??= Number(event.region);
         if (event.type !== 'node/rule-asked') continue;

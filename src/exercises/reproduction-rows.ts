@@ -1,4 +1,5 @@
-// Computes the rows of a reproduction step's picture: one row of cells for each store's log, or for each key.
+// Computes the diagram for one step of a failing run in a rule exercise: a row of cells for each store's log, or for each
+// key.
 
 import { t } from '../language/translate.ts';
 import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
@@ -31,7 +32,7 @@ export interface ReproCell {
   readonly state?: 'memory' | 'applied';
   readonly what: string;
   readonly when: string;
-  /** The label in the small picture. */
+  /** The label used in the compact version of the diagram. */
   readonly short: string;
   /** `first` is a leader's empty entry, `open` is not committed, and `confirmed` has been acknowledged to its client. */
   readonly look: 'first' | 'open' | 'committed' | 'confirmed' | 'lock';
@@ -65,7 +66,7 @@ interface Confirmed {
   readonly client: NodeId;
 }
 
-/** Remembers which entries were ever committed or confirmed. A store that overwrites an entry does not make it uncommitted. */
+/** Remembers which entries were ever committed or acknowledged to a client, even if a store later overwrites them. */
 class EntryHistory {
   readonly committed = new Set<string>();
   readonly confirmed = new Map<string, Confirmed>();
@@ -153,7 +154,7 @@ function logWords(world: World, replica: Replica, cells: readonly ReproCell[], p
   };
 }
 
-/** The rows for each world, in chronological order. The stores in `first` come first in all of them. */
+/** Builds the log rows for each cluster state in `worlds`, which must be in chronological order. Stores in `first` go on top. */
 export function logRows(
   worlds: readonly World[],
   region: RegionId,
@@ -272,7 +273,7 @@ function transactionRow(world: World, txn: TrackedTxn): ReproRow {
 const TRANSACTIONS_SHOWN = 3;
 const KEYS_SHOWN = 2;
 
-/** The newest transactions, and the keys that changed last, each from the store that has applied the most. */
+/** Builds rows for the newest transactions and the most recently changed keys, as seen by the most up-to-date store. */
 export function keyRows(world: World): ReproRow[] {
   const newest = new Map<string, { versions: KeyVersions; applied: number }>();
   for (const [store, all] of Object.entries(world.transactions.versions))

@@ -1,13 +1,12 @@
-// Lists the scenarios that the referee plays for each rule exercise. There is one for each kind of case in which a wrong
-// answer violates safety or stops the cluster. If several fail, the first is shown, so the simplest scenario for each
-// violation comes first.
+// Lists the scripted scenarios that test a student's rule in each exercise. There is one for each way in which a wrong
+// rule can violate safety or stall the cluster. Only the first failure is shown, so the simplest scenarios come first.
 
 import { t } from '../language/translate.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';
 import * as raft from './raft-scenarios.ts';
 import * as txn from './txn-scenarios.ts';
 
-/** How many storms follow the scenarios. */
+/** The number of randomized fault tests that run after the scenarios. */
 export const STORMS = 20;
 
 const oneOfThree = (): RuleScenario => raft.storesFail(t('One of three stores fails'), 3);
@@ -98,7 +97,7 @@ const TXN_SCENARIOS: Readonly<Record<string, () => RuleScenario[]>> = {
 export const isAboutTransactions = (rule: string): boolean =>
   Object.hasOwn(TXN_SCENARIOS, rule) || rule.startsWith('txn/');
 
-/** The engine's named rules have no scenarios of their own, so they get the simplest ones for their topic. */
+/** Returns a rule's built-in scenarios. A rule without its own gets the basic ones for Raft or for transactions. */
 function builtInScenarios(rule: string): readonly RuleScenario[] {
   if (isAboutTransactions(rule)) return TXN_SCENARIOS[rule]?.() ?? [oneAfterAnother()];
   return RAFT_SCENARIOS[rule]?.() ?? [oneOfThree(), twoOfFive(), missedWrite()];

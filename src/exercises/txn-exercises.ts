@@ -1,4 +1,5 @@
-// The three exercises on transactions. PD never issues a timestamp twice, so two different ones are never equal here.
+// Defines the three built-in transaction exercises, in each of which a student writes one of TiKV's rules as an
+// expression. PD never issues a timestamp twice, so test cases exclude ties.
 // Untranslated file: the strings outside messages are expressions.
 
 import { t } from '../language/translate.ts';

@@ -5,7 +5,7 @@
 import { t } from '../language/translate.ts';
 import { caption, type RuleScenario } from './exercise.ts';
 
-/** Console lines for one client, each of which waits for the previous one's answer. */
+/** Builds console lines for one client, waiting for each response before the next line. */
 const by = (client: string, ...lines: string[]): string =>
   lines
     .map((line) => `${client}: ${line}\nwait until {client('${client}').last.ended} within 8s`)
@@ -74,7 +74,7 @@ ${caption(t('B reads ann.'))}
 ${by('c2', 'get ann', 'rollback')}`,
   );
 
-/** `other` says whose lock is on the key when A's commit arrives. */
+/** A's commit arrives after A was rolled back. `other` says which transaction's lock, if any, is on the key by then. */
 export function lateCommit(title: string, other: 'none' | 'older' | 'newer'): RuleScenario {
   const begin = by('c2', 'begin pessimistic as B');
   return scenario(

@@ -1,5 +1,5 @@
-// Turns the result of testing a student's rule into a verdict: its text, and a reproduction that marks the moment of the
-// wrong answer.
+// Turns the result of testing a student's rule into a verdict: the feedback text, and a failing run with the rule's wrong
+// decision highlighted.
 
 import { filledIn, evaluateRule, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t, translatePhrase } from '../language/translate.ts';
@@ -30,7 +30,7 @@ const lostEntry = (): Words => [
 ];
 const diverged = (): Words => [t('Your rule let the replicas diverge.'), t('The replicas differ')];
 
-/** If a client also got a wrong answer, these violations are described as a lost write. */
+/** Messages for violations of the log invariants. If a client also got a wrong result, “lost write” is reported instead. */
 const LOG_HARMS: Readonly<Record<string, () => Words>> = {
   'leader-completeness': lostEntry,
   'commit-stable': lostEntry,
@@ -71,7 +71,7 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
   );
 }
 
-/** The message of a node that stopped is always English. A client's name stays in lowercase. */
+/** Describes a violation. Panic messages are always in English, and a leading client name such as `c1` is not capitalized. */
 function harmText({ name, node, text, says }: RuleHarm): string {
   const stopped = text.endsWith('.') ? text : `${text}.`;
   const finding = says === undefined ? stopped : translatePhrase(says);
@@ -80,7 +80,7 @@ function harmText({ name, node, text, says }: RuleHarm): string {
   return /^c\d/.test(finding) ? finding : capital(finding);
 }
 
-/** A stall does not show that a rule is safe, because it may have kept the run from reaching a violation. */
+/** Describes a stall. The text never calls the rule safe, because the stall may have kept the run from reaching a violation. */
 function stallWords(stall: RuleStall): readonly [...Words, text: string] {
   const seconds = PROGRESS_TIMEOUT / 1e6;
   switch (stall.what) {
@@ -127,7 +127,7 @@ function stallWords(stall: RuleStall): readonly [...Words, text: string] {
   }
 }
 
-/** Replaces timestamps, which have nine digits or more, with their ranks, provided that the rule gives the same answer. */
+/** Replaces long timestamps with small numbers in the same order, provided that the rule still gives the same answer. */
 function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wrong: Case): Case {
   if (exercise.rule.includes('/') || !isAboutTransactions(exercise.rule)) return wrong;
   const stamps = Object.values(wrong.facts).filter((value) => typeof value === 'number');
@@ -140,7 +140,7 @@ function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wr
   return isAlike ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
 }
 
-/** The wrong answers that can explain a violation, or those that can explain a stall. */
+/** Selects the rule's wrong decisions that could explain a safety violation or, if `unsafeFinding` is false, a stall. */
 function suspects(
   exercise: Exercise,
   wrong: readonly WrongDecision[],
@@ -172,7 +172,7 @@ function reproductionOf(
     const start = played.steps.findLast(({ records }) => records <= step.records);
     const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
     const around = played.isScenario && next === steps[later] ? next : undefined;
-    // The step during which this happened is its cause, so that step ends just before it.
+    // If this happened during a scenario step, end that step just before it, so that the cause is listed first.
     if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
     else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
   }

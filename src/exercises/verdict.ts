@@ -6,12 +6,12 @@ import { t } from '../language/translate.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 
-/** The first that applies is the verdict. Only `right` solves the exercise. */
+/** The possible verdicts, in order of precedence. Only `right` solves the exercise. */
 export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
 
 export type RuleTestOutcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 
-/** Summarizes the outcomes of the scenarios or the storms. The storms stop at the first failure. */
+/** Summarizes the outcomes of a stage's test runs. Some may not have run, as randomized tests stop at the first failure. */
 export function tally(outcomes: readonly RuleTestOutcome[]): string {
   const count = (wanted: RuleTestOutcome): number =>
     outcomes.filter((each) => each === wanted).length;
@@ -31,28 +31,28 @@ export interface RefereeProgress {
   readonly stage: 'cases' | 'scenarios' | 'storms' | 'shrinking' | 'done';
   /** The number of cells in the exercise's table (or cases, if it has none), and in how many of them the rule is wrong. */
   readonly cases: { readonly total: number; readonly differing: number };
-  /** The scenarios. `loom rule --json` prints this field, so it keeps its released name. */
+  /** The scenarios' outcomes. The name is kept for compatibility, because `loom rule --json` prints this field. */
   readonly scenes: readonly { readonly title: string; readonly outcome: RuleTestOutcome }[];
   readonly storms: readonly RuleTestOutcome[];
 }
 
-/** Facts to which the learner's rule gives the wrong answer. */
+/** A set of inputs for which the student's rule gives the wrong answer. */
 export interface WrongCase {
   readonly facts: Facts;
   /** The answer of the learner's rule. The right rule gives the opposite. */
   readonly said: boolean;
-  /** The learner's rule with these facts in it, such as `9 >= 8`. */
+  /** The student's rule with the input values substituted, such as `9 >= 8`. */
   readonly filledIn: string;
 }
 
-/** A moment of a reproduction at which the learner's rule gave the wrong answer. */
+/** A wrong answer that the student's rule gave during a run. */
 export interface WrongDecision extends WrongCase {
   readonly at: Micros;
   /** The number of its record in the reproduction's journal. */
   readonly seq: number;
   /** The store that evaluated the rule, such as `s3`. */
   readonly node: string;
-  /** The node whose message it was handling, such as the candidate. */
+  /** The sender of the message that was being handled, such as the candidate in a vote. */
   readonly from: string | null;
 }
 
@@ -65,14 +65,14 @@ export interface RuleReproductionStep {
   readonly kind: 'step' | 'decision' | 'harm';
 }
 
-/** A run on the learner's rule, up to the harm. The recording holds the rule, and replays to `hash`. */
+/** A run that shows the student's rule failing. The recording includes the rule, and replaying it gives `hash`. */
 export interface RuleReproduction {
   /** The scenario's title, or a name such as "Storm 7". */
   readonly title: string;
   readonly recording: Recording;
   readonly hash: string;
   readonly steps: readonly RuleReproductionStep[];
-  /** The wrong answer that led to the harm. */
+  /** The wrong answer that caused the failure. */
   readonly decision: WrongDecision | null;
   /** For `stuck`, the last wrong answer of each store. Otherwise just `decision`. */
   readonly decisions: readonly WrongDecision[];
@@ -84,13 +84,13 @@ export interface RuleVerdict {
   readonly headline: string;
   /** A few words, such as "A confirmed write is lost" or "No leader for 30 s". */
   readonly label: string;
-  /** What happened, or what the difference costs. */
+  /** An explanation of what went wrong, or of the consequences of differing from the right rule. */
   readonly text: string;
   /** A question to think about. Null for `right`. */
   readonly think: string | null;
-  /** The case to show in the picture: the reproduction's decision, or else the simplest case that differs. Null for `right`. */
+  /** The case to show in the diagram: the decision from the failing run, or else the simplest wrong case. Null for `right`. */
   readonly wrongCase: WrongCase | null;
-  /** Set for `unsafe` and `stuck`. `loom rule --json` prints this field, so it keeps its released name. */
+  /** The failing run, for `unsafe` and `stuck`. The name is kept for compatibility, because `loom rule --json` prints it. */
   readonly story: RuleReproduction | null;
   readonly progress: RefereeProgress;
 }

@@ -1,4 +1,4 @@
-// Watches a run that uses a student's rule, and records the rule's wrong answers and the harm that followed.
+// Watches a run that uses a student's rule, and records the rule's wrong answers and any safety violation that follows.
 
 import { type Phrase } from '../base/phrase.ts';
 import { filledIn, evaluateRule, type FlatRule } from '../base/flat-rule.ts';
@@ -20,18 +20,17 @@ export interface RuleHarm {
   /** The violated invariant's name, `stopped` if a node panicked, or `history` if the results are not linearizable. */
   readonly name: string;
   readonly text: string;
-  /** A translatable form of `text`. It is absent if the harm is a node's panic. */
+  /** A translatable form of `text`. Absent for a node's panic. */
   readonly says?: Phrase;
   readonly node: string;
   readonly at: Micros;
-  /** The number of the journal record that shows the harm. */
+  /** The number of the journal record that shows the violation. */
   readonly seq: number;
 }
 
 /**
- * The invariants that only check whether a node follows Raft's procedure. Violating one does not count as harm, because
- * a student's rule can do so without losing data, for example by committing an earlier term's entry that every voter
- * has.
+ * Invariants that only check Raft's procedure, and so do not make a rule unsafe. A rule can violate them without losing
+ * data, for example by committing an earlier term's entry that every voter has.
  */
 const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
   'current-term-commit',

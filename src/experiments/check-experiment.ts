@@ -11,7 +11,7 @@ import { experimentIn, textsOfExperiment } from './experiment-file.ts';
 
 const FAILURES_NAMED = 5;
 
-/** A mistake in the script usually fails every run, so only the first failures are named. */
+/** Describes the first few failed runs and counts the rest, because a mistake in the script usually fails every run. */
 export function failureLines(experiment: Experiment, runs: readonly ExperimentRun[]): string[] {
   const failed = runs.filter((run) => !run.ok);
   if (failed.length === 0) return [];
@@ -24,7 +24,7 @@ export function failureLines(experiment: Experiment, runs: readonly ExperimentRu
   ];
 }
 
-/** A varied value that nothing uses gives a flat curve, which looks like a result. */
+/** Warns about varied parameters that no run uses, because their flat curve could be mistaken for a real result. */
 export function unusedValueLines({ points, cluster, script, measures }: Experiment): string[] {
   const used = new Set(JSON.stringify([cluster, script, measures]).match(/\$\w+/g));
   return Object.keys(points[0]?.values ?? {})
@@ -67,7 +67,7 @@ export function checkExperiment(
   ];
 }
 
-/** A translation has its own placeholders. A problem that occurs in every language is reported only once, above. */
+/** Checks the placeholders in each translation. Problems that also occur in the current language are not reported again. */
 function checkLanguages(experiment: Experiment, runs: readonly ExperimentRun[]): SceneFinding[] {
   const checksOf = (worded: Experiment): SceneFinding[] =>
     [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));

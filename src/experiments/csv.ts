@@ -1,4 +1,5 @@
-// Exports an experiment's results as CSV, with one row for each measured run. The output depends only on the set of runs.
+// Exports an experiment's results as CSV, with one row per successful run. The order in which the runs finished does not
+// matter.
 
 import { must } from '../base/assert.ts';
 import { csvRow } from '../lab/files/csv-row.ts';

@@ -4,13 +4,13 @@ import type { Experiment, Measure } from './experiment.ts';
 import type { PointSummary } from './results.ts';
 import type { Estimate } from './statistics.ts';
 
-/** The band is the margin of error. */
+/** A point on a curve. Its `low` and `high` give the margin of error. */
 export interface CurvePoint extends Estimate {
   readonly point: number;
   readonly column: number;
 }
 
-/** Points without a result are left out. Numbers are put in the order of the axis, however the file lists them. */
+/** Returns one series' curve, skipping points without a result. Numeric x values are sorted in ascending order. */
 export function curveOf(
   { points, x }: Experiment,
   summaries: readonly PointSummary[],
@@ -49,7 +49,7 @@ const rises = (curve: readonly CurvePoint[]): boolean =>
 
 const falls = (curve: readonly CurvePoint[]): boolean => rises(curve.toReversed());
 
-/** The curve must have at least one point. */
+/** Classifies a curve's shape. The curve must have at least one point. */
 export function shapeOf({ x }: Experiment, curve: readonly CurvePoint[]): CurveShape {
   const lowest = curve.reduce((best, each) => (each.value < best.value ? each : best));
   const highest = curve.reduce((best, each) => (each.value > best.value ? each : best));
@@ -70,7 +70,7 @@ export interface CurveDeviation {
   readonly expected: number;
 }
 
-/** On a logarithmic axis the distance is a ratio, so that the sentence names the gap that looks widest. */
+/** Finds the point farthest from its expected value. On a log axis this compares ratios, to match what looks widest. */
 export function farthestMiss(
   { scale }: Measure,
   curve: readonly CurvePoint[],

@@ -1,5 +1,5 @@
-// Validates an experiment's data and builds the experiment. Invalid data is refused with the location, the problem and a
-// suggested fix.
+// Validates an experiment file's data and builds the experiment. An error gives the location, the problem and a suggested
+// fix.
 
 import { must } from '../base/assert.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -26,11 +26,11 @@ import { unitOf, withUnit } from './value-words.ts';
 
 export type ExperimentRead = Read<{ readonly experiment: Experiment }> & {
   readonly path?: FieldPath;
-  /** The reason without its location, for a form that shows it beside the field. */
+  /** The error message without its location, for forms that show it next to the field. */
   readonly problem?: string;
 };
 
-/** Never throws on invalid input. */
+/** Validates and builds an experiment. Invalid input gives an error result, never an exception. */
 export function readExperiment(data: unknown): ExperimentRead {
   try {
     const file = data as Experiment['file'];
@@ -42,7 +42,7 @@ export function readExperiment(data: unknown): ExperimentRead {
   }
 }
 
-/** The file changes too, so that a link or a saved copy has the same seeds. */
+/** Changes the number of seeds in the experiment's file too, so that links and saved copies match. */
 export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =>
   readExperiment({ ...file, seeds });
 
@@ -69,7 +69,7 @@ export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Localized
   return texts;
 }
 
-/** Returns the fields in their long forms, with all translations. */
+/** Validates the file's fields and expands their shorthand forms. Texts keep all their translations. */
 export function experimentFieldsOf(data: unknown): FileFields {
   const format = fieldOf(data, 'format');
   if (format !== EXPERIMENT_FORMAT) {
@@ -81,7 +81,7 @@ export function experimentFieldsOf(data: unknown): FileFields {
   return read.value;
 }
 
-/** The library and recordings say `settings`, and an author who removed them would measure nothing. */
+/** Points authors to `cluster.config` if they write `settings`, which is the name that the library and recordings use. */
 const adviceFor = (field: string): string | null =>
   field === 'settings' || field === 'config'
     ? t('is not a field here. Settings go into `cluster.config`.')
@@ -97,7 +97,7 @@ const formatProblem = (format: unknown): string =>
 /** Picks one language's version of a text. */
 type Localize = (text: LocalizedText) => string;
 
-/** Values in `ms` are converted from and to seconds, so that unit is never translated. */
+/** Translates a unit, except `ms`, which must stay recognizable so that its values can be converted to seconds. */
 const unitWords = (unit: LocalizedText, say: Localize): string =>
   unit === 'ms' ? unit : say(unit);
 
@@ -221,7 +221,7 @@ function measureOf(name: string, file: FileFields, say: Localize): Measure {
   return { ...fields, name, label: say(label), unit: unitWords(unit, say), summary, percent };
 }
 
-/** If the author gives no list, the page lists the cluster settings that have no placeholder. */
+/** Builds the default list of what all runs have in common: the cluster settings that contain no placeholder. */
 function fixedIn({ stores, config }: ClusterTemplate): Experiment['same'] {
   return [[t('Stores'), stores] as const, ...Object.entries(config)]
     .filter(([, value]) => typeof value !== 'string')

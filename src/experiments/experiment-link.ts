@@ -11,7 +11,7 @@ import type { Experiment } from './experiment.ts';
 
 export const EXPERIMENT_MARK = '#e=';
 
-/** The fields are not sorted, because their order decides the x axis and the plotted measure. */
+/** Encodes the file without sorting its fields, because their order determines the x axis and the plotted measure. */
 export const experimentFragment = ({ file }: Experiment): string =>
   `${EXPERIMENT_MARK}${writeBody(JSON.stringify(file))}`;
 
@@ -26,7 +26,7 @@ export function writeExperimentLink(experiment: Experiment): Read<{ readonly fra
   );
 }
 
-/** Never throws for bad input. */
+/** Decodes an experiment from a link. Invalid input gives an error result, never an exception. */
 export function readExperimentLink(fragment: string): ExperimentRead {
   const body = readBody(fragment.slice(EXPERIMENT_MARK.length).trim(), 'experiment');
   return body.ok ? readExperiment(body.content) : body;

@@ -18,13 +18,13 @@ import { EXPERIMENT_FORMAT } from './experiment.ts';
 import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
 import { isRecord } from '../base/plain.ts';
 
-/** Rewrites a short form as the long one before the schema sees it. */
+/** Expands a shorthand form before the schema validates it. */
 const preprocessed = <Schema extends v.GenericSchema>(
   rewrite: (given: unknown) => unknown,
   schema: Schema,
 ) => v.pipe(v.unknown(), v.transform(rewrite), schema);
 
-/** A single item is short for a list of one. */
+/** A list schema that also accepts a single item, as shorthand for a list of one. */
 const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
   preprocessed(
     (given) => (Array.isArray(given) ? given : [given]),
@@ -37,7 +37,7 @@ const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
 const either = <const Word extends string>(one: Word, other: Word) =>
   anyCase(v.picklist([one, other], () => t('must be {one} or {other}', { one, other })));
 
-/** YAML reads `20` and `true` as values, although they may be meant as expressions or labels. */
+/** Converts numbers and booleans to text, because YAML parses an unquoted `20` or `true` that was meant as a string. */
 const asText = (given: unknown): unknown =>
   typeof given === 'number' || typeof given === 'boolean' ? `${given}` : given;
 
@@ -156,7 +156,7 @@ const ask = v.strictObject({
   answer: v.nullish(optionId, null),
 });
 
-/** A map key cannot be translated, so the rows may also be a list. */
+/** The rows may be written as a map or a list. Only a list allows translated labels. */
 const same = v.lazy((given) =>
   Array.isArray(given)
     ? v.array(v.strictObject({ label: prose(40), value: prose(80) }))

@@ -1,4 +1,4 @@
-// Reads an experiment from YAML, and writes it as YAML again. Each error has its line.
+// Reads and writes an experiment as YAML. Errors include their line number.
 
 import { Document, isScalar, visit } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
@@ -8,14 +8,14 @@ import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExperiment } from './experiment-file.ts';
 import type { Experiment } from './experiment.ts';
 
-/** Returns whether a text claims to be an experiment. An assignment that contains one does not count. */
+/** Checks whether the text's `format` marks it as an experiment. An assignment that embeds one does not count. */
 export const isExperimentText = (text: string): boolean =>
   /format"?\s*:\s*["'“‘]?loom-experiment\//i.test(text) &&
   !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(text);
 
 const ALIASES_MAX = 20;
 
-/** Never throws on invalid text. */
+/** Parses and validates an experiment. Invalid text gives an error result, never an exception. */
 export function readExperimentText(text: string): YamlRead<{ readonly experiment: Experiment }> {
   if (text.length > SCENE_LENGTH_MAX)
     return refuse(
@@ -32,7 +32,7 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
   );
   const [cut] = read.cuts ?? [];
   if (cut === undefined) return read;
-  // A `!` that YAML has dropped would turn a measure into its opposite, so a truncated text is never used.
+  // Reject the file if YAML silently dropped part of a value, because losing a `!` would invert a measure.
   return {
     ...refuse(t('Line {line}: {problem}', { line: cut.line, problem: cut.message })),
     mistake: cut,
@@ -42,7 +42,7 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
 export const writeExperimentText = ({ file }: Pick<Experiment, 'file'>): string =>
   writeFields(file);
 
-/** A list of single words or numbers stays on one line, as people write it. */
+/** Formats fields as YAML, keeping lists of single words or numbers on one line. */
 export function writeFields(fields: unknown): string {
   const document = new Document(fields, { aliasDuplicateObjects: false });
   visit(document, {

@@ -1,5 +1,5 @@
-// An experiment plays one script at many points, with many seeds at each, and measures every run. These types describe a
-// `loom-experiment/1` file once it has been read. (experiments.md#the-file)
+// Defines the types of a parsed `loom-experiment/1` file. An experiment runs one script at many points (combinations of
+// parameter values), with many seeds at each, and measures every run. (experiments.md#the-file)
 
 export const EXPERIMENT_FORMAT = 'loom-experiment/1';
 
@@ -8,7 +8,7 @@ export type VariedValue = number | string | boolean;
 export type Scale = 'linear' | 'log';
 
 export interface VariedParam {
-  /** The name includes its `$`. */
+  /** The parameter's name, including its leading `$`. */
   readonly name: string;
   readonly values: readonly VariedValue[];
   readonly label: string;
@@ -28,9 +28,9 @@ export interface Measure {
   readonly unit: string;
   readonly scale: Scale;
   readonly summary: 'median' | 'share';
-  /** Whether a value of 1 is shown as 100%. Always true for a share. */
+  /** Whether to show values as percentages (1 is 100%). Always true if `summary` is `share`. */
   readonly percent: boolean;
-  /** The axis's range while the learner guesses. */
+  /** The axis range to show while the user draws a guess. */
   readonly range: readonly [number, number] | null;
 }
 
@@ -39,7 +39,7 @@ export type ExperimentDraw =
   | { readonly below: string }
   | { readonly of: string; readonly percent: string };
 
-/** A step's fields take effect in this order. */
+/** One step of an experiment's script. Its fields take effect in the order listed here. */
 export interface ExperimentStep {
   readonly draw: Readonly<Record<string, ExperimentDraw>>;
   readonly do: readonly string[];
@@ -51,7 +51,7 @@ export interface ExperimentStep {
   readonly expect: readonly string[];
 }
 
-/** A string here is a placeholder, such as `{{$stores}}`. */
+/** The cluster's configuration. A string in place of a number is a placeholder, such as `{{$stores}}`. */
 export interface ClusterTemplate {
   readonly stores: number | string;
   readonly clients: number | string;
@@ -61,7 +61,7 @@ export interface ClusterTemplate {
   readonly accounts: readonly string[];
 }
 
-/** A theory predicts the first measure. */
+/** A theoretical prediction of the experiment's first measure. */
 export interface Theory {
   readonly name: string;
   readonly source: string | null;
@@ -71,7 +71,7 @@ export interface Theory {
   readonly values: readonly (number | null)[];
 }
 
-/** The author's comment on the results. It is shown only if `when` is true of them. */
+/** The author's comment on the results, shown only if they satisfy the condition `when`. */
 export interface ExperimentRemark {
   readonly when: string;
   readonly title: string;
@@ -94,19 +94,19 @@ export interface SweepPoint {
   readonly values: Readonly<Record<string, VariedValue>>;
 }
 
-/** A parsed experiment. Its text is in one language, which `reworded` changes. Only `file` is ever stored. */
+/** A parsed experiment, with its text in one language (see `reworded`). Only `file` is ever stored. */
 export interface Experiment {
   readonly id: string;
   readonly title: string;
   readonly question: string;
   /** A paragraph that follows the question. */
   readonly about: string | null;
-  /** Each row is a label and a value that all runs have in common. */
+  /** The conditions that are the same in all runs, as label-value pairs. */
   readonly same: readonly (readonly [string, string])[];
   readonly cluster: ClusterTemplate;
   readonly x: VariedParam;
   readonly series: VariedParam | null;
-  /** In the order of the CSV: by column, then by series. */
+  /** Every combination of the varied values, sorted by column and then by series, as in the CSV. */
   readonly points: readonly SweepPoint[];
   readonly seeds: number;
   readonly script: readonly ExperimentStep[];
@@ -119,7 +119,7 @@ export interface Experiment {
   readonly file: Readonly<Record<string, unknown>>;
 }
 
-/** The x axis comes first, and then the series, if there is one. */
+/** Returns the varied parameters: the x axis, then the series if there is one. */
 export const variedIn = ({ x, series }: Experiment): VariedParam[] =>
   series === null ? [x] : [x, series];
 
@@ -143,5 +143,5 @@ export interface FailedRun extends RunId {
 
 export type ExperimentRun = MeasuredRun | FailedRun;
 
-/** A learner's guess at the first measure of the first series, with one value for each column. */
+/** The user's predicted curve for the first measure and first series, with one value per column. */
 export type CurveGuess = readonly (number | null)[];

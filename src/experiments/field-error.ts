@@ -1,4 +1,5 @@
-// Defines the error that aborts reading an experiment at its first mistake. `readExperiment` turns it into a refusal.
+// Defines the error that aborts reading an experiment at its first mistake. `readExperiment` turns it into an error
+// result.
 
 import type { Read } from '../lab/recording/recording-format.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';

@@ -5,7 +5,7 @@ import type { ExperimentRun } from './experiment.ts';
 import { findingsOf } from './findings.ts';
 import { medianOf, shareOf } from './statistics.ts';
 
-/** Each point gets three runs around its value. */
+/** Creates three runs per data point, spread around its value. */
 const runsAround = (values: number[]): ExperimentRun[] =>
   values.flatMap((value, point) =>
     [1, 2, 3].map((seed) => ({ ok: true, point, seed, values: [value + seed - 2], isLate: false })),

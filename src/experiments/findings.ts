@@ -24,7 +24,7 @@ import { summarize, type PointSummary } from './results.ts';
 import { labeledWords, measureWords, pointWords } from './value-words.ts';
 
 export interface Findings extends RemarkText {
-  /** The note says where the runs differ from a theory, and why. */
+  /** A note on where the results differ from a theory, and why. */
   readonly note: RemarkText | null;
 }
 
@@ -56,7 +56,7 @@ export function findingsOf(
     summaries,
   );
   const caveats = [...lateWords(experiment, runs, measure), ...emptyWords(summaries)];
-  // The guess, the theories and the author's remarks are all about the first measure.
+  // Leave out the guess, the theories and the author's remarks, which apply only to the first measure.
   if (measure > 0)
     return {
       ...described,

@@ -8,7 +8,7 @@ import type { PointSummary } from './results.ts';
 import { shareOf } from './statistics.ts';
 import { numberWords, pointWords, withUnit } from './value-words.ts';
 
-/** The limit is named only if the script has a single one. */
+/** Describes the time limit, giving its value only if the script has just one. */
 function limitWords({ script }: Experiment): string {
   const [limit = null, ...others] = new Set(
     script.filter(({ late }) => late === 'measure').map(({ within }) => durationOf(within)),
@@ -18,7 +18,7 @@ function limitWords({ script }: Experiment): string {
     : t('the time limit of {time}', { time: withUnit(numberWords(limit / 1_000_000), 's') });
 }
 
-/** A median stays flat until half of the runs are late. Null unless one point clearly has more of them than another. */
+/** Returns a headline if one point clearly has more timed-out runs than another, which a flat median would hide. */
 export function lateHeadline(
   experiment: Experiment,
   summaries: readonly PointSummary[],
@@ -40,7 +40,7 @@ export function lateHeadline(
   });
 }
 
-/** Returns one paragraph, or none if no run was late. */
+/** Returns a paragraph about the runs that hit their time limit, or nothing if none did. */
 export function lateWords(
   experiment: Experiment,
   runs: readonly ExperimentRun[],

@@ -1,4 +1,4 @@
-// Limits on the size of an experiment. The user waits for the results, so a larger one is refused before its first run.
+// Limits on an experiment's size. The user has to wait for the results, so an oversized one is rejected up front.
 
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { t } from '../language/translate.ts';
@@ -8,15 +8,15 @@ export const RUNS_MAX = 100_000;
 export const COLUMNS_MAX = 40;
 export const SERIES_MAX = 8;
 export const MEASURES_MAX = 12;
-/** Both limits count virtual seconds: of one run, and of the fixed waits in all runs together. */
+/** Limits in virtual seconds: on a single run, and on the total of all runs' fixed waits. */
 export const RUN_SECONDS_MAX = 600;
 export const TOTAL_SECONDS_MAX = 1_000_000;
-/** A heavy load makes a run expensive long before its time is up. */
+/** A run is also limited by its journal records, because a heavy load makes it expensive long before its time limit. */
 export const RUN_RECORDS_MAX = 2_000_000;
 /** The maximum number of lines that the lists in one line's placeholders may expand to. */
 export const EXPANDED_LINES_MAX = 1000;
 
-/** A condition counts as no time, because only a run can tell how long it takes. */
+/** Returns a step's fixed wait in seconds. Waiting for a condition counts as 0, because its duration is not known in advance. */
 export const secondsOf = (until: ExperimentStep['until']): number =>
   (durationOf(until ?? '') ?? 0) / 1e6;
 

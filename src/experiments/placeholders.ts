@@ -11,12 +11,12 @@ export const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 export type Evaluate = (expression: string) => Evaluation;
 
-/** An expression that appears twice is listed once, so that a list gives it the same item in both places. */
+/** Lists the distinct placeholder expressions in a text, so that a repeated list takes the same item in each place. */
 export const expressionsIn = (text: string): string[] => [
   ...new Set([...text.matchAll(PLACEHOLDER)].map(([, expression = '']) => expression.trim())),
 ];
 
-/** Outside a cluster, an expression can use only these names, arithmetic and the supplied functions. */
+/** Builds the vocabulary for expressions evaluated without a cluster: the given values, math, and the given functions. */
 export const vocabularyWith = (
   values: Readonly<Record<string, Value>>,
   functions: Vocabulary['functions'] = {},
@@ -30,7 +30,7 @@ export const evaluateWith =
   (expression) =>
     evaluateText(expression, vocabularyWith(values));
 
-/** Two different lists give every combination of their items. */
+/** Expands a text's placeholders into lines. Several lists produce every combination of their items. */
 export function expand(text: string, evaluate: Evaluate): Read<{ readonly lines: string[] }> {
   if (!text.includes('{{')) return { ok: true, lines: [text] };
   const expressions = expressionsIn(text);
@@ -77,7 +77,7 @@ function itemsOf(expression: string, evaluate: Evaluate): Read<{ readonly items:
           { expression, value: valueWords(found.value) },
         ),
       );
-    // The console parses times to at most three decimal places of a millisecond.
+    // Round to three decimals, because the console accepts no finer precision for times in milliseconds.
     items.push(typeof item === 'number' ? `${Number(item.toFixed(3))}` : `${item}`);
   }
   return { ok: true, items };

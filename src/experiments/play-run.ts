@@ -43,7 +43,7 @@ export async function playRuns(job: {
   return { runs, records };
 }
 
-/** The recording of a failed run ends where it failed. */
+/** Repeats one run and returns its recording. If the run fails, the recording ends at the failure. */
 export async function recordRun(job: {
   readonly experiment: Experiment;
   readonly run: RunId;
@@ -52,10 +52,10 @@ export async function recordRun(job: {
   return { recording: player.lab.export(), run };
 }
 
-/** A shorter prefix is faster to replay than to copy. */
+/** The minimum length of a shared run prefix that is worth forking. A shorter one is faster to replay than to copy. */
 const FORK_FROM_RECORDS = 600;
 
-/** The points of one seed run consecutively, so the thread caches only the latest shared prefix between jobs. */
+/** The latest run prefix shared between points. One entry is enough, because all points of a seed run consecutively. */
 let cachedPrefix: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
   null;
 
@@ -71,7 +71,7 @@ class Runner {
     this.#isHashed = isHashed;
     this.#experiment = experiment;
     this.#isJudged = /\bbroken\b/.test(JSON.stringify([experiment.script, experiment.measures]));
-    // A fork would not include the state of the invariant checkers.
+    // Share no prefix if invariants are checked, because a fork would lack the checkers' state.
     this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
   }
 
@@ -119,7 +119,7 @@ class Runner {
   }
 }
 
-/** Points with the same cluster run identically until a step uses a varied name. */
+/** Returns the steps before the first use of a varied parameter. They are the same for all points with the same cluster. */
 function commonSteps(experiment: Experiment): readonly ExperimentStep[] {
   const { script } = experiment;
   const first = script.findIndex((step) =>
@@ -148,7 +148,7 @@ function enforceLimits(records: readonly JournalRecord[]): void {
     );
 }
 
-/** Even a bug fails only one run, which can then be reproduced from its point and seed. */
+/** Describes why a run failed. Even a bug in Loom fails only that run, which can be reproduced from its point and seed. */
 const reasonOf = (error: unknown): string =>
   error instanceof RunFailure
     ? error.message

@@ -15,7 +15,7 @@ export function settingValue(text: string): number | boolean | null {
   return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : null;
 }
 
-/** Throws a `FieldError` if the cluster is invalid. The parser has checked every point, so this never throws during a run. */
+/** Builds the cluster for a point, or throws `FieldError`. Every point is validated up front, so this never throws in a run. */
 export function clusterAt(template: ClusterTemplate, point: SweepPoint): ClusterConfig {
   const evaluate = evaluateWith(point.values);
   const valueAt = (path: FieldPath, given: number | boolean | string): number | boolean => {

@@ -31,7 +31,7 @@ export interface RemarkText {
   readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
-/** Each measure is a function from a point to its median or share, and so is `theory`. `shown` is the default series. */
+/** Exposes each measure, and `theory`, to expressions as a function from a point to its result. `shown` is the default series. */
 export function resultVocabulary(
   experiment: Experiment,
   runs: readonly ExperimentRun[],
@@ -68,7 +68,7 @@ function positionIn({ name, values }: VariedParam, given: CallArgument | undefin
   );
 }
 
-/** Refuses, with the reason, if the results do not support the remark. */
+/** Fills in a remark's placeholders. Returns an error with the reason if the results do not support the remark. */
 export function renderRemark(
   experiment: Experiment,
   remark: ExperimentRemark,
@@ -94,7 +94,7 @@ function withResults(
   vocabulary: Vocabulary,
 ): Read<{ readonly parts: TextPart[] }> {
   const parts: TextPart[] = [];
-  // Splitting puts the expressions at the odd positions.
+  // Splitting on a pattern with a capture group puts the placeholder expressions at the odd indexes.
   for (const [i, piece] of text.split(PLACEHOLDER).entries()) {
     if (i % 2 === 0) {
       parts.push({ text: piece, tone: 'plain' });
@@ -113,7 +113,7 @@ function resultWords(value: Value, measure: Measure | undefined): string {
   return measure === undefined ? numberWords(value) : measureWords(measure, value);
 }
 
-/** Only a single call has a known unit. A ratio of two results, for example, has none. */
+/** Finds the measure whose unit applies to an expression. Only a single call has one, and a ratio, for example, does not. */
 function measureIn({ measures }: Experiment, expression: string): Measure | undefined {
   const called = /^\s*(\w+)\([^()]*\)\s*$/.exec(expression)?.[1];
   return (

@@ -4,7 +4,7 @@ import type { Experiment, ExperimentRun } from './experiment.ts';
 import { medianMargin, medianOf, shareOf, type Estimate } from './statistics.ts';
 
 export interface PointSummary {
-  /** The number of measured runs, including late and empty ones. */
+  /** The number of measured runs, including those that timed out or had no value. */
   readonly runs: number;
   readonly late: number;
   /** The number of runs whose measure was null. The estimate excludes them. */

@@ -1,4 +1,5 @@
-// Describes the result of a run's last command, and identifies it for the Why and Odds features.
+// Describes how a run's last command turned out, and identifies that result for the “Why?” explanation and the Odds
+// screen.
 
 import { t } from '../language/translate.ts';
 import { endedHeadline } from '../projections/topics/clients/outcome-words.ts';
@@ -13,15 +14,15 @@ import { outcomeName } from './odds/work/outcome.ts';
 
 export interface RunEnding {
   readonly sentence: string;
-  /** The operation or event that Why should explain. */
+  /** The operation or event that the “Why?” explanation should be about. */
   readonly subject:
     | { readonly type: 'operation'; readonly op: number }
     | { readonly type: 'event'; readonly n: number };
-  /** The name of the outcome in Odds, if it has one. */
+  /** The outcome's name on the Odds screen, if it has one. */
   readonly outcome: string | null;
 }
 
-/** `from` is the time of the last command. A client operation takes priority over the election that it waited for. */
+/** Describes the result of the last command, issued at `from`. A client operation takes priority over an election. */
 export function endingOf(
   records: readonly JournalRecord[],
   world: World,
@@ -67,7 +68,7 @@ function splitEnding(
       : [],
   );
   const candidates = campaigns.filter(({ term }) => term === split.term);
-  // The next campaign is the one that the split made necessary, so its causes include the split.
+  // Explain the campaign that followed the split vote, because its causes include the split.
   const asked = campaigns.find(({ term }) => term > split.term) ?? candidates.at(-1);
   if (asked === undefined) return null;
   return {

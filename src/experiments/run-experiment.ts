@@ -13,7 +13,7 @@ export interface RunOptions {
   /** Runs to skip, because they finished before an earlier cancellation. */
   readonly done?: readonly RunId[];
   readonly onRuns?: (runs: readonly ExperimentRun[]) => void;
-  /** Both numbers count only the runs of this call. */
+  /** Reports progress. Both numbers exclude runs from earlier calls. */
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
   readonly signal?: { readonly aborted: boolean };
 }
@@ -21,7 +21,7 @@ export interface RunOptions {
 /** A job of this size takes about 100 ms: long enough to amortize messaging, and short enough to show progress. */
 const RECORDS_PER_JOB = 20_000;
 
-/** Resolves with the new runs in the order of the CSV. After an abort, those are the runs that had finished. */
+/** Runs the experiment and resolves with the new runs in CSV order. If aborted, it returns those that had finished. */
 export async function runExperiment(
   experiment: Experiment,
   options: RunOptions,
@@ -33,7 +33,7 @@ export async function runExperiment(
   let handedOut = 0;
   let records = 0;
 
-  /** Jobs start small, because nothing is known about a run's cost and a new thread is slow. */
+  /** Start with small jobs, because the cost of a run is not known yet and new threads are slow. */
   const nextJob = (): RunId[] => {
     const fitting = Math.floor((RECORDS_PER_JOB * finished.length) / Math.max(1, records));
     const size = Math.max(1, Math.min(fitting, finished.length));
@@ -55,7 +55,7 @@ export async function runExperiment(
   try {
     await Promise.all(Array.from({ length: threads.size }, keepBusy));
   } catch (error) {
-    // The other threads get no further jobs.
+    // Stop handing out jobs to the other threads.
     handedOut = planned.length;
     if (!isAborted()) throw error;
   }

@@ -17,7 +17,7 @@ import {
 import type { ExperimentDraw, Measure, ExperimentStep } from './experiment.ts';
 import { expand, fill, type Evaluate } from './placeholders.ts';
 
-/** Ends a single run. The message appears in the results as the reason for the failure. */
+/** Thrown to fail a single run. The message appears in the results as the reason. */
 export class RunFailure extends Error {}
 
 /** A script's state apart from its cluster. It is plain data, so that a fork can copy it. */
@@ -25,7 +25,7 @@ export interface ScriptState {
   stepsDone: number;
   isLate: boolean;
   readonly bound: Record<string, Value>;
-  /** Each drawn name has its own stream, so a draw is the same at every point. */
+  /** One random stream per drawn variable, so that a seed gives the same values at every point of the experiment. */
   readonly streams: Record<string, Rng>;
 }
 
@@ -72,7 +72,7 @@ export class ScriptPlayer {
     const found = this.lab.evaluate(expression);
     if (!found.ok) throw failure(found.reason);
     if (found.value === null) return null;
-    // The value of a key is text, even if it is a number.
+    // Accept numeric strings, because a key's value is always text, even if it looks like a number.
     const number =
       typeof found.value === 'object' || found.value === '' ? Number.NaN : Number(found.value);
     if (!Number.isFinite(number))
@@ -87,7 +87,7 @@ export class ScriptPlayer {
           value: number,
         }),
       );
-    // A difference of two times has rounding noise in its last digits.
+    // Round away floating-point noise, such as that from subtracting two times.
     return Number(number.toFixed(6));
   }
 

@@ -12,14 +12,14 @@ export interface Estimate {
 const rank = (sorted: readonly number[], percent: number): number =>
   must(quantile(sorted, percent), 'a sample that is not empty');
 
-/** The band spans the 10th to the 90th percentile. */
+/** Returns the median, with a band from the 10th to the 90th percentile. */
 export function medianOf(sorted: readonly number[]): Estimate {
   return { value: rank(sorted, 50), low: rank(sorted, 10), high: rank(sorted, 90) };
 }
 
 const Z_95 = 1.96;
 
-/** The band is the 95% Wilson interval, which has a nonzero width even when all runs agree. */
+/** Returns a proportion with its 95% Wilson interval, which has a nonzero width even when all runs agree. */
 export function shareOf(hits: number, runs: number): Estimate {
   const value = hits / runs;
   const weight = (Z_95 * Z_95) / runs;
@@ -32,7 +32,7 @@ export function shareOf(hits: number, runs: number): Estimate {
   };
 }
 
-/** The band is the 95% confidence interval of the median. It uses ranks, because election times are not normally distributed. */
+/** Returns the median with its 95% confidence interval. This uses ranks, because election times are not normally distributed. */
 export function medianMargin(sorted: readonly number[]): Estimate {
   const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
   return {

@@ -44,7 +44,7 @@ function linesAt(text: string, point: SweepPoint): string[] {
   return expanded.ok ? expanded.lines : [];
 }
 
-/** Lists the nodes that exist at any point, which also validates each point’s cluster. */
+/** Lists every node that exists at some point of the experiment, validating each point's cluster along the way. */
 function nodesIn({ cluster, points, script }: Experiment): string[] {
   const joins = script.flatMap((step) => step.do).filter((line) => /\bjoin\s/i.test(line));
   const nodesAt = (point: SweepPoint): string[] => {
@@ -91,7 +91,7 @@ class ScriptCheck {
     for (const [i, text] of step.expect.entries()) this.expression(text, [...path, 'expect', i]);
   }
 
-  /** A misspelled field is refused too, because it would silently be null in every run. */
+  /** Validates an expression. Misspelled fields are rejected too, because they would silently be null in every run. */
   expression(text: string, path: FieldPath): Shape {
     refuseField(path, this.#check.expression(text));
     const shape = this.#typos.condition(text, path, this.#shapes);
@@ -109,7 +109,10 @@ class ScriptCheck {
     else if (durationOf(text) === null) this.expression(text, path);
   }
 
-  /** A text that is wrong at only some points fails the runs there, and the other points still get their results. */
+  /**
+   * Validates a text with placeholders. It is rejected only if it is invalid at every point, so that the valid points
+   * still run.
+   */
   #template(text: string, path: FieldPath, problemIn: (filled: string) => string | null): void {
     if (text.replace(PLACEHOLDER, '').includes('{{'))
       refuseField(
@@ -160,7 +163,7 @@ function checkAsk({ options, answer }: ExperimentQuestion): void {
     refuseField(['ask', 'answer'], t('must be the id of an option: {ids}.', { ids: series(ids) }));
 }
 
-/** Returns whether an expression is clearly boolean, in which case its runs are summarized as a share. */
+/** Checks whether an expression is clearly boolean, in which case its results are summarized as a proportion. */
 export function isCondition(text: string): boolean {
   const check = newCheck([]);
   for (const [name] of text.matchAll(/\$\w+/g)) check.bind(name);

@@ -12,7 +12,7 @@ export const numberWords = (value: number): string =>
     ? t('{value, number, integer}', { value })
     : t('{value, number, measured}', { value });
 
-/** Returns an empty string for counts, switches and names that are not settings. */
+/** Returns a setting's unit, or an empty string for counts, switches and unknown names. */
 export function unitOf(setting: string): string {
   const unit = Object.entries(SETTINGS).find(([name]) => name === setting)?.[1].unit;
   return unit === 'ms' || unit === 'bytes' ? unit : '';
@@ -30,7 +30,7 @@ export function measureWords({ percent, unit }: Measure, value: number): string 
   return withUnit(numberWords(value), unit);
 }
 
-/** A varied value is never rounded, because the author chose it. */
+/** Formats a varied parameter's value. It is never rounded, because the author chose it. */
 export function variedWords({ values, names, unit }: VariedParam, index: number): string {
   const value = must(values[index], 'a varied value');
   if (names !== null) return must(names[index], 'the name of a value');
@@ -39,7 +39,7 @@ export function variedWords({ values, names, unit }: VariedParam, index: number)
     : `${value}`;
 }
 
-/** A bare `3` or `true` says nothing in a sentence, so it gets its label: `Replicas = 3`. */
+/** Formats a value for use in a sentence, adding the label to a bare `3` or `true`, as in `Replicas = 3`. */
 export function labeledWords(varied: VariedParam, index: number): string {
   const value = variedWords(varied, index);
   const isBare = /^(?:[-\d.,]*|true|false)$/.test(value);

@@ -1,4 +1,5 @@
-// Blocks survive every edit, and a handwritten file with odd values gets a clear error.
+// Tests that an assignment's blocks of tasks survive every edit, and that invalid values in a handwritten file get a
+// clear error.
 
 import { expect, test } from 'vitest';
 import { assignmentWith } from '../testing/fixtures/class.ts';

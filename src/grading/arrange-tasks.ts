@@ -1,11 +1,12 @@
-// Adds, removes and moves an assignment's tasks. Every other task stays in its block, and the blocks stay in order.
+// Adds, removes and moves an assignment's tasks, which may be grouped into blocks. Every other task stays in its block,
+// and the blocks stay in order.
 
 import { keyOf, type Task } from './assignment.ts';
 import { blocksOf, namesBlocks } from './blocks.ts';
 
 type Tasks = readonly Task[];
 
-/** Gives every task its block. A handwritten file may name a block only on its first task, which an edit could remove. */
+/** Sets `block` on every task. A handwritten file may set it only on a block's first task, which an edit could remove. */
 const withExplicitBlocks = (tasks: Tasks): (Task & { readonly block: number })[] =>
   blocksOf({ tasks }).flatMap(({ id, tasks: own }) =>
     own.map(({ task }) => ({ ...task, block: id })),
@@ -27,7 +28,7 @@ export function withTaskIn(tasks: Tasks, task: Task, block: number): Tasks {
   return others.toSpliced(last + 1, 0, { ...task, block });
 }
 
-/** A task that was in a block before returns to it, and a new one joins the last block. */
+/** Adds a task to the block that it was in before, or else to the last block. */
 export function withTask(tasks: Tasks, task: Task): Tasks {
   const block = task.block ?? tasks.findLast((each) => each.block !== undefined)?.block;
   return block === undefined ? [...tasks, task] : withTaskIn(tasks, task, block);

@@ -15,7 +15,7 @@ import {
   type OpenFile,
 } from './assignment.ts';
 
-/** Errors include a line and a column. Invalid input never throws. */
+/** Parses an assignment. Invalid input gives an error result with a line and column, never an exception. */
 export function readAssignmentText(
   text: string,
   library: Library,
@@ -27,8 +27,9 @@ export function readAssignmentText(
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
-  // An inline scene may already have been played and graded with text cut off by a YAML `#`, so that is allowed. An
-  // experiment or a puzzle never has been.
+  // Inline lessons and challenges may already have been graded with text that an unquoted YAML `#` cut short, so such
+  // text is tolerated. It is rejected in the title and description, and anywhere in a file that has a custom experiment
+  // or puzzle.
   const refusesCuts = read.assignment.tasks.some(
     (task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn,
   );
@@ -43,7 +44,7 @@ export function readAssignmentText(
 
 export function writeAssignmentText(assignment: Assignment): string {
   const { tasks, ...head } = assignmentData(assignment);
-  // An empty list is equivalent to a missing one only in a scene.
+  // Strip default values only from lessons and challenges, because elsewhere an empty list differs from a missing one.
   const short = tasks.map((task) =>
     'lesson' in task || 'challenge' in task ? withoutDefaults(task) : task,
   );

@@ -59,7 +59,7 @@ interface WithScene extends TaskBase {
 
 export interface ChallengeTask extends WithScene {
   readonly kind: 'challenge';
-  /** With `name`, each student's seed is derived from their name. */
+  /** `name` derives each student's seed from their name, and `fixed` gives everyone the same seed. */
   readonly seed: 'name' | 'fixed';
   /** Set for a built-in challenge whose solution is known to fail with some seeds. */
   readonly needsFixedSeed?: true;
@@ -69,7 +69,7 @@ export interface LessonTask extends WithScene {
   readonly kind: 'lesson';
   /** Built-in lessons always show their answers, because the answers ship with the page. */
   readonly answers: 'shown' | 'hidden';
-  /** Set for a built-in case, whose question must be worked out and so never counts as a prediction. */
+  /** Set for a built-in case study. Its question must be reasoned out, so it never earns credit as a mere prediction. */
   readonly isCase?: true;
 }
 
@@ -84,7 +84,7 @@ interface CustomRule {
   readonly title: LocalizedText;
   /** The teacher's file, or null in the students' copy. */
   readonly file: object | null;
-  /** The students' version, which has the outcomes of the small cases instead of the answer. */
+  /** The students' version, which has the expected results of the test cases instead of the answer expression. */
   readonly forStudents: object;
   /** The storage key for a student's rule, so that solving another exercise with the same name does not count. */
   readonly workName: string;
@@ -94,7 +94,7 @@ export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask | Puzz
 
 export interface Assignment {
   readonly id: string;
-  /** A hand-in is graded only by the revision that it names. Read it with `revisionNumber`. */
+  /** A submission is graded only against the revision that it was made with. Read this with `revisionNumber`. */
   readonly revision?: number;
   readonly title: LocalizedText;
   /** The teacher's introduction, shown above the tasks. */
@@ -113,9 +113,9 @@ export interface Library {
   revisions(id: string): readonly Scene[];
   /** The questions of each revision of a built-in lesson, oldest first. */
   answerKeys(id: string): readonly AnswerKey[];
-  /** The built-in challenges whose solutions fail with some seeds. A sample of seeds could miss that. */
+  /** The built-in challenges whose solutions fail with some seeds. They are listed because sampling could miss such seeds. */
   readonly needFixedSeed: readonly string[];
-  /** The built-in scenes that are assigned as challenges. Those without goals are called cases. */
+  /** The ids of the built-in challenges, including case studies, which have a question instead of goals. */
   readonly challengeIds: readonly string[];
   readonly rules: readonly RuleTask[];
   /** Reads a teacher's exercise from the text of its file, or from its fields. */
@@ -132,10 +132,10 @@ export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
   readonly path?: FieldPath;
 };
 
-/** A lesson and a rule exercise may have the same id. */
+/** Returns a task's unique key. It includes the kind, because a lesson and a rule exercise may have the same id. */
 export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kind}:${id}`;
 
-/** An assignment or a hand-in that names no revision belongs to the first. */
+/** Returns the revision of an assignment or submission, which defaults to 1. */
 export const revisionNumber = ({ revision = 1 }: Pick<Assignment, 'revision'>): number => revision;
 
 /** The storage key for one revision and the work on it, such as `raft-90@2`. */
@@ -158,7 +158,7 @@ export const pointsWords = (assignment: Assignment, task: Task): string | null =
 export const questionCount = ({ script }: Scene): number =>
   script.filter(({ ask }) => ask !== null).length;
 
-/** A case ends with a question instead of a goal, so it is graded like a lesson. */
+/** Wraps a scene as a task. A scene without goals, such as a case study, is graded as a lesson. */
 export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonTask {
   const { id } = scene;
   return scene.challenge === null
@@ -191,7 +191,7 @@ export function assignmentOfChallenges(
   return { id, title, about: null, pass: null, tasks };
 }
 
-/** An assignment created from a built-in challenge shares its id and title, and therefore its translation. */
+/** Translates the title as a scene's, because an assignment made from a built-in challenge shares its id and title. */
 export const assignmentTitle = (assignment: Pick<Assignment, 'id' | 'title'>): string =>
   sceneTitle(assignment);
 
@@ -286,7 +286,7 @@ export const AssignmentSchema = v.strictObject({
   ),
 });
 
-/** Parses an assignment, or refuses it with the error's location and a suggested fix. Invalid input never throws. */
+/** Parses an assignment. Invalid input gives an error result with its location and a suggested fix, never an exception. */
 export function readAssignment(
   data: unknown,
   library: Library,
@@ -382,7 +382,7 @@ function readCustomTask(
   return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
 }
 
-/** Inline contents never refer to a built-in task. */
+/** Returns the name to look up among the built-in tasks, or an empty string for an inline task. */
 const builtInName = (what: unknown): string =>
   typeof what === 'object' && what !== null ? '' : String(what).toLowerCase();
 
@@ -478,7 +478,7 @@ function readCustomScene(
   );
 }
 
-/** The page shows titles, so a teacher may well write one in place of the id. */
+/** Finds a scene's id by its title, because teachers may write the title that the page shows instead of the id. */
 function idOfTitle(title: string, library: Library): string | null {
   const typed = nameWords(title).join(' ');
   const hasTitle = (id: string): boolean =>
@@ -517,7 +517,7 @@ function contentData(task: Task): object {
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
 }
 
-/** Removes solutions and hidden answers. With `scoresItself`, questions keep their answers, because no teacher grades them. */
+/** Removes solutions and hidden answers. With `scoresItself`, answers are kept, because the student's page does the grading. */
 export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
   const tasks = assignment.tasks.map((task): Task => {
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
@@ -531,7 +531,7 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
   return { ...assignment, tasks };
 }
 
-/** Describes the missing answers or solutions that a teacher needs, as in a students' copy. Returns null if none are missing. */
+/** Returns an error if answers or solutions that the teacher needs are missing, as in a students' copy, or else null. */
 export function withheldProblem(tasks: readonly Task[]): string | null {
   for (const task of tasks) {
     if (task.kind === 'experiment' && task.experiment.ask.answer === null)

@@ -1,5 +1,5 @@
-// Matches each hand-in to a student, or leaves the decision to the teacher. A shared name does not prove that two
-// hand-ins are from one person, so they share a decision only if they come from the same account.
+// Matches each submission to a student, or leaves the decision to the teacher. Two people may share a name, so one
+// decision covers several submissions only if they come from the same account.
 
 import { inEnglish } from '../language/translate.ts';
 import type { GradeEntry } from './entry.ts';
@@ -7,13 +7,10 @@ import { locationWords } from './files/location.ts';
 import { nameKey } from './names.ts';
 import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 
-/**
- * The teacher's decisions. Each value is a student for `Roster.named`. The browser stores these, so the key format must
- * not change.
- */
+/** The teacher's manual matches of submissions to students. They are stored in the browser, so the key format must not change. */
 export type Decisions = ReadonlyMap<string, string>;
 
-/** A group of hand-ins that need a single decision from the teacher. */
+/** A group of submissions whose student the teacher has to identify. */
 export interface UnknownSender {
   readonly key: string;
   readonly name: string;
@@ -24,13 +21,13 @@ export interface UnknownSender {
   readonly isStray: boolean;
 }
 
-/** A decision under this key applies to one hand-in only, not to later files or pastes with the same name. */
+/** The key for a teacher's decision about this one submission, which does not carry over to later ones with the same name. */
 export const handInKey = (entry: GradeEntry): string =>
   `${inEnglish(() => locationWords(entry))} (${entry.fingerprint || entry.by})`;
 
 const givenName = ({ owner, by }: GradeEntry): string => owner?.name || by || owner?.email || '';
 
-/** A decision under this key also applies to the sender's later hand-ins. */
+/** The key for a teacher's decision about a sender, which also applies to their later submissions. */
 function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string {
   const name = givenName(entry);
   return name === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(name)} ${account}`;
@@ -42,7 +39,7 @@ export class Attribution {
   readonly #roster: Roster;
   readonly #decisions: Decisions;
   readonly #claimed = new Map<GradeEntry, string | null>();
-  /** The accounts, or hand-ins without an account, that appear to belong to the same student. */
+  /** For each student, the distinct accounts or account-less submissions that claim to be theirs. */
   readonly #rivals = new Map<string, Set<string>>();
   readonly #sentBy = new Map<string, number>();
 
@@ -60,7 +57,7 @@ export class Attribution {
     }
   }
 
-  /** The name of the student's row, or what the teacher has to decide. */
+  /** Returns the name of the student that an entry belongs to, or the details that the teacher needs to decide. */
   of(entry: GradeEntry): string | UnknownSender {
     const claimed = this.#claimed.get(entry) ?? null;
     const student =
@@ -94,7 +91,7 @@ export class Attribution {
     return { key, name, suggestion, namesakes: [], isStray };
   }
 
-  /** Whether the hand-in was attributed by its name alone. */
+  /** Whether the submission was matched to a student by name alone. */
   restsOnName(entry: GradeEntry): boolean {
     return accountOf(entry.owner) === '' && this.decidedBy.get(entry) !== handInKey(entry);
   }
@@ -106,8 +103,8 @@ export class Attribution {
   }
 
   /**
-   * Two accounts with the same name may be two people, one of whom is not on the roster. Likewise, one of two hand-ins
-   * signed `Li Wei` may be from their classmate Wei Li.
+   * Checks whether competing submissions make this match uncertain. Two accounts with the same name may be two people,
+   * and one of two submissions signed `Li Wei` may be from a classmate called Wei Li.
    */
   #isContested(entry: GradeEntry): boolean {
     const { owner } = entry;
@@ -117,7 +114,7 @@ export class Attribution {
       : this.#roster.names.find(givenName(entry)).length > 1;
   }
 
-  /** A student has a different account for each kind of source, so only accounts of the same kind can conflict. */
+  /** Returns the sources that claim the same student. Only those of one kind conflict, as a student may have one of each. */
   #rivalsOf(entry: GradeEntry): Set<string> {
     const kind = accountOf(entry.owner) === '' ? 'name' : entry.owner?.saidBy;
     const key = `${kind} ${this.#claimed.get(entry)}`;

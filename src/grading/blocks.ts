@@ -10,7 +10,7 @@ interface NumberedTask {
 }
 
 export interface TaskBlock {
-  /** The tasks' `block` value, which keeps the block tied to its place in a plan when other blocks are removed. */
+  /** The tasks' `block` value. It stays the same when other blocks are removed, so a teaching plan can refer to it. */
   readonly id: number;
   /** The displayed number, which counts from 1 without gaps. */
   readonly number: number;
@@ -20,7 +20,7 @@ export interface TaskBlock {
 export const namesBlocks = (tasks: readonly Task[]): boolean =>
   tasks.some(({ block }) => block !== undefined);
 
-/** A task that names no block belongs to the block of the task before it, so by default there is one block. */
+/** Groups the tasks into blocks. A task without `block` joins the previous task's block, so by default there is just one. */
 export function blocksOf({ tasks }: Pick<Assignment, 'tasks'>): TaskBlock[] {
   const groups = new Map<number, NumberedTask[]>();
   let current = 1;

@@ -1,5 +1,5 @@
-// Computes a challenge's revision, a fingerprint of everything that affects the grade, which stored hand-ins depend on.
-// Changing a challenge's wording, hints or solutions does not change its revision.
+// Computes a challenge's revision, a fingerprint of everything that affects its grade. Stored submissions depend on it,
+// so changing a challenge's wording, hints or solutions does not change the revision.
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';

@@ -1,4 +1,5 @@
-// Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
+// Validates an assignment before a teacher hands it out. Above all, a challenge with a different seed for each student
+// must be solvable with every seed.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { runExperiment } from '../experiments/run-experiment.ts';
@@ -21,7 +22,7 @@ import { seededScene } from './names.ts';
 import type { PuzzleTask } from './puzzle-task.ts';
 
 export const SEEDS_TRIED = 20;
-/** Checking that doing nothing fails takes longer than solving, so that check uses fewer seeds. */
+/** The number of seeds with which to check that doing nothing fails. It is small, because that check is slow. */
 const IDLE_TRIED = 2;
 
 // Untranslated: the seeds are derived from these names.
@@ -32,7 +33,7 @@ export interface TaskFinding extends SceneFinding {
   readonly needsFixedSeed?: true;
 }
 
-/** A script error shows up within a few seeds, and running them all could take minutes. */
+/** Only a few seeds are tried, because script errors show up early and running all of them could take minutes. */
 const EXPERIMENT_SEEDS_TRIED = 3;
 
 export async function checkExperimentTask({

@@ -1,5 +1,5 @@
-// Extracts the assignment from a class's HTML file. That file holds the students' copy, which is complete only if nothing
-// had to be withheld.
+// Extracts the assignment from the single HTML file that was given to a class. That file holds the students' copy, so it
+// can be used for grading only if no solutions were removed.
 
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
@@ -11,7 +11,7 @@ import {
   type Library,
 } from './assignment.ts';
 
-/** Returns null if the address at which the file opens has no assignment. */
+/** Reads the assignment from the link at which the file opens. Returns null if that link has none. */
 export function readOpeningAssignment(opens: string, library: Library): AssignmentRead | null {
   const [, body] = opens.split(ASSIGNMENT_MARK);
   if (body === undefined) return null;

@@ -14,7 +14,7 @@ import type { Assignment } from './assignment.ts';
 import { builtFiles, withMeta, type ReadBuilt } from './built-files.ts';
 import { withNoScriptAdvice } from './no-scripts.ts';
 
-/** The content is stored as links, so the file withholds exactly what a link does and stays readable as long as links do. */
+/** The content embedded in the file. It is stored as links, so it hides the same answers and stays readable just as long. */
 export interface ClassContent {
   /** The query and fragment at which the file opens, or empty for the start screen. */
   readonly opens: string;

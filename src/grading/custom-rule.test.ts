@@ -1,5 +1,5 @@
-// Tests a custom exercise in an assignment. Students cannot read its answer, and their referee gives the same verdicts as
-// the teacher's.
+// Tests a custom rule exercise in an assignment. Students cannot read its answer, yet get the same verdicts as the
+// teacher.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -23,19 +23,20 @@ import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { puzzleTitle } from '../puzzles/puzzle-words.ts';
 
-/** `given` is a file's text or its parsed contents. */
+/** Reads a custom rule exercise from a file's text or its parsed contents. */
 export function readCustomRule(given: unknown): Read<{ readonly task: RuleTask }> {
   const read = typeof given === 'string' ? unlessCut(readExerciseText(given)) : readExercise(given);
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
 }
 
 export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
-  // The students' copy stores the facts, and its link must not depend on the teacher's language.
+  // Build the exercise in English, so that the students' link does not depend on the teacher's language.
   const exercise = inEnglish(() => exerciseIn(file));
   const { name: id, rule, facts, possible } = exercise;
   const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
   const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
-  // The outcomes follow the order of the values, so the copy spells out what a later Loom might fill in differently.
+  // List each fact's values explicitly, because the encoded results depend on them and a later Loom's defaults may
+  // differ.
   const values = facts.map(
     ({ name, about, values }) =>
       [name, { about: writtenAbout(file, name) ?? about, values }] as const,
@@ -53,7 +54,7 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
   return { kind: 'rule', id, own };
 }
 
-/** The conditions of the teacher's anticipated mistakes would reveal the answer, so they are converted to outcomes too. */
+/** Encodes the answer as a result per test case. The feedback conditions are encoded too, since they would reveal the answer. */
 function outcomesOf(exercise: Exercise, hasMistakes: boolean): CaseOutcomes {
   const cases = everyCase(exercise.facts);
   const right = compileExerciseRule(exercise, exercise.answer);
@@ -85,6 +86,6 @@ export function taskTitle(task: Task): string {
   return task.own === null ? exerciseOfTask(task).title : inLanguage(task.own.title);
 }
 
-/** The gradebook judges by the students' copy too, so that it never disagrees with what a student saw. */
+/** Returns a task's exercise. Grading uses the students' copy, so that it always agrees with what the student saw. */
 export const exerciseOfTask = ({ id, own }: RuleTask): Exercise =>
   own === null ? must(findExercise(id), 'an exercise') : exerciseFileOf(own.forStudents).exercise;

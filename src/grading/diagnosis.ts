@@ -1,5 +1,5 @@
-// Defines a diagnosis: the result of grading one task of a hand-in. Grade tables and pages only display diagnoses and
-// make no grading decisions.
+// Defines a diagnosis: the result of grading one task of a student's submission. Grade tables and pages only display
+// diagnoses, and make no grading decisions.
 
 import type { Scene } from '../scenes/scene-format.ts';
 import type { LocalizedText } from '../language/authored.ts';
@@ -20,14 +20,14 @@ export interface RunDiagnosis extends Omit<Grade, 'result'> {
   /** The challenge revision used for grading, with the student's seed. */
   readonly scene: Scene;
   readonly isRetired: boolean;
-  /** The number of hints used, as counted by the student's page, or null if the hand-in omits it. */
+  /** The number of hints used, as counted by the student's page, or null if the submission omits it. */
   readonly hints: number | null;
 }
 
 export interface RuleJudgment {
   /** `mistake` means that the text is not a valid rule. */
   readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
-  /** The referee's explanation, both in the grader's language and in English for saved tables. */
+  /** The explanation of the verdict, both in the teacher's language and in English for saved tables. */
   readonly note: LocalizedText;
 }
 
@@ -47,7 +47,7 @@ interface LessonDiagnosis {
   readonly unanswered: number;
   /** The answer key that was used, if the lesson's questions have changed since. */
   readonly earlier: AnswerKey | null;
-  /** Whether the work names a revision that this version of Loom lacks, so that the current questions were used. */
+  /** Whether the work was done on a lesson revision that this Loom lacks, in which case the current questions were used. */
   readonly isUnknownRevision: boolean;
 }
 
@@ -60,7 +60,7 @@ export interface PuzzleDiagnosis extends PuzzleWork, PuzzleVerdict {
   readonly puzzle: Puzzle;
 }
 
-/** A run whose seed was not derived from the name on the hand-in. */
+/** A run whose seed was not derived from the name on the submission. It may have been copied, or made outside the assignment. */
 export interface OtherSeed {
   readonly kind: 'other-seed';
   readonly seed: number;
@@ -90,13 +90,13 @@ export type Diagnosis =
   | PuzzleDiagnosis
   | OtherSeed
   | SubmissionProblem
-  /** The hand-in has the name of `author` on it, spelled as `signature`. */
+  /** The submission is signed by another student, `author`, whose name it spells as `signature`. */
   | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
   | { readonly kind: 'crashed' };
 
 /** A submission that has been graded on the assumption that its sender is the author. */
 export interface GradedWork {
-  /** The name on the hand-in; empty if there is none. */
+  /** The name on the submission, or empty if there is none. */
   readonly by: string;
   readonly problem: SubmissionProblem | null;
   /** The `keyOf` key of the task that an unreadable submission was meant for, if known. */
@@ -105,14 +105,14 @@ export interface GradedWork {
   readonly marks: Readonly<Record<string, Diagnosis>>;
 }
 
-/** Facts about a hand-in's author that emerge only from comparing the whole class. */
+/** Evidence about a submission's author that emerges only from comparing the whole class. */
 export interface Authorship {
   /** The student who signed the work, if someone else handed it in. */
   readonly author: string | null;
   readonly ownerOfSeed: (task: Task, seed: number) => string | null;
 }
 
-/** Returns null if the hand-in has nothing for this task. */
+/** Returns one task's final diagnosis, allowing for copying, or null if the submission has nothing for that task. */
 export function diagnose(
   { by, problem, meantFor, marks }: GradedWork,
   task: Task,
@@ -162,7 +162,7 @@ export function gradeStatusOf(diagnosis: Diagnosis): GradeStatus {
   }
 }
 
-/** Returns a value from 0 to 1. Only lessons and puzzles earn partial credit. */
+/** Returns the credit earned, from 0 to 1. Only lessons and puzzles earn partial credit. */
 export function creditOf(diagnosis: Diagnosis): number {
   if (diagnosis.kind === 'lesson') return diagnosis.credited / diagnosis.questions;
   if (diagnosis.kind === 'puzzle') return halvesSolved(diagnosis) / HALVES;

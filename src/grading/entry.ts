@@ -23,7 +23,7 @@ import {
 export interface GradeEntry extends Omit<Submission, 'payload'>, GradedWork {
   /** The sender according to a platform, a form, an email, or a link whose name differs from the one in the work. */
   readonly owner: Submitter | null;
-  /** The person named by an edited `?by=`. This determines whether an email's sender merely forwarded the link. */
+  /** The person named in a link's `?by=` if that differs from the name in the work. Used to detect forwarded links. */
   readonly relabeledBy?: Submitter | null;
   /** The email's sender, if they merely forwarded the work. */
   readonly forwarder?: Submitter;
@@ -44,7 +44,7 @@ interface Course {
 
 type ParsedWork = { readonly work: StudentWork; readonly gradedBy: Assignment } | SubmissionProblem;
 
-/** The hand-in of a single challenge names no revision, so it belongs to the first one if that is known. */
+/** Picks the revision for a single-challenge submission, which does not name one: the first revision, if it is available. */
 const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
   revisions.find((each) => revisionNumber(each) === 1) ?? assignment;
 
@@ -79,7 +79,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
 }
 
-/** Loom writes the same name into the query and into the work, so an edited query names the link's sender. */
+/** Treats a `?by=` name that differs from the work's as the sender's, because Loom itself writes the same name in both. */
 const ownerOfLabel = (name: string, { by }: StudentWork): Submitter | null =>
   name === '' || nameKey(name) === nameKey(by) ? null : { name, email: '', id: '', saidBy: 'link' };
 
@@ -90,7 +90,7 @@ const assignmentItself = (): SubmissionProblem =>
 
 function inLink(link: string, course: Course): ParsedWork {
   if (link.includes(ASSIGNMENT_MARK)) return assignmentItself();
-  // Only the link for a whole assignment has nothing but a name before its `#`.
+  // A link with only `?by=` is an assignment submission whose fragment was cut off.
   if (/^\?by=[^&#]*$/.test(link))
     return readFailure('cut', () =>
       t('The end of this link is missing. Ask for the hand-in as a file.'),
@@ -132,7 +132,7 @@ function readWorkFile(text: string): SubmissionRead<{ readonly work: StudentWork
   }
 }
 
-/** The hand-in of a single challenge counts for that task. A plain recording is tried on those with its seed. */
+/** Reads a single run and matches it to its challenge. A plain recording is matched to every challenge with its seed. */
 function runIn(text: string, course: Course): ParsedWork {
   const read = readHandIn(text);
   if (!read.ok) return read;
@@ -151,7 +151,7 @@ function runIn(text: string, course: Course): ParsedWork {
     : { work: workOfHandIn(read.handIn, ids), gradedBy };
 }
 
-/** The name is near the start of the file, so it survives truncation. */
+/** Extracts the student's name from a damaged file. The name is near the start, so it survives truncation. */
 function nameInFile(text: string): string {
   try {
     return JSON.parse(/"by":\s*("(?:[^"\\]|\\.){0,400}")/.exec(text)?.[1] ?? '""') as string;

@@ -44,20 +44,23 @@ export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead
   };
 }
 
-/** `given` is a file's text or its parsed contents. */
+/** Reads a custom experiment from a file's text or its parsed contents. */
 export function readCustomExperiment(given: unknown): TaskRead {
   const read = typeof given === 'string' ? readExperimentText(given) : readExperiment(given);
   return read.ok ? experimentTask(read.experiment, true) : read;
 }
 
-/** A teacher may have forgotten the answer, or opened the students' copy. Nothing in the file says which. */
+/** The message covers both a forgotten answer and a students' copy, because the file does not show which it is. */
 export const noAnswerWords = ({ id, experiment }: ExperimentTask): string =>
   t(
     'The question of the experiment {id} has no `answer`. Add the id of the right option to `ask`, such as answer: {option}. If this is the students’ copy, use the teacher’s file.',
     { id, option: experiment.ask.options[0]?.id ?? '' },
   );
 
-/** Conclusions and notes appear before the question is answered, so they are removed even when the answer must stay. */
+/**
+ * Creates the students' copy, unless the task shows its answers. Conclusions and notes appear before the question is
+ * answered, so they are removed even with `keepsAnswer`.
+ */
 export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean): ExperimentTask {
   if (task.answers === 'shown') return task;
   const { experiment } = task;

@@ -12,7 +12,7 @@ import type { ExperimentWork, TaskWork } from './work.ts';
 
 export type ExperimentVerdict = 'right' | 'wrong' | 'unanswered' | 'no-guess';
 
-/** The student's page and the gradebook both use this function, so they always agree. */
+/** Grades a response. The student's page and the gradebook both use this function, so they always agree. */
 export function verdictOn(
   { ask }: AskingExperiment,
   { guess, answer }: ExperimentWork,
@@ -22,7 +22,7 @@ export function verdictOn(
   return answer === ask.answer ? 'right' : 'wrong';
 }
 
-/** A page that does not have the answer counts any answer as done. */
+/** Returns the task's progress. If the right answer is hidden from the page, any answer counts as done. */
 export function progressOn(experiment: AskingExperiment, work: ExperimentWork): TaskProgress {
   const verdict = verdictOn(experiment, work);
   return [
@@ -36,7 +36,7 @@ export interface GuessAnswer {
   readonly answer: string | null;
 }
 
-/** The teacher may have edited the experiment. A response that no longer fits becomes null, so the student can redo it. */
+/** Reads a saved response. Parts that no longer fit an edited experiment become null, so that the student can redo them. */
 export function responseIn({ x, ask }: AskingExperiment, work: TaskWork | undefined): GuessAnswer {
   if (work?.kind !== 'experiment') return { guess: null, answer: null };
   return {
@@ -45,7 +45,7 @@ export function responseIn({ x, ask }: AskingExperiment, work: TaskWork | undefi
   };
 }
 
-/** Only the first guess and the first answer count, so saved ones take precedence. */
+/** Merges a new response into the saved one. Only the first guess and answer count, so saved values take precedence. */
 export function withResponse(
   experiment: AskingExperiment,
   saved: TaskWork | undefined,
@@ -64,7 +64,7 @@ export function guessWords(experiment: AskingExperiment, guess: CurveGuess): str
     return t('{column}: {value}', { column: labeledWords(x, column), value });
   });
   if (parts.length === 0) return '';
-  // This goes into tables, where a search for `5 ms` would miss a no-break space.
+  // Use ordinary spaces, so that searching a table for `5 ms` finds this text.
   return withPlainSpaces(parts.reduce((before, next) => t('{before}; {next}', { before, next })));
 }
 

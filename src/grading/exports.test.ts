@@ -1,4 +1,4 @@
-// Tables in the shapes that platforms export get the right grades under the right heading, in any order of their columns.
+// Tests that LMS grade exports get the right grades in the right column, whatever the order of their columns.
 
 import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
@@ -37,7 +37,7 @@ type Cells = readonly (readonly string[])[];
 
 const cellsOf = (text: string): Cells => readTable(text).map(({ cells }) => cells);
 
-/** The heading that gets the grades, its maximum, and the rows below it. A maximum that is not stated is taken as 2. */
+/** Returns the column that receives the grades, its maximum (2 if not stated), and the resulting rows. */
 function outcomeOf(rows: Cells): string {
   const table = rosterTable(writeRaw(rows));
   if (!table?.header) return 'no table';
@@ -54,7 +54,7 @@ function outcomeOf(rows: Cells): string {
   return `${column.kind === 'new' ? 'new' : column.heading}: ${grades.join('|')}`;
 }
 
-/** Each table is followed by its outcome. */
+/** Sample tables, each followed by its expected result. */
 const TABLES = `
 Identifier,Full name,Status,Grade,Marker,Maximum Grade,Grade can be changed,Last modified (grade),Feedback comments
 Participant 7,Bo Kim,Submitted,,,8.00,Yes,-,

@@ -18,12 +18,15 @@ export interface GradeColumn {
   readonly heading: string;
   /** The maximum grade as written in the table, or empty if the table has none. */
   readonly maximum: string;
-  /** An `own` column has the assignment's title or is a worksheet's grade. A `scale` column takes words instead of points. */
+  /**
+   * `own` means that the column is headed with the assignment's title, or is the grade column of a Moodle grading
+   * worksheet. A `scale` column takes words instead of points.
+   */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
   readonly subject: HeadingSubject;
   /** Whether the table itself says that the column is for grades. */
   readonly isForGrades: boolean;
-  /** The students' rows that are about this assignment. */
+  /** The student rows that belong to this assignment. */
   readonly rows: readonly SheetRow[];
 }
 
@@ -31,17 +34,17 @@ export interface GradeColumn {
 export const numberIn = (cell: string): number =>
   /^\d[\d.,]*$/.test(cell) ? Number(cell.replaceAll(/[.,](?=.*[.,])/g, '').replace(',', '.')) : NaN;
 
-/** Moodle writes a hyphen where there is no grade, and Blackboard a status. */
+/** Checks whether a cell has no grade. Moodle shows a hyphen in that case, and Blackboard shows "Needs Grading". */
 export const isUngraded = (cell = ''): boolean =>
   /^(?:'?-|needs (?:grading|marking))?$/i.test(cell);
 
-/** A longer number is an ID, or the time of the export. */
+/** Matches a score of up to four digits. Longer numbers are IDs or export timestamps. */
 const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
 
 /** The reason that a column cannot hold grades. */
 export type UnfitReason = 'person' | 'total' | 'text' | 'worksheet';
 
-/** Some tables have a row for each student and assignment. In any other, all rows count. */
+/** Returns the rows for this assignment if the table has one row per student and assignment, and otherwise all rows. */
 function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow[] {
   const all = students.flatMap(({ rows = [] }) => rows);
   const titles = meanings.flatMap((meaning, at) => {
@@ -55,11 +58,14 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow
     : all.filter(({ cells }) => titles.some((at) => isTitle(cells[at])));
 }
 
-/** A worksheet has one grade, and a column with its maximum or its scale. */
+/** Finds the columns that give the maximum grade or grading scale, as in a Moodle grading worksheet. */
 const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/** The maximum that another column states for this one, or else for the whole worksheet. All rows that state one must agree. */
+/**
+ * Reads a column's maximum grade from its companion column, or else from the worksheet's maximum column. Returns an empty
+ * string if the rows disagree.
+ */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
   const stated = (paired.length > 0 ? paired : limitsOf(table))
@@ -69,7 +75,10 @@ function maximumInCells(table: RosterTable, heading: string, rows: readonly Shee
   return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
 }
 
-/** In French, a grade is a `Note`. Only a `Note maximale` column distinguishes it from the English word. */
+/**
+ * Checks whether this is a grading worksheet's grade column. The French heading `Note` (grade) is also an English word,
+ * so it needs confirmation from another column, such as `Note maximale`.
+ */
 function isWorksheetGrade(table: RosterTable, heading: string, subject: HeadingSubject): boolean {
   const isNamedBy = (at: number): boolean =>
     table.meanings[at] === 'scale'
@@ -90,7 +99,7 @@ function columnAt(
   if (limitsOf(table).includes(at)) return 'worksheet';
   const { subject, isActivity, ...said } = readGradeHeading(heading, title);
   const stated = pointsRow?.cells[at] || said.maximum;
-  // A computed column has words there, such as `(read only)` or `up to 100`.
+  // A non-numeric maximum, such as `(read only)` or `up to 100`, indicates a computed column.
   if (stated !== '' && Number.isNaN(numberIn(stated))) return 'total';
   const maximum = stated || maximumInCells(table, heading, rows);
   const isForGrades = stated !== '' || subject === 'grade' || isActivity;
@@ -110,7 +119,10 @@ function columnAt(
 
 const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
-/** A worksheet's importer reads only its grade, so no other column can be chosen. Any table may have points. */
+/**
+ * Checks whether this is a grading worksheet's grade column, the only column that the platform imports. A maximum in
+ * points does not identify a worksheet, because any table may have one.
+ */
 const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): boolean =>
   typeof column !== 'string' &&
   isOwn(column) &&
@@ -129,7 +141,7 @@ export function classifyColumns(table: RosterTable, title: string): (GradeColumn
 
 export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
   const columns = classifyColumns(table, title).filter((column) => typeof column !== 'string');
-  // A platform would take a second column with this title for the same assignment.
+  // Do not offer a new column if the assignment already has one, because the platform would treat the two as the same.
   if (columns.some((each) => each.subject === 'title' || isOnlyChoice(table, each))) return columns;
   const added: GradeColumn = {
     at: table.headings.length,
@@ -150,7 +162,7 @@ function mayBeMeant({ subject, isForGrades, rows, at }: GradeColumn): boolean {
   return isUnassigned && rows.some(({ cells }) => isUngraded(cells[at]));
 }
 
-/** Returns the column that the headings point to, or several if the teacher has to choose. */
+/** Returns the most likely grade column according to the headings, or several if the teacher has to choose. */
 export function candidateColumns(
   table: RosterTable,
   columns: readonly GradeColumn[],
@@ -161,7 +173,7 @@ export function candidateColumns(
   if (limitsOf(table).length > 0) return [...existing, ...added];
   const meant = existing.filter(mayBeMeant);
   const [sole, rival] = existing.filter((each) => each.isForGrades || meant.includes(each));
-  // Among several assignments, an empty column may belong to one that is not due yet.
+  // Pick an empty column only if it is the sole candidate, because it could belong to an assignment that is not due yet.
   const isAlone =
     rival === undefined &&
     (sole?.subject === 'grade' || existing.every(({ kind }) => kind === 'empty'));
@@ -169,7 +181,7 @@ export function candidateColumns(
   return sole.subject === 'otherNumber' ? [sole, ...added] : [sole];
 }
 
-/** Returns null if the choice is ambiguous. `earlier` is the heading that the teacher last chose for this assignment. */
+/** Picks the column for the grades, or null if ambiguous. `earlier` is the teacher's last choice for this assignment. */
 export function likelyColumn(
   table: RosterTable,
   columns: readonly GradeColumn[],

@@ -57,20 +57,23 @@ export function columnProblem(
     : t('Loom needs the maximum grade of “{heading}”, as a number above 0.', { heading });
 }
 
-/** Importers need hyphens and signed numbers unescaped, and a spreadsheet does not execute either. */
+/**
+ * Checks whether a spreadsheet would run the cell as a formula. Plain hyphens and signed numbers are exempt, because they
+ * are harmless and importers need them unescaped.
+ */
 const isFormula = (cell: string): boolean =>
   /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
 
-/** The table's rows with these cells in the column. */
+/** Returns the table's rows with the values from `cellByRow` written into the given column. */
 function rowsWith(
   table: RosterTable,
   { at, kind, rows }: GradeColumn,
   cellByRow: ReadonlyMap<number | undefined, string>,
 ): string[][] {
   const raw = rawRows(table.text);
-  // Importers need rows of one length, and a workbook omits the empty cells at a row's end.
+  // Pad all rows to the same length, because importers require it and workbooks omit trailing empty cells.
   const length = raw.reduce((most, { cells }) => Math.max(most, cells.length), at + 1);
-  // A column of `#` marks the end of each line, so it has to stay last.
+  // Some exports end each line with a `#` cell, so insert a new column before that marker.
   const isMarked = kind === 'new' && rows.every(({ cells }) => cells[at - 1] === '#');
   return raw.map(({ number, cells }) => {
     const padded = Array.from({ length }, (_, i) => cells[i] ?? '');
@@ -79,7 +82,7 @@ function rowsWith(
   });
 }
 
-/** `book` must have been made with the students of `table`. */
+/** Writes the grades into a column of `table` and returns the CSV. `book` must be built from the same table's students. */
 export function exportGrades(
   book: Gradebook,
   table: RosterTable,
@@ -101,7 +104,7 @@ export function exportGrades(
     const name = book.roster.labelOf(row.name);
     const [earned, possible] = pointsIn(row);
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
-    // A repeated student gets the grade in every row, because an importer may go by any of them.
+    // If a student is listed more than once, fill in every row, because the importer could read any of them.
     const changing = own.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
     const earlier = new Set(changing.map(({ cells }) => cells[column.at] ?? ''));
     const before = listed([...earlier].filter((cell) => !isUngraded(cell)));

@@ -4,7 +4,7 @@
 import { meaningOf, withoutNotes } from './files/headings.ts';
 import { nameWords } from './files/people.ts';
 
-/** Chinese and Japanese have no spaces, so each of their characters counts as a word. `Lab3` is two words. */
+/** Splits text into words. Each Han character is a word, since Chinese and Japanese use no spaces, and `Lab3` is two words. */
 const wordsOf = (text: string): string[] => nameWords(text.replaceAll(/\p{sc=Han}|\d+/gu, ' $& '));
 
 /** Matches a note at the end of a heading: bracketed text, or a number as in `Quiz |101`, `Quiz /10` and `Quiz out of 10`. */
@@ -12,7 +12,8 @@ const LAST_NOTE =
   /(?:\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】|(?:[|/]|\bout of|\bmax\b\.?) ?\d[\d.,]*|%)$/i;
 
 const MAXIMUMS = [
-  // The label is in any language. A computed column has words for its value, as in `[Total Pts: up to 100]`.
+  // Matches a bracketed label in any language and its value. In a computed column the value is text, as in
+  // `[Total Pts: up to 100]`.
   /^\[.*: ?([^\s\]]+)/,
   /(?:m[aá]x|maks|макс|out of|possible|\bsur\b|\bvon\b|\bsobre\b|满分|滿分|最高|^\W?\/|^\W0 ?[-–])\D{0,16}(\d+(?:[.,]\d+)*)/i,
   /(\d+(?:[.,]\d+)*) ?(?:p(?:ts?|oints?|unkte|unt[a-z]+|ontos)\b|marks?\b|max|балл|分(?!钟)|点|점)/i,
@@ -21,13 +22,16 @@ const MAXIMUMS = [
 const maximumInNote = (note: string): string | undefined =>
   /^\W?%\W?$/.test(note) ? '100' : MAXIMUMS.map((each) => each.exec(note)?.[1]).find(Boolean);
 
-/** These say that a grade is shown as a number, and not as a letter or a percentage. */
+/** Matches a heading suffix such as `(Real)`, which means that grades are shown as numbers, not letters or percentages. */
 const AS_NUMBER = /^\W(?:reale?|numeric|punkte|brut|实数|実数|分数)\W$/i;
 const COMMENT =
   /feedback|[ck]omm?ent|remark|\bnotes\b|bemerkung|retroalimenta|opmerking|отзыв|коммент|评语|評語|反馈|备注|コメント/i;
 const TOTAL = /\b(?:(?:sub)?totaa?le?|numerator|denominator|gesamt|summe)\b|总分|合計/i;
 
-/** `Mark` and `Marks` are also names, so they count only here, in a heading. */
+/**
+ * Checks whether text means "grade" or "points". `Mark` and `Marks` are not in the shared word list, because they are
+ * also personal names.
+ */
 function isGradeWord(text: string): boolean {
   const meaning = meaningOf(text);
   return meaning === 'grade' || meaning === 'points' || /^marks?$/i.test(text);
@@ -51,7 +55,7 @@ export const isInPoints = (heading: string): boolean =>
 
 export const hasPhrase = (text: string, part: string): boolean => wordsAround(text, part) !== null;
 
-/** Whether a heading names the maximum of another, as `Lab 3 - Max Points` does for `Lab 3`. */
+/** Checks whether `heading` labels the maximum for the column `other`, as `Lab 3 - Max Points` does for `Lab 3`. */
 export const isMaximumOf = (heading: string, other: string): boolean =>
   meaningOf(wordsAround(heading, other)?.join(' ') ?? '') === 'maximum';
 
@@ -78,7 +82,7 @@ export function readGradeHeading(heading: string, title: string): GradeHeading {
   let text = heading.normalize('NFKC');
   let maximum = '';
   let isActivity = false;
-  // The title may itself end in brackets, so the heading is compared before each note is stripped.
+  // Keep every version of the heading as suffixes are stripped, because the title itself may end in brackets.
   const forms = [text];
   for (let found = LAST_NOTE.exec(text); found !== null; found = LAST_NOTE.exec(text)) {
     const [note] = found;

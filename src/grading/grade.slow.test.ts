@@ -1,4 +1,5 @@
-// Tests replaying and grading hand-ins. Copied, edited and foreign runs are detected, but changed names are not.
+// Tests replaying and grading submissions. Copied and edited runs are detected, as are runs of another challenge, but
+// changed names are not.
 
 // @ci
 import { writeFileSync } from 'node:fs';
@@ -23,7 +24,7 @@ import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 const BUILD = __BUILD_ID__;
 const scene = sceneOf(twoLeaders);
 
-/** Runs these lines as a learner, and returns what the page would hand in. */
+/** Runs these lines as a student, and returns what the page would submit. */
 async function runOf(lines: readonly string[], options?: PlayOptions): Promise<LinkedMoment> {
   const { lab } = await playScene(scene, options);
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
@@ -161,7 +162,7 @@ test('a changed challenge grades each run by the revision that it was made with'
     result: 'not-solved',
     note: expect.not.stringContaining('earlier revision'),
   });
-  // Hand-ins of the first release name no revision.
+  // Submissions from the first release do not record a revision.
   const early = await runOf(SOLUTION, { edition: 1 });
   expect(await gradeOf(stricter, early, null)).toMatchObject({ result: 'solved' });
   expect(await gradeOf(reseeded, solved, null)).toMatchObject({ result: 'solved' });
@@ -235,7 +236,7 @@ test(
       const kind = (['solved', 'solved', 'copied', 'solved', 'edited', 'not-solved'] as const)[
         i % 6
       ];
-      // Nobody acts at the same microsecond as another.
+      // Stagger the students, so that no two act at the same microsecond.
       const begins = `wait ${101 + i}ms`;
       if (kind === 'solved') last = await runOf([begins, ...solution, 'wait 5s']);
       const other = kind === 'copied' ? last : await runOf([begins, solution[0] ?? '', 'wait 1s']);

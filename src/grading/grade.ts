@@ -18,17 +18,17 @@ import { FIRST_EDITION } from '../tikv/editions.ts';
 export type GradeResult =
   | 'solved'
   | 'not-solved'
-  /** A build from before editions made it, and this one replays it differently. That is nobody's failure. */
+  /** The run was recorded before the engine was versioned, and replays differently now. The student is not at fault. */
   | 'other-version'
-  /** The run does not lead to the result that it claims, although every release replays it the same way. */
+  /** The replay does not produce the claimed result. Every release replays this run the same way, so it was probably edited. */
   | 'edited'
-  /** The run does not begin as the challenge does. */
+  /** The run does not start from the challenge's initial state. */
   | 'other-start'
   | 'too-long';
 
 export interface Grade {
   readonly result: GradeResult;
-  /** The referee's record of the attempt, or null if the run was not replayed to its end. */
+  /** The goal checker's record of the attempt, or null if the replay did not finish. */
   readonly attempt: ChallengeAttempt | null;
   /** A digest of the seed, actions and their times, for finding identical runs. Null if the student did nothing. */
   readonly run: string | null;
@@ -44,12 +44,12 @@ interface Replayed extends RebaseCheck {
 /** Called between steps of a replay, so that the caller can yield the thread. */
 export type YieldHook = () => void | Promise<void>;
 
-/** The build of the first release with hand-ins. It is edition 1, although its files do not say so. */
+/** The build ID of the first release that supported submissions. Its files have no engine version, but it is version 1. */
 const FIRST_RELEASE = '7ea694736c38cae6';
 
 const unjudged = (result: GradeResult): Grade => ({ result, attempt: null, run: null });
 
-/** Grades runs of one challenge, one after the other. */
+/** Grades submitted runs of a single challenge sequentially. */
 export class Grader {
   readonly #scene: Scene;
   readonly #build: string;
@@ -79,12 +79,12 @@ export class Grader {
     return { result: attempt.solvedAt === null ? 'not-solved' : 'solved', attempt, run };
   }
 
-  /** Whether the run may come from a build that predates editions, whose journals are not guaranteed to replay. */
+  /** Checks whether the run may predate engine versioning, in which case it is not guaranteed to replay identically. */
   #isEarly({ recording, build }: LinkedMoment): boolean {
     return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
   }
 
-  /** Records the challenge's script as played by this edition of the engine. */
+  /** Returns a cached recording of the challenge's opening script, played with the given engine version. */
   async #begin(edition: number): Promise<Recording> {
     const start =
       this.#starts.get(edition) ??
@@ -112,7 +112,10 @@ export class Grader {
   }
 }
 
-/** Whether the run has the same seed, cluster and script commands, and no other command before the script ends. */
+/**
+ * Checks that the run starts like the challenge: same seed, cluster and scripted commands, with no extra command before
+ * the script ends.
+ */
 function beginsWith(run: Recording, start: Recording): boolean {
   const { length } = start.commands;
   const next = run.commands[length];

@@ -51,7 +51,7 @@ test('a student’s best revision counts, and the newer one wins a tie', async (
   const sections = sectionsOf(book).map(({ rows }) => rows.map(({ name }) => name));
   expect(sections).toEqual([['Bo'], ['Ann']]);
 
-  // Column 5 is the percentage of the rule, which Ann's revision does not have.
+  // Column 5 is the score for the rule exercise, which is not in Ann's revision of the assignment.
   const saved = readTable(gradebookCsv(book, ';')).map(({ cells }) =>
     [...cells.slice(2, 4), cells[5], ...cells.slice(-3)].join('|'),
   );
@@ -77,7 +77,7 @@ test('a review has the three most missed questions, from each student’s best w
   );
   const { questions, ...counts } = reviewOf(book, new Map([['quiz', played]]));
   expect(counts).toMatchObject({ people: 4, leftOut: { otherAssignment: 2, unreadable: 1 } });
-  // Two of three is worse than two of four, so q4 comes before q3.
+  // Questions are sorted by miss rate, so q4 (two of three) comes before q3 (two of four).
   expect(questions.map((each) => `${each.played?.id}:${each.missed}`)).toEqual([
     'q2:3',
     'q4:2',

@@ -1,5 +1,5 @@
-// Builds the gradebook: a table of students by tasks, plus the items that the teacher should review. Every entry ends up
-// in exactly one row.
+// Builds the gradebook: a table with a row per student and a column per task, plus the items that the teacher should
+// review. Every entry (a received submission) ends up in exactly one row.
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
@@ -42,7 +42,7 @@ export interface GradeRow {
   cells: readonly GradeCell[];
   readonly entries: GradeEntry[];
   readonly concerns: ReviewNote[];
-  /** Set if the name is not on the roster, or if students share it. */
+  /** Set if the sender's name is not on the roster or matches several students. */
   readonly unknown: UnknownSender | null;
 }
 
@@ -66,7 +66,7 @@ export interface SubmissionResult {
 }
 
 export interface Gradebook {
-  /** The newest revision that has a hand-in. Students without any work are listed under it. */
+  /** The newest assignment revision with a submission. Students who submitted nothing are listed under this revision. */
   readonly assignment: Assignment;
   /** The revisions that have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
   readonly revisions: readonly Assignment[];
@@ -77,9 +77,9 @@ export interface Gradebook {
   readonly looks: readonly ReviewItem[];
   /** At least one result per submission, in order of arrival. */
   readonly outcomes: readonly SubmissionResult[];
-  /** The decision key for each hand-in that the teacher assigned to a student. */
+  /** Maps each submission that the teacher manually assigned to a student to the key of that decision. */
   readonly decidedBy: ReadonlyMap<GradeEntry, string>;
-  /** Shortens a name to its first word if no other student shares that word. Students with the same name get a label. */
+  /** Returns a student's first name if it is unique in the class, and otherwise a label that identifies the student. */
   readonly short: (student: string) => string;
 }
 
@@ -114,7 +114,7 @@ const revisionsIn = (entries: readonly GradeEntry[]): Assignment[] =>
 
 export const isMixed = ({ revisions }: Gradebook): boolean => revisions.length > 1;
 
-/** Splits a gradebook into one for each revision that grades somebody. */
+/** Splits a gradebook by assignment revision, omitting revisions that have no rows. */
 export function sectionsOf(book: Gradebook): Gradebook[] {
   if (!isMixed(book)) return [book];
   return book.revisions.flatMap((assignment) => {
@@ -179,7 +179,10 @@ export function gradebookOf(
 const hasHandedIn = ({ name }: Student, entries: readonly GradeEntry[]): boolean =>
   entries.some(({ owner, by }) => by !== '' && nameKey(owner?.name || by) === nameKey(name));
 
-/** A hand-in whose name points to no student may be from anybody who has handed in no work. */
+/**
+ * Checks whether an unidentified submission could be this student's. If its name matches nobody, any student without
+ * submitted work is a candidate.
+ */
 function mayBeFrom(
   { name, entries }: GradeRow,
   { namesakes, suggestion, isStray }: UnknownSender,
@@ -228,7 +231,7 @@ const REVIEW_ORDER: readonly ReviewKind[] = [
   'summary',
 ];
 
-/** Naming everyone in every row would make the table grow with the square of the class. */
+/** The maximum number of names per note. Without a limit, the table would grow quadratically with class size. */
 const NAMES_KEPT = 5;
 
 interface Diagnosed {
@@ -238,7 +241,7 @@ interface Diagnosed {
 
 const cellsOf = (found: readonly Diagnosed[]): GradeCell[] => found.map(({ cell }) => cell);
 
-/** A rule's text, a lesson's answers, a guess with its answer, or an order with its fix; null for anything else. */
+/** Serializes the answers in a submitted task, for comparison between students. Returns null for tasks without answers. */
 function contentOf(diagnosis: Diagnosis | undefined): string | null {
   if (diagnosis?.kind === 'rule') return diagnosis.text;
   if (diagnosis?.kind === 'experiment') return canonicalJson([diagnosis.guess, diagnosis.answer]);
@@ -249,7 +252,7 @@ function contentOf(diagnosis: Diagnosis | undefined): string | null {
 /** A language-independent key for detecting duplicate notes. */
 const identityOf = (note: ReviewNote): string =>
   JSON.stringify(note, (field, value: unknown) => {
-    // A scene, an experiment or a puzzle is large, and its task's id already names it.
+    // Omit these large objects from the key, because the task ID already identifies them.
     if (field === 'scene' || field === 'experiment' || field === 'puzzle') return undefined;
     return typeof value === 'function' ? inEnglish(value as () => string) : value;
   });
@@ -257,7 +260,7 @@ const identityOf = (note: ReviewNote): string =>
 interface Class {
   readonly roster: Roster;
   readonly attribution: Attribution;
-  /** False if the roster was gathered from the hand-ins. */
+  /** True if the teacher supplied the roster, and false if it was inferred from the submissions. */
   readonly isGiven: boolean;
 }
 
@@ -277,7 +280,7 @@ class Checker {
     this.#revisions = revisions;
     this.#class = students;
     this.#rows = rows;
-    // A student's row wins over a waiting one of the same name.
+    // Reverse the rows so that a student's row overrides an unassigned submission with the same name.
     this.#rowNamed = new Map(rows.toReversed().map((row) => [row.name, row]));
     const firstOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
     const counts = new Map<string, number>();
@@ -332,7 +335,10 @@ class Checker {
     return items;
   }
 
-  /** Revisions differ in tasks and points, so their work is never combined. On a tie, the newer revision wins. */
+  /**
+   * Keeps the student's best-scoring assignment revision, or the newer one on a tie. Work is never combined across
+   * revisions, because their tasks and points differ.
+   */
   #keepBest(row: GradeRow, tried: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
     const ranked = tried.toSorted((a, b) => scoreIn(b) - scoreIn(a));
     const [best = row] = ranked;
@@ -346,7 +352,7 @@ class Checker {
     this.#raise(row, { kind: 'revisions', student: row.name, scores });
   }
 
-  /** A student may hand in again, but only a roster shows that nobody else has the name. */
+  /** Flags differing submissions under one name. Without a roster, they could be resubmissions or come from two students. */
   #questionSeveral(row: GradeRow): void {
     const { attribution, isGiven } = this.#class;
     if (isGiven) return;
@@ -385,7 +391,7 @@ class Checker {
     if (this.#raised.has(identity)) return;
     this.#raised.add(identity);
     row.concerns.push(note);
-    // An unknown sender must be resolved before the row's other notes are reviewed.
+    // Queue no review for a row with an unknown sender, because the teacher has to identify the student first.
     if (kind !== null && row.unknown === null)
       this.#looks.push({ kind, number: 0, concern: note, rows: [row], cells });
   }
@@ -408,7 +414,8 @@ class Checker {
     hasWork: boolean,
   ): void {
     const { problem, meantFor, path, place } = entry;
-    // A screenshot, an empty text or the assignment sent along with a hand-in gets a note, but needs no review.
+    // If the student also submitted real work, an extra screenshot, empty text or copy of the assignment needs only a
+    // note.
     if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
       return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
@@ -433,7 +440,7 @@ class Checker {
     }
     if (author !== null)
       return this.#raise(row, { kind: 'copied', student, author, signature }, cellsOf(found));
-    // A user name or a mail address says nothing about how a student signs.
+    // Compare the signature only with a real name, because a user name or email address need not resemble it.
     const isComparable = owner !== null && (this.#class.isGiven || student.includes(' '));
     const isKnown = row.unknown !== null || this.#class.roster.names.find(signature).length > 0;
     if (!isKnown && signature !== '' && isComparable)
@@ -479,7 +486,8 @@ class Checker {
     const signatures = this.#rows.flatMap(({ name, entries }) =>
       entries.map(({ by }) => [by, name] as const),
     );
-    // A student's own name comes last, so that it wins over a classmate who signed with it.
+    // Add the students' own names last, so that a seed maps to its owner and not to a classmate who signed with that
+    // name.
     for (const [by, name] of [...signatures, ...this.#rows.map((row) => [row.name, row.name])])
       for (const { assignment, task } of seeded)
         seeds.set(`${task.id} ${seedFor(assignment, task, by ?? '')}`, name ?? '');

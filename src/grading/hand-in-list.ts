@@ -13,7 +13,10 @@ import type { Gradebook, SubmissionResult } from './gradebook.ts';
 import { resembles } from './names.ts';
 import { COLUMNS, figuresOf } from './tables.ts';
 
-/** Prefers the name on the hand-in if it extends the one in a form, which may be only a first name or an email address. */
+/**
+ * Returns the name to list. Prefers the name inside the submission if it is a fuller version of the one from the form,
+ * which may be only a first name or an email address.
+ */
 export function listedName({ entry: { owner, by }, row, diagnosis }: SubmissionResult): string {
   if (owner === null || diagnosis.kind === 'copied') return row.name;
   const given = nameWords(owner.name);
@@ -22,7 +25,7 @@ export function listedName({ entry: { owner, by }, row, diagnosis }: SubmissionR
   return isFuller ? by : row.name;
 }
 
-/** The list distinguishes two more results than the gradebook does. */
+/** Returns the result label. Unlike the gradebook, the list has separate labels for another version and another challenge. */
 export function listedResult(diagnosis: Diagnosis): string {
   const { kind } = diagnosis;
   if (kind === 'other-version') return t('Made with another version of Loom');
@@ -30,7 +33,7 @@ export function listedResult(diagnosis: Diagnosis): string {
   return STATE_WORDS[gradeStatusOf(diagnosis)]();
 }
 
-/** The list has no assignment, so its advice about other work differs from the gradebook's. */
+/** Explains a result. The list is not tied to an assignment, so it gives its own advice for work on something else. */
 function reasonWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'other-assignment')
     return t(
@@ -64,16 +67,19 @@ export function listedNote(outcome: SubmissionResult): string {
 export const listedChallenge = ({ task, diagnosis }: SubmissionResult): string | null =>
   diagnosis.kind === 'other-challenge' ? diagnosis.challenge : (task?.id ?? null);
 
-/** Naming everyone in every line would make the list grow with the square of the class. */
+/** The maximum number of names listed for identical runs. Without a limit, the list would grow quadratically. */
 const EQUAL_NAMED = 50;
 
-/** A copied run earns no credit, but it must still be matched with its original. */
+/** Returns the run's digest from the raw result, so that even a run flagged as copied is matched with its original. */
 function runOf({ entry, task }: SubmissionResult): string | null {
   const mark = task === null ? undefined : entry.marks[keyOf(task)];
   return isRun(mark) ? mark.run : null;
 }
 
-/** Without an owner, there is no evidence that submissions from two locations belong to one student. */
+/**
+ * Returns a key for the sender. Without an `owner`, it includes the location, because nothing shows that submissions from
+ * two locations belong to one student.
+ */
 const senderOf = ({ row, entry: { owner, path, place } }: SubmissionResult): string =>
   JSON.stringify(owner === null ? [row.name, path, place] : [row.name]);
 
@@ -124,13 +130,13 @@ function linesOf({ outcomes }: Gradebook): string[][] {
   ]);
 }
 
-/** Writes the CSV for programs, whose columns never change. */
+/** Writes the machine-readable CSV. Its columns must stay stable. */
 export const listCsv = (book: Gradebook): string =>
   writeTable([
     COLUMNS,
     ...inEnglish(() => linesOf(book)).map((line) => line.slice(0, COLUMNS.length)),
   ]);
 
-/** Writes the CSV for spreadsheets, which adds the position in the file and the challenge. */
+/** Writes the spreadsheet CSV, with extra columns for the position in the file and the challenge. */
 export const listSpreadsheet = (book: Gradebook): string =>
   writeSpreadsheet([[...COLUMNS, 'place', 'challenge'], ...inEnglish(() => linesOf(book))]);

@@ -22,7 +22,7 @@ export interface HandIn {
   readonly by: string;
   /** The number of hints used, as counted by the student's page, or null if unknown. */
   readonly hints: number | null;
-  /** `build` is empty for a plain recording, and `hash` for any file of an early version. */
+  /** The recorded run. Its `build` is empty for a plain recording, and its `hash` is empty in files from early versions. */
   readonly moment: LinkedMoment;
 }
 
@@ -39,7 +39,8 @@ export const handInQuery = ({
   `?${[
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
     ...(revision === null ? [] : [`rev=${revision}`]),
-    // Link detectors stop at these characters, which `encodeURIComponent` does not escape.
+    // Also escape these characters, which `encodeURIComponent` leaves alone, because automatic link detection stops at
+    // them.
     `by=${encodeURIComponent(nameOf(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
   ].join('&')}`;

@@ -1,4 +1,4 @@
-// The reader's language changes no hand-in, no grade and no saved table.
+// Tests that the UI language does not affect submissions, grades or exported tables.
 
 // @ci
 import { beforeAll, expect, test } from 'vitest';
@@ -32,7 +32,7 @@ const weekOf = () =>
 const folderOf = (student: string, file: string): string =>
   `${student}_7_assignsubmission_file/${file}`;
 
-/** Plays the runs, and writes every kind of hand-in. */
+/** Plays the runs, and writes every kind of submission. */
 async function classFiles(): Promise<Files> {
   const scene = LIBRARY.revisions('two-leaders').at(-1)!;
   const revision = revisionOf(scene);

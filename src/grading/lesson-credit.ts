@@ -1,5 +1,5 @@
-// Decides which answers to a lesson earn credit. The student's page, a SCORM package and the gradebook all count with
-// this file, so they agree. (homework.md#predictions)
+// Decides which answers to a lesson's questions earn credit. The student's page, SCORM packages and the gradebook all use
+// this file, so their scores agree. (homework.md#predictions)
 
 import type { SceneStep } from '../scenes/scene-format.ts';
 import type { Assignment, LessonTask } from './assignment.ts';
@@ -7,7 +7,7 @@ import type { LessonWork } from './work.ts';
 
 interface GradedQuestion {
   readonly id: string;
-  /** The right option is null until the question's step has been played. */
+  /** The ID of the correct option, or null until the question's step has been played. */
   readonly right: string | null;
 }
 
@@ -16,18 +16,18 @@ type Answers = LessonWork['answers'];
 const runsCluster = (step: SceneStep): boolean => step.do.length > 0 || step.until !== null;
 
 /**
- * A prediction is asked before its evidence exists, so its step goes on to run the cluster. A question whose step runs
- * nothing is about what the student has already seen, and so is the question of a case or a true story.
+ * Checks whether a question asks for a prediction, meaning that its step then runs the cluster to reveal the answer.
+ * Other questions, including those in case studies and true stories, are about what the student has already seen.
  */
 export function isPrediction(
   { id: lesson, scene, isOwn, isCase }: LessonTask,
   question: string,
 ): boolean {
-  // Built-in lessons get rewritten after work has been handed in, so a grade must not depend on their steps.
+  // Decide by ID for built-in lessons, because their steps may be rewritten after students have submitted work.
   if (!isOwn) return isCase !== true && !lesson.startsWith('story-');
   const asking = scene.script.filter(({ ask }) => ask !== null);
   const step = asking.find(({ id }) => id === question);
-  // A question that only an earlier revision of the lesson asked is treated like the ones that replaced it.
+  // A question that has since been removed counts as a prediction only if all of the current questions do.
   return step === undefined ? asking.every(runsCluster) : runsCluster(step);
 }
 
@@ -37,7 +37,10 @@ const isRight = ({ id, right }: GradedQuestion, answers: Answers): boolean =>
 export const rightAnswers = (questions: readonly GradedQuestion[], answers: Answers): number =>
   questions.filter((question) => isRight(question, answers)).length;
 
-/** "I don't know" counts as a prediction, because otherwise a random click would pay better than an honest answer. */
+/**
+ * Counts the answers that earn credit. If predictions earn credit just for being made, so does "I don't know", so that a
+ * random guess never beats an honest answer.
+ */
 export function creditedAnswers(
   { predictions }: Pick<Assignment, 'predictions'>,
   task: LessonTask,

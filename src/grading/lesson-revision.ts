@@ -8,13 +8,13 @@ import type { LessonWork } from './work.ts';
 
 /** A question without its text, which grading does not need. */
 export interface KeyedQuestion {
-  /** The id of its step. */
+  /** The ID of the lesson step that asks the question. */
   readonly id: string;
   readonly options: readonly string[];
   readonly right: string;
 }
 
-/** The questions of one revision. */
+/** The questions and correct answers of one lesson revision. */
 export type AnswerKey = readonly KeyedQuestion[];
 
 type QuestionIds = Omit<KeyedQuestion, 'right'>;
@@ -33,8 +33,8 @@ export function revisionOfQuestions(questions: readonly QuestionIds[]): string {
 export const lessonRevisionOf = (scene: Scene): string => revisionOfQuestions(questionIdsIn(scene));
 
 /**
- * Returns the earlier key that grades this work, or null if the current lesson does. Work without a revision predates
- * revisions, so it uses the oldest key.
+ * Returns the older answer key that applies to this work, or null if the current lesson applies. Work saved before
+ * revisions existed uses the oldest key.
  */
 export function earlierKeyOf(
   { revision }: LessonWork,

@@ -1,4 +1,4 @@
-// Tests which row an emailed hand-in goes to, and how the assignment's own link in the same email is handled.
+// Tests which gradebook row an emailed submission goes to, and how an assignment link in the same email is handled.
 
 import { expect, test } from 'vitest';
 import { writeAssignmentLink } from './assignment-link.ts';

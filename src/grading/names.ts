@@ -14,7 +14,7 @@ const wordsOf = (name: string): string[] =>
     .replaceAll(/[\u0300-\u036f'’‘`ʼ]/g, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
-/** Returns the same key for `Zoë O’Brien` and `OBRIEN, Zoe`. */
+/** Normalizes a name for comparison, so that `Zoë O’Brien` and `OBRIEN, Zoe` get the same key. */
 export const nameKey = (name: string): string => wordsOf(name).toSorted().join(' ') || name.trim();
 
 export const seedFor = (
@@ -35,7 +35,10 @@ export const seededScene = (
 export const orderedKey = (name: string): string =>
   name.split(',').toReversed().flatMap(wordsOf).join(' ') || name.trim();
 
-/** Only accents and the order of the words can tell two people apart. A comma stays, because it reverses that order. */
+/**
+ * Normalizes case and punctuation but keeps accents and word order, which can tell two people apart. Commas are kept too,
+ * because they reverse the order.
+ */
 const spellingOf = (name: string): string =>
   name
     .normalize('NFKC')
@@ -44,7 +47,10 @@ const spellingOf = (name: string): string =>
     .match(/[\p{L}\p{M}\p{N}]+|,/gu)
     ?.join(' ') ?? name;
 
-/** Canvas writes `leeann` for Ann Lee. The family name is unknown, so this returns every rotation of the words. */
+/**
+ * Returns every rotation of a name's words, joined without spaces. Canvas writes Ann Lee as `leeann`, and there is no
+ * telling which word is the family name.
+ */
 function squashed(name: string): string[] {
   const words = wordsOf(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
@@ -61,7 +67,7 @@ export class NameIndex {
   readonly #squashed = new Map<string, Set<string>>();
   readonly #byWord = new Map<string, Set<string>>();
 
-  /** `student` is what `find` returns for this name. */
+  /** Indexes a name. `student` is the value that `find` will return for it. */
   add(name: string, student = name): void {
     put(this.#bySpelling, spellingOf(name), student);
     put(this.#byKey, nameKey(name), student);
@@ -69,7 +75,10 @@ export class NameIndex {
     for (const word of wordsOf(name)) put(this.#byWord, word, student);
   }
 
-  /** Students who share a name may add an ID or email address to it, and in Chinese no space separates the two. */
+  /**
+   * Indexes the name joined to an ID or email address, which students add to tell identical names apart. In Chinese, no
+   * space separates the two.
+   */
   addHandle(name: string, handle: string, student: string): void {
     const added = wordsOf(handle).join('');
     if (added === '') return;
@@ -79,7 +88,7 @@ export class NameIndex {
     }
   }
 
-  /** Returns several students if they share the name. */
+  /** Returns all students with this name, ignoring case, accents and word order. */
   find(name: string): string[] {
     return [
       ...(this.#byKey.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? []),
@@ -91,7 +100,10 @@ export class NameIndex {
     return [...(this.#bySpelling.get(spellingOf(name)) ?? this.find(name))];
   }
 
-  /** Everybody who could go by this name: `Ann` fits Ann Lee and Ann Wu. */
+  /**
+   * Returns the students with this name or, if there are none, those whose names contain these words. For example, `Ann`
+   * matches Ann Lee and Ann Wu.
+   */
   fitting(name: string): string[] {
     const found = this.find(name);
     if (found.length > 0) return found;
@@ -106,7 +118,8 @@ export class NameIndex {
   inFileName(stem: string, signer: string): string | null {
     const spelled = this.find(stem);
     if (spelled.length > 0) return spelled.length === 1 ? (spelled[0] ?? null) : null;
-    // `a.txt` is not named after somebody's initial, and `ben.txt` may be Benjamin's own.
+    // Avoid false matches: ignore single letters (`a.txt`) and short forms of the signer's own name (`ben.txt` for
+    // Benjamin).
     const words = new Set(
       wordsOf(stem.replaceAll(/\d+/g, ' ')).filter((word) => !/^[a-z]$/.test(word)),
     );
@@ -149,6 +162,6 @@ export function resembles(one: string, other: string): boolean {
   return names.find(other).length > 0 || names.suggest(other) !== null;
 }
 
-/** A nickname, a user name or initials are not a full name. */
+/** Checks for at least two words longer than one letter, which rules out nicknames, user names and initials. */
 export const isFullName = (name: string): boolean =>
   name.includes(' ') && wordsOf(name).filter(({ length }) => length > 1).length > 1;

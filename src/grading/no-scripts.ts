@@ -24,13 +24,16 @@ interface Worded {
 
 type Files = Readonly<Record<string, Uint8Array>>;
 
-/** Node loads no catalog, so the translations come from the files that scripts/first-screen.mjs builds. */
+/** Reads translations from the files that scripts/first-screen.mjs builds, because no message catalog is loaded in Node. */
 const translationsIn = (files: Files): Worded[] =>
   Object.entries(files)
     .filter(([path]) => /\.language-\w+\.json$/.test(path))
     .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Worded);
 
-/** A plain title names no language, so it gets English, the teacher's language, and Chinese if it has such characters. */
+/**
+ * Checks whether to include a language. A translated title selects its own languages. A plain-string title selects
+ * English, the teacher's language, and Chinese if it contains Han characters.
+ */
 function isWanted(locale: string, title: LocalizedText): boolean {
   if (typeof title !== 'string') return codeFor(title, locale) !== undefined;
   if (locale === 'en' || locale === languageNow().locale) return true;

@@ -1,4 +1,4 @@
-// Counts how a class did on one puzzle, for the gradebook and for the review.
+// Summarizes a class's results on one transaction-ordering puzzle, for the gradebook and the in-class review.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { PuzzleFix } from '../puzzles/puzzle.ts';
@@ -14,11 +14,11 @@ export interface PuzzleTally {
   readonly people: number;
   readonly broke: number;
   readonly fixed: number;
-  /** The fixes that work, the most common first. They only rearrange the puzzle's steps, so they hold no typed text. */
+  /** The working fixes, most common first. They contain only the puzzle's own steps, never text that a student typed. */
   readonly fixes: readonly { readonly fix: PuzzleFix; readonly count: number }[];
 }
 
-/** Copied hand-ins do not count, and neither does work on another revision's puzzle with the same id. */
+/** Counts the class's results on a puzzle, ignoring copied submissions and other versions of the puzzle with the same ID. */
 export function puzzleTally(rows: readonly GradeRow[], task: PuzzleTask): PuzzleTally {
   const asked = JSON.stringify(task.puzzle);
   const marks = bestOn(rows, task).flatMap(({ diagnosis }) =>

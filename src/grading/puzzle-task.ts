@@ -22,13 +22,13 @@ export const puzzleTask = (puzzle: Puzzle, isOwn: boolean): PuzzleTask => ({
   isOwn,
 });
 
-/** `given` is a file's text or its parsed contents. */
+/** Parses a teacher's own puzzle from a file's text or its parsed contents. */
 export function readCustomPuzzle(given: unknown): Read<{ readonly task: PuzzleTask }> {
   const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
   return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;
 }
 
-/** A puzzle's file has no solution, but its afterword explains one. */
+/** Returns the students' copy of a puzzle, without the afterword, which would give away the solution. */
 export const puzzleForStudents = (task: PuzzleTask): PuzzleTask => ({
   ...task,
   puzzle: { ...task.puzzle, afterword: null },

@@ -7,17 +7,20 @@ import { printStep } from '../schedules/notation/print-schedule.ts';
 import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
 import type { Puzzle, PuzzleAnswer, PuzzleFix } from '../puzzles/puzzle.ts';
 
-/** Each half earns half of a task's points. */
+/** A puzzle has two parts, breaking it and fixing it, each worth half of the task's points. */
 export const HALVES = 2;
 
 export const halvesSolved = ({ isBroken, isFixed }: PuzzleVerdict): number =>
   Number(isBroken) + Number(isFixed);
 
-/** The order in which a student locked the reads makes no difference. */
+/** Returns a key for comparing fixes, ignoring the order in which the reads were locked. */
 export const fixKey = (fix: PuzzleFix | null): string =>
   canonicalJson(fix && { ...fix, locked: [...new Set(fix.locked)].toSorted() });
 
-/** Formats an order, as in `r1(x) r2(x) w1(x) c1 w2(x) c2`. A hand-in may contain arbitrary text here, which is never shown. */
+/**
+ * Formats a step order, such as `r1(x) r2(x) w1(x) c1 w2(x) c2`. Invalid input is never echoed, because a submission can
+ * contain arbitrary text.
+ */
 export const orderWords = (puzzle: Puzzle, order: string): string =>
   isOrderOf(puzzle.schedule, order)
     ? inOrder(puzzle.schedule, order).steps.map(printStep).join(' ')

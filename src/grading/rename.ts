@@ -8,13 +8,13 @@ export interface Renaming {
   readonly renamed: ScoreSheet;
   /** The work that stays under the old name, or null if there is none. */
   readonly left: ScoreSheet | null;
-  /** Tasks that stay because their runs use the old name's seed. */
+  /** Tasks that cannot be moved, because their runs use a seed derived from the old name. */
   readonly seeded: readonly Task[];
-  /** Tasks that stay because the new name already has work on them, and first answers must not be replaced. */
+  /** Tasks that cannot be moved, because the new name already has work on them and only first answers count. */
   readonly taken: readonly Task[];
 }
 
-/** `to` is the work that this browser has stored under the new name. */
+/** Moves work from one name's score sheet to another's. `to` is the sheet already stored under the new name. */
 export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet): Renaming {
   if (nameKey(from.work.by) === nameKey(to.work.by)) {
     const renamed = { ...from, work: { ...from.work, by: to.work.by } };
@@ -25,7 +25,7 @@ export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet
   const taken = begun.filter((task) => !seeded.includes(task) && keyOf(task) in to.work.tasks);
   const moving = begun.filter((task) => !seeded.includes(task) && !taken.includes(task)).map(keyOf);
   const moved = partOf(from, (key) => moving.includes(key));
-  // Work on a task that the teacher has removed stays too, because the task may come back.
+  // Also leave behind work on tasks that the teacher has removed, in case they are restored.
   const left = partOf(from, (key) => !moving.includes(key));
   return {
     renamed: {

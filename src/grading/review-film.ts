@@ -1,4 +1,5 @@
-// Replays a student's run for the in-class review, judging it again and saving the world states that the slide draws.
+// Replays a student's run for the in-class review. It checks the goals again and captures a film: a series of cluster
+// snapshots for the slide to animate.
 
 import { must } from '../base/assert.ts';
 import { equalPlain } from '../base/plain.ts';
@@ -28,7 +29,7 @@ export interface Film {
   readonly frames: readonly FilmFrame[];
 }
 
-/** An unsolved run is usually saved right after its last action, so the replay runs on to show that action's effect. */
+/** Extra replay time to show the effect of the last action, since an unsolved run is usually saved right after it. */
 const EXTRA_TIME: Micros = 15 * SECOND;
 
 /**

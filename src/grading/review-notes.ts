@@ -22,7 +22,7 @@ interface WithOtherSeed extends OfTasks {
   /** The number of rules that the hand-in contains besides the run. */
   readonly rules: number;
   readonly hasAnswers: boolean;
-  /** Whether those rules and answers equal the ones of the run's author. */
+  /** Whether those rules and answers are identical to what the run's real author submitted. */
   readonly isIdentical: boolean;
 }
 
@@ -35,27 +35,27 @@ export type ReviewNote =
   | (OfStudent & { readonly kind: 'problem'; readonly problem: SubmissionProblem })
   | (OfStudent & { readonly kind: 'other-name'; readonly signature: string })
   | (OfStudent & { readonly kind: 'unknown'; readonly isShared: boolean })
-  /** A file has no work, and nothing says who sent it. */
+  /** A file that contains no work and has no identifiable sender. */
   | { readonly kind: 'stray'; readonly location: Location; readonly problem: SubmissionProblem }
-  /** Hand-ins that may be this student's wait for a decision. `locations` are the first few of `count`. */
+  /** The teacher has yet to assign `count` submissions that may be this student's. `locations` lists the first few. */
   | { readonly kind: 'waiting'; readonly locations: readonly Location[]; readonly count: number }
-  /** Different hand-ins share a row only because of the name on them. */
+  /** Different submissions were grouped by name alone, so they could be from different students. */
   | (OfStudent & { readonly kind: 'several' })
   /** The student has work on several revisions of the assignment. The first of `scores` counts. */
   | (OfStudent & {
       readonly kind: 'revisions';
       readonly scores: readonly { readonly revision: number; readonly score: number }[];
     })
-  /** A row of the roster, such as `Total`, was left out. */
+  /** A roster row that looks like a summary, such as `Total`, was left out. */
   | { readonly kind: 'summary'; readonly name: string }
-  /** `names` are the first few of `count` students. */
+  /** `count` students submitted an identical run. `names` lists the first few. */
   | {
       readonly kind: 'same-run';
       readonly names: readonly string[];
       readonly count: number;
       readonly task: Task;
     }
-  /** Something without work came beside a hand-in. */
+  /** An extra file that contains no work, such as a screenshot, was sent along with a submission. */
   | { readonly kind: 'aside'; readonly location: Location; readonly problem: SubmissionProblem }
   | { readonly kind: 'forwarded'; readonly location: Location; readonly sender: string };
 

@@ -1,12 +1,12 @@
-// Decides which instants of a run the in-class review shows, and when. A student may issue two commands at once and then
-// think for a minute, but an audience needs a few seconds for each action.
+// Paces the replay of a student's run for the in-class review, as a list of shots (instants to show, and when). A student
+// may issue two commands at once and then think for a minute, but an audience needs a few seconds per action.
 
 import { must } from '../base/assert.ts';
 import { countWhile } from '../base/sorted.ts';
 import { SECOND, type Micros } from '../tikv/ids.ts';
 
 export interface Shot {
-  /** How long after the replay's start this is shown. */
+  /** The playback time at which this shot is shown, measured from the start of the replay. */
   readonly shownAt: Micros;
   /** The virtual time in the run. */
   readonly at: Micros;
@@ -16,24 +16,27 @@ export interface Shot {
   readonly isSlow: boolean;
 }
 
-/** A phase ends at `until` after an action. It plays at `speed`, or faster if it would take more than `longest`. */
+/** A playback phase that ends `until` after an action. It plays at `speed`, or faster if it would exceed `longest`. */
 interface Phase {
   readonly until: Micros;
   readonly speed: number;
   readonly longest: Micros;
 }
 
-/** A request takes milliseconds and an election takes seconds. After that, the run mostly waits. */
+/**
+ * Playback phases without traffic: slow motion for requests (milliseconds), moderate speed for elections (seconds), then
+ * fast-forward through the idle time.
+ */
 const QUIET: readonly Phase[] = [
   { until: 120_000, speed: 0.05, longest: Infinity },
   { until: 3 * SECOND, speed: 1.5, longest: Infinity },
   { until: Infinity, speed: 2, longest: 2 * SECOND },
 ];
 
-/** Under traffic, the picture shows rates and queues, which change over seconds. */
+/** With traffic running, play at one steady speed, because the rates and queues on screen change over seconds. */
 const BUSY: readonly Phase[] = [{ until: Infinity, speed: 1.5, longest: 15 * SECOND }];
 
-/** The picture pauses this long before the first action and at each one, so that people can read the list. */
+/** How long playback pauses at the start and at each action, so that the audience can read the list of actions. */
 const REST: Micros = 1_200_000;
 export const LONGEST_REPLAY: Micros = 40 * SECOND;
 
@@ -60,7 +63,7 @@ function segmentsAfter(rest: Segment, next: Micros, phases: readonly Phase[]): S
   });
 }
 
-/** `times` has the time of each action. The first shot is just before the first action, and the last is at `end`. */
+/** Plans the shots for a replay, given the time of each action. They run from just before the first action to `end`. */
 export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boolean): Shot[] {
   const segments = [restAt(times[0] ?? end, 0)];
   for (const [i, at] of times.entries()) {
@@ -68,7 +71,7 @@ export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boole
     segments.push(rest, ...segmentsAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
   }
   const share = Math.min(1, LONGEST_REPLAY / segments.reduce((sum, { takes }) => sum + takes, 0));
-  // Each shot stores a copy of the world, which is large for a busy cluster.
+  // Take fewer shots under traffic, because each one stores a copy of the cluster state, which is large under load.
   const interval = SECOND / (hasTraffic ? 4 : 20);
   const shots: Shot[] = [];
   let start = 0;
@@ -84,7 +87,7 @@ export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boole
   return [...shots, { shownAt: start, at: end, actions: times.length, isSlow: false }];
 }
 
-/** The shot to show this long after the replay's start. The virtual time moves on between shots, so that messages glide. */
+/** Returns the shot for a playback time. Virtual time is interpolated between shots, so that messages move smoothly. */
 export function shotAt<Each extends Shot>(
   shots: readonly Each[],
   shownAt: Micros,

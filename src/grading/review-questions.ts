@@ -17,11 +17,11 @@ import { answersTo, tallyLines, type ChosenOption, type TallyLine } from './tall
 
 export interface ReviewedQuestion {
   readonly task: Task;
-  /** Null for an experiment's question, which does not come from playing a lesson. */
+  /** The question as recorded by playing its lesson. Null if the question belongs to an experiment instead. */
   readonly played: PlayedQuestion | null;
   /** The answers are sorted, because roster order would reveal who gave which. */
   readonly answers: readonly ChosenOption[];
-  /** A wrong prediction is a miss even if the assignment credits it, and so is “Show me the answer”. */
+  /** The number of incorrect answers, including “Show me the answer” and wrong predictions that still earned credit. */
   readonly missed: number;
 }
 
@@ -30,7 +30,7 @@ function questionIn(task: Task, played: PlayedQuestion | null): WordedQuestion |
   return task.kind === 'lesson' && played ? wordedQuestions(task.scene, [played])[0] : undefined;
 }
 
-/** The task's questions that somebody answered, and whose right answer is known. */
+/** Returns the task's questions that have at least one response and a known correct answer. */
 export function answeredQuestions(
   rows: readonly GradeRow[],
   task: Task,

@@ -1,4 +1,4 @@
-// Groups a class's runs of each challenge by approach, and chooses the ones that a review replays.
+// Groups a class's runs of each challenge by approach, and chooses which ones to replay in the in-class review.
 
 import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
@@ -29,23 +29,23 @@ export interface ReviewedRun {
   readonly task: ChallengeTask;
   /** The challenge's `sample` solution is shown if nobody solved it. */
   readonly kind: 'solution' | 'failure' | 'sample';
-  /** Replays of one kind are numbered from 1 within their challenge. */
+  /** This replay's rank among the challenge's replays of the same kind, starting at 1. */
   readonly number: number;
   /** How many people took this approach. For a sample, it is how many tried the challenge. */
   readonly people: number;
-  /** A sample has no run yet. */
+  /** Null for a sample solution, whose run is generated later. */
   readonly run: StudentRun | null;
 }
 
 const SOLUTIONS_MAX = 3;
 
-/** The referee counts in milliseconds, and recordings in microseconds. */
+/** Converts the time at which the challenge was solved from milliseconds to the microseconds that recordings use. */
 export const solvedTime = ({ solvedAt }: ChallengeAttempt): Micros | null =>
   solvedAt === null ? null : Math.round(solvedAt * 1000);
 
 /**
- * Every challenge gets one replay. Up to `most`, the rest are the class's most common mistake, and then each challenge's
- * second and third approach. The result is in the order of the tasks.
+ * Chooses the replays, in task order. Each challenge gets one. Any slots left out of `most` go to the class's most common
+ * mistake, and then to each challenge's second and third most common approach.
  */
 export function replaysOf(
   rows: readonly GradeRow[],
@@ -70,7 +70,7 @@ function candidatesOf(task: ChallengeTask, runs: readonly StudentRun[]): Reviewe
       return { task, kind, number: i + 1, people: group.length, run: clearestOf(group) };
     });
   const solved = byApproach(runs.filter(({ attempt }) => attempt.solvedAt !== null));
-  // A mistake that only one person made would single that person out.
+  // Show only mistakes that several students made, so that nobody is singled out.
   const failed = byApproach(runs.filter(isFairFailure)).filter(({ length }) => length > 1);
   const sample = { task, kind: 'sample', number: 1, people: runs.length, run: null } as const;
   return [
@@ -79,11 +79,11 @@ function candidatesOf(task: ChallengeTask, runs: readonly StudentRun[]): Reviewe
   ];
 }
 
-/** An attempt that ended with a forbidden command teaches nothing about the cluster. */
+/** Checks for a failure worth showing. Attempts that ended with a forbidden command teach nothing about the cluster. */
 const isFairFailure = ({ attempt: { solvedAt, failed } }: StudentRun): boolean =>
   solvedAt === null && (failed === null || failed.kind === 'never' || failed.kind === 'time-over');
 
-/** Each student's best run, without the commands after its win. Copied and edited runs are left out. */
+/** Returns each student's best run, cut off where the challenge was solved. Copied and edited runs are excluded. */
 function runsOn(rows: readonly GradeRow[], task: Task): StudentRun[] {
   return bestOn(rows, task).flatMap(({ diagnosis, entry }) => {
     const work = entry.work?.tasks[keyOf(task)];
@@ -103,7 +103,7 @@ const ownCommands = ({ scene, recording }: StudentRun): Command[] =>
     own.map(({ command }) => command),
   );
 
-/** The largest group comes first. */
+/** Groups runs by approach, largest group first. */
 function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
   const groups = new Map<string, StudentRun[]>();
   for (const run of runs) {
@@ -116,8 +116,8 @@ function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
 }
 
 /**
- * Two runs take the same approach if they use the same kinds of command, and the referee gives the same reason for
- * their result. Repeats count only in a failure, where killing one store and killing two are different mistakes.
+ * Returns a key that is equal for runs with the same kinds of command and the same reason for their result. Repeated
+ * commands matter only in failures, where killing one store and killing two are different mistakes.
  */
 function approachOf(run: StudentRun): string {
   const { solvedAt, because, rule, failed } = run.attempt;
@@ -139,7 +139,10 @@ function kindOf(command: Command): string {
   return target === undefined || target === 'store' ? verb : `${verb} ${target}`;
 }
 
-/** Prefers a run that needs no stand-ins, then one with the group's usual number of actions, and then the shortest. */
+/**
+ * Picks the run that best represents a group: preferably one without anonymized text, then one with the most common
+ * number of actions, then the shortest.
+ */
 function clearestOf(group: readonly StudentRun[]): StudentRun {
   const counts = new Map<number, number>();
   const alike = ({ attempt }: StudentRun): number => counts.get(attempt.actions) ?? 0;

@@ -16,7 +16,7 @@ const FIXED_FIELDS = new Set(['type', 'kind', 'policy', 'space', 'step', 'rule',
 
 const LOOMS_WORDS = [...SUGGESTED_KEYS, ...SCHEDULER_NAMES, ...STORE_SCHEDULERS, ...TRAFFIC_KEYS];
 
-/** Loom names transactions by a letter. A number with more digits than these could be a student number. */
+/** Matches text that cannot identify a student: a transaction label, or a number too short to be a student ID. */
 const HARMLESS = /^(?:[A-Z]\d?|-?\d{0,4})$/;
 
 /** The words in a challenge's commands and goals. */
@@ -30,7 +30,7 @@ function wordsOf({ cluster, script, challenge }: Scene): string[] {
   return lines.flatMap((line) => line.split(/[\s=,'"]+/)).map(bytesOf);
 }
 
-/** The same text gets the same placeholder throughout the run, so that a read still finds the key that was written. */
+/** Replaces typed text with placeholders. Equal strings get the same placeholder, so a read still finds the key written. */
 export function withoutTypedText(
   scene: Scene,
   given: readonly TimedCommand[],
@@ -48,7 +48,8 @@ export function withoutTypedText(
   const replace = (field: string, value: unknown): unknown =>
     typeof value === 'string' && !FIXED_FIELDS.has(field) ? shown(value) : value;
   const commands = given.map((timed, i) =>
-    // A setting has a name from Loom's list, and its value is never text.
+    // Leave the script's commands and setting changes as they are, because neither can contain text that the student made
+    // up.
     i < commandsOfScript(scene) || timed.command.type === 'config-set'
       ? timed
       : { ...timed, command: JSON.parse(JSON.stringify(timed.command), replace) as Command },

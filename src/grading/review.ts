@@ -23,17 +23,17 @@ export interface Review {
   readonly leftOut: { readonly otherAssignment: number; readonly unreadable: number };
   /** How many questions got at least one answer. */
   readonly answered: number;
-  /** The question that the most people missed comes first. */
+  /** Sorted by the number of students who got the question wrong, highest first. */
   readonly questions: readonly ReviewedQuestion[];
   readonly puzzles: readonly PuzzleTally[];
   readonly replays: readonly ReviewedRun[];
 }
 
-/** Each question and each replay takes about a minute, and a review has about ten. */
+/** These limits keep a review to about ten minutes, at roughly a minute per question or replay. */
 const QUESTIONS_MAX = 3;
 const REPLAYS_MAX = 8;
 
-/** `played` has the questions of each lesson, by the lesson's id. */
+/** Builds the in-class review from a gradebook. `played` maps each lesson ID to that lesson's questions. */
 export function reviewOf(
   book: Gradebook,
   played: ReadonlyMap<string, readonly PlayedQuestion[]>,
@@ -59,7 +59,7 @@ export function reviewOf(
   };
 }
 
-/** Includes people who are not on the roster. Their hand-ins are in separate waiting rows, so they are merged by name. */
+/** Returns a row per person, including people not on the roster, whose unassigned submissions are merged by name. */
 function peopleIn({ assignment, rows, waiting }: Gradebook): GradeRow[] {
   const guests = gradebookOf(
     assignment,
@@ -69,7 +69,7 @@ function peopleIn({ assignment, rows, waiting }: Gradebook): GradeRow[] {
   return [...rows, ...guests.rows, ...guests.waiting];
 }
 
-/** Work on another revision of the assignment counts for the tasks that it shares with this one. */
+/** Returns the assignment revision that most students worked on. Work on other revisions still counts for shared tasks. */
 function mostUsedRevision(
   { assignment, revisions }: Gradebook,
   rows: readonly GradeRow[],

@@ -10,14 +10,14 @@ import { writeRaw } from './files/table.ts';
 import { noNamesWords } from './roster-words.ts';
 import { readRoster, rosterTable } from './roster.ts';
 
-/** Refuses a file that has neither names nor rows from which the teacher could choose a name column. */
+/** Reads an uploaded roster. Rejects a file with no names and no rows from which the teacher could pick a name column. */
 export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
   const problem = read.ok ? rosterProblem(read.text) : null;
   return problem === null ? read : refuse(problem);
 }
 
-/** Returns the sheet with the class as CSV, or null if the file is not a workbook. */
+/** Returns the workbook's roster sheet as CSV, or null if the file is not a workbook. */
 function readWorkbook(bytes: Uint8Array): Read<DecodedText> | null {
   if (!isZip(bytes)) return null;
   const archive = readZip(bytes, newUnzipBudget());

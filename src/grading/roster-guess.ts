@@ -15,7 +15,10 @@ export interface NameColumns {
 const WORDS = /^\p{L}[^\d:/@#]{0,79}$/u;
 const DATE = /^\d+[/.-]\d+[/.-]\d/;
 
-/** The first row is a header if it has words above a column of addresses, numbers or dates, and no address or number itself. */
+/**
+ * Treats the first row as a header if it has a word above a column of emails, numbers or dates, and contains no email or
+ * number itself.
+ */
 export function guessHeader(rows: readonly SheetRow[]): SheetRow | null {
   const [first, ...rest] = rows.filter(({ cells }) => cells.filter(Boolean).length > 1);
   const isData = (cell = ''): boolean => EMAIL.test(cell) || /^[a-z]?\d+$/i.test(cell);
@@ -56,14 +59,14 @@ function hintOf({ header }: PeopleTable, column: number): number {
 const variety = ({ body }: PeopleTable, column: number): number =>
   new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
 
-/** Names differ from row to row, have several words, and often recur in the email address. */
+/** Scores how likely a column is to hold names, which vary by row, have several words and often appear in the email. */
 const likeness = (table: PeopleTable, column: number): number =>
   0.75 * hintOf(table, column) +
   3 * variety(table, column) +
   shareOf(table, column, isFullName) +
   shareOf(table, column, isInAddress);
 
-/** The columns on one side of `main` that may continue its name, nearest first. */
+/** Returns the columns on one side of `main` that may hold more parts of the name, nearest first. */
 function partsBeside(
   table: PeopleTable,
   main: number,
@@ -74,7 +77,7 @@ function partsBeside(
   const parts: number[] = [];
   const particles: number[] = [];
   for (let at = main + step; !meanings[at] && particles.length < 3; at += step) {
-    // Most names have no particle or middle name, so such a column counts only between two others.
+    // A mostly empty column may hold middle names or particles such as "van". Include it only between two name columns.
     if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) particles.push(at);
     else if (!hasWords(table, at) || !fits(at)) break;
     else if (parts.length > 0 && shareOf(table, at, isFullName) >= 0.5) break;
@@ -99,12 +102,16 @@ function otherParts(table: PeopleTable, main: number, unknown: readonly number[]
   if (table.header !== null && parts.length > 0)
     return others.filter((at) => parts.includes(at) || isParticle(at));
   const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
-  // A column with few values is a team or a role, unless the name needs it: many students may share a surname.
+  // A column with few distinct values is probably a team or role. Accept it only next to the name, where it may hold
+  // common surnames.
   const fits = (column: number): boolean => variety(table, column) > 0.5 || column === neighbor;
   return [...partsBeside(table, main, -1, fits).toReversed(), ...partsBeside(table, main, 1, fits)];
 }
 
-/** The result is a guess unless the headings are conclusive and no other column could hold part of the name. */
+/**
+ * Finds the name columns. The result is marked as a guess unless the headings are conclusive and no other column could
+ * hold part of the name.
+ */
 export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   const { header, meanings } = table;
   const headed = headedNames(table).filter(

@@ -5,7 +5,10 @@ import type { Person } from './files/people.ts';
 import type { SheetRow } from './files/table.ts';
 import { nameKey } from './names.ts';
 
-/** Forms number their responses, so an ID is used only if there is no email address. One without digits may be a placeholder. */
+/**
+ * Returns an identifier for a person. Prefers the email address, because a form's ID may be just a response number. IDs
+ * without digits are ignored as possible placeholders.
+ */
 const proofOf = ({ email, id }: Person): string => email.toLowerCase() || (/\d/.test(id) ? id : '');
 
 const keyOf = (person: Person): string => `${nameKey(person.name)}\n${proofOf(person)}`;
@@ -13,7 +16,7 @@ const keyOf = (person: Person): string => `${nameKey(person.name)}\n${proofOf(pe
 /** Groups the items by person. A matching name alone is not enough to merge two items. */
 export function byPerson<T extends { readonly person: Person }>(all: readonly T[]): [T, ...T[]][] {
   const groups = new Map<string | T, [T, ...T[]]>();
-  // An ID that is shared by different names belongs to a meeting or a class.
+  // Ignore IDs that appear with different names, because they identify a meeting or class rather than a person.
   const holders = new Map(all.map(({ person }) => [person.id, nameKey(person.name)]));
   const shared = new Set(
     all.flatMap(({ person: { id, name } }) => (holders.get(id) === nameKey(name) ? [] : [id])),
@@ -28,7 +31,7 @@ export function byPerson<T extends { readonly person: Person }>(all: readonly T[
   return [...groups.values()];
 }
 
-/** A meeting's report lists its people again under other headings. This drops those rows, with their titles and headers. */
+/** Drops the later sections of a meeting attendance report, with their titles and headers, where they repeat attendees. */
 export function withoutEchoes(
   rows: readonly PersonRow[],
   header: SheetRow | null,

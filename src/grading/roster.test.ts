@@ -1,4 +1,4 @@
-// A roster gives every student's whole name, or says that it guessed.
+// Tests that parsing a roster either yields every student's full name, or warns that it had to guess.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

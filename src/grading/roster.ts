@@ -34,9 +34,9 @@ export interface Student extends Person {
   readonly rows?: readonly SheetRow[];
   /** Whether the roster has this student more than once. */
   readonly isRepeated?: boolean;
-  /** The student may also sign with these forms of the name. */
+  /** Alternative forms of the name that the student may use on a submission. */
   readonly aliases?: readonly string[];
-  /** Every ID in those rows. */
+  /** All IDs found in the student's roster rows. */
   readonly ids?: readonly string[];
 }
 
@@ -56,18 +56,18 @@ export interface RosterTable extends PeopleTable, NameColumns {
   readonly students: Student[];
   /** The name or first text of each row that is neither the header nor a student. */
   readonly leftOut: readonly string[];
-  /** Canvas and Google Classroom have each assignment's maximum in this row. */
+  /** The row in which Canvas and Google Classroom list each assignment's maximum points. */
   readonly pointsRow: SheetRow | null;
 }
 
-/** Whether a row seems to sum up the class, as `Total` does. */
+/** Checks whether a row looks like a summary, such as `Total`, rather than a student. */
 export function isSummary({ name, email, columns }: Student): boolean {
   const withoutNumbers = (text: string): string => nameWords(text.replaceAll(/\d/g, '')).join(' ');
   const label = withoutNumbers(name) || withoutNumbers(columns?.[0]?.[1] ?? '');
   return !email.includes('@') && SUMMARY.test(label);
 }
 
-/** Accepts one name per line, a list of email recipients, or a table with a header, numbers or email addresses. */
+/** Parses a roster, given as one name per line, a list of email recipients, or a table with a header, IDs or emails. */
 export const readRoster = (saved: string, layout: RosterLayout = {}): Student[] =>
   rosterTable(saved, layout)?.students ??
   byPerson(listed(visible(saved)).map((person) => ({ person })))
@@ -77,10 +77,10 @@ export const readRoster = (saved: string, layout: RosterLayout = {}): Student[] 
 const visible = (saved: string): string =>
   normalizeLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
-/** A tab, or a separator next to an address or a number, cannot be part of a name. */
+/** Detects a line with two cells: it has a tab, or a separator next to an email or number, which no name would contain. */
 const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
 
-/** In a list of names, a comma has a space after it or is inside quotes. */
+/** Checks whether text looks like a table rather than a list of names, where a comma is quoted or followed by a space. */
 export const seemsTable = (text: string): boolean =>
   text.trim().includes('\n') &&
   /,\S|[;|\t] *\S/.test(text) &&
@@ -93,7 +93,10 @@ function isTable(text: string, rows: readonly SheetRow[]): boolean {
   return !/<\S+@\S+>/.test(text) && (isWide || TWO_CELLS.test(text));
 }
 
-/** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
+/**
+ * Chooses the CSV separator for exports. A roster with semicolons means that the teacher's spreadsheet expects them,
+ * whereas tabs only mean that the cells were pasted.
+ */
 export const rosterSeparator = (saved: string, layout: RosterLayout = {}): ',' | ';' =>
   rosterTable(saved, layout) !== null && separatorOf(saved) === ';' ? ';' : ',';
 
@@ -102,14 +105,14 @@ const firstText = ({ cells }: SheetRow): string => cells.find(Boolean) ?? '';
 const isPointsLabel = (cell: string): boolean =>
   ['points', 'maximum'].includes(meaningOf(cell) ?? '');
 
-/** A row such as `Points` or `Date` describes the assignments. A student with that name has an address or an ID. */
+/** Filters out label rows such as `Points` or `Date`. A real student with such a name would have an email address or ID. */
 function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   if (name === '') return email !== '';
   const isLabel = email === '' && id === '' && (isPointsLabel(name) || meaningOf(name) === 'date');
   return !isLabel && !NOBODY.test(name);
 }
 
-/** Returns null if the roster is a list. A list becomes a table once the teacher specifies columns or a header. */
+/** Parses the roster as a table, or returns null for a plain list, unless the teacher has specified columns or a header. */
 export function rosterTable(text: string, layout: RosterLayout = {}): RosterTable | null {
   const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
   return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
@@ -157,7 +160,7 @@ export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout):
   return { ...table, text, headings, names, isGuess, isHeaderGuess, students, leftOut, pointsRow };
 }
 
-/** A comma may be part of a name, so it separates two people only after an email address. */
+/** Parses a plain list of people. A comma separates entries only after an email address, since names may contain commas. */
 function listed(text: string): Student[] {
   const isOneLine = !text.trim().includes('\n');
   return text.split(isOneLine ? /;|(?<=@\S{1,200}>),/ : /\n|(?<=@\S{1,200}>)[;,]/).map((item) => {
@@ -208,7 +211,7 @@ export function gatherRoster(entries: readonly GradeEntry[]): Person[] {
   );
 }
 
-/** Treats an email's sender as a forwarder of signed hand-ins if they are not a student or sent several people's work. */
+/** Marks an email's sender as a forwarder rather than the author, if they are not a student or sent several people's work. */
 export function resolveForwarders(
   entries: readonly GradeEntry[],
   people: readonly Person[],
@@ -232,13 +235,13 @@ export function resolveForwarders(
   });
 }
 
-/** A roster may have several numbers for a student, or one under a heading that Loom does not know. */
+/** Returns a student's email address and all of their IDs, including ID-like cells under unrecognized headings. */
 function handlesOf({ id, ids = [], email, columns = [] }: Student): string[] {
   const cells = columns.map(([, cell]) => cell);
   return [id, email, ...ids, ...cells.filter((cell) => /^[a-z]*\d{4,}[a-z]*$/i.test(cell))];
 }
 
-/** All that the roster says about a student, with numbers and addresses first. */
+/** Returns every roster value for a student, with IDs and the email address first. */
 const identifiersOf = (student: Student): string[] =>
   [...handlesOf(student), ...(student.columns ?? []).map(([, cell]) => cell)].filter(Boolean);
 
@@ -259,7 +262,7 @@ export class Roster {
         for (const handle of handlesOf(person)) this.names.addHandle(name, handle, student);
       }
       if (person.email !== '') this.#byEmail.set(person.email.toLowerCase(), student);
-      // If two columns share a number, it means the student whose main ID it is.
+      // If two students have the same ID in different columns, the student whose primary ID it is takes precedence.
       for (const id of person.ids ?? []) if (!this.#byId.has(id)) this.#byId.set(id, student);
       if (person.id !== '') this.#byId.set(person.id, student);
     }
@@ -269,7 +272,7 @@ export class Roster {
   named(handle: string): string | null {
     if (this.students.has(handle)) return handle;
     const known = this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle);
-    // Earlier releases read some names from fewer columns, and stored decisions under those.
+    // Also match aliases and single cells, because earlier releases saved the teacher's decisions under partial names.
     const goesBy = (student: string): boolean => {
       const { aliases = [], columns = [] } = this.students.get(student) ?? {};
       return [this.labelOf(student), ...aliases, ...columns.map(([, cell]) => cell)].includes(
@@ -279,7 +282,10 @@ export class Roster {
     return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
   }
 
-  /** Returns a handle for `named`. Students who share a name use an address or ID, as their suffixes depend on roster order. */
+  /**
+   * Returns a stable identifier that `named` accepts. Students who share a name get their email or ID, because a suffix
+   * such as `(2)` depends on roster order.
+   */
   handleOf(student: string): string {
     const { name = '', email = '', id = '' } = this.students.get(student) ?? {};
     if (this.names.find(name).length < 2) return student;
@@ -319,7 +325,7 @@ export class Roster {
     const signed = only(this.names.closest(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;
-      // A file with several hand-ins is a collection, and its name is not that of their sender.
+      // Ignore the file name if the file holds several submissions, because it cannot be named after this sender.
       if (place.length > 0) return signed;
       if (by === '') return only(this.names.find(stemOf(path)));
       const isFile = signed !== null && /\.\w+$/.test(path);
@@ -327,13 +333,14 @@ export class Roster {
     }
     const named = this.names.closest(owner.name);
     const byId = this.#byId.get(owner.id) ?? null;
-    // Moodle renumbers its folders for each assignment, so a platform's number alone proves nothing.
+    // Do not trust a numeric ID from a folder name on its own, because Moodle renumbers folders for each assignment.
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
     const known = this.withAccount(owner) ?? only(named) ?? (isIdSure ? byId : null);
     if (known !== null) return known;
     // Among students with the sender's name, an ID or address in the signature may identify one.
     if (named.length > 0) return named.find((each) => each === only(this.names.find(by))) ?? null;
-    // A stranger who hands in a student's link must not vanish into that student's row.
+    // Use the name inside the submission only if it fits the sender, so that an outsider who submits a student's link is
+    // not merged into that student's row.
     const isNameless = owner.name === '' || owner.name === owner.id;
     return isNameless || this.names.suggest(owner.name) === signed ? signed : null;
   }
@@ -344,7 +351,7 @@ export const only = ([first, second]: readonly string[]): string | null =>
 
 const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/(?:\.loom)?\.\w+$/, '');
 
-/** A name for a hand-in that has none: `mia-park.txt` is Mia's, and so is `Mia Park/link.txt`. */
+/** Derives a name for an unnamed submission from its path, such as `mia-park.txt` or `Mia Park/link.txt`. */
 export function nameOfLocation({ path, place }: Location): string {
   const parts = path.split('/').filter((part) => part !== '');
   const stem = stemOf(parts.at(-1) ?? '');

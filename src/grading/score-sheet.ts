@@ -6,7 +6,7 @@ import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
 import { creditedAnswers, questionsSoFar } from './lesson-credit.ts';
 import { readWork, workData, type TaskWork, type StudentWork } from './work.ts';
 
-/** Progress on a task, in goals met, puzzle halves or credited answers. The teacher's Loom recomputes it. */
+/** Progress on a task, counted in goals met, puzzle parts solved or credited answers. Grading recomputes it. */
 export type TaskProgress = readonly [reached: number, of: number];
 
 export interface ScoreSheet {
@@ -14,7 +14,7 @@ export interface ScoreSheet {
   readonly standings: Readonly<Record<string, TaskProgress>>;
   /** The assignment's `predictions` option at the time that progress was computed. */
   readonly predictions?: 'made';
-  /** The score that a learning platform had for another revision. The better score counts, as in the gradebook. */
+  /** The score that the learning platform recorded for another revision of the assignment. The higher score counts. */
   readonly earlierScore?: number;
 }
 
@@ -27,7 +27,10 @@ export const emptySheet = ({ id, revision, predictions }: Assignment, by: string
 export const isSolved = (progress: TaskProgress | undefined): boolean =>
   progress !== undefined && progress[0] >= progress[1];
 
-/** Adds the work, unless the sheet already has better work on this task. Answers to different revisions cannot be compared. */
+/**
+ * Records work on a task unless better work is already saved. Work on a different lesson revision always replaces the
+ * saved work, because the two cannot be compared.
+ */
 export function withWork(
   sheet: ScoreSheet,
   key: string,
@@ -38,7 +41,7 @@ export function withWork(
   const saved = sheet.work.tasks[key];
   const hasMoved =
     saved?.kind === 'lesson' && work.kind === 'lesson' && saved.revision !== work.revision;
-  // Work on an experiment or a puzzle already includes everything that still counts, so it replaces the saved work.
+  // Work on an experiment or puzzle is cumulative, so the new version always replaces the saved one.
   const replaces = hasMoved || saved?.kind === 'experiment' || saved?.kind === 'puzzle';
   if (before !== undefined && before[0] > progress[0] && !replaces) return sheet;
   return {
@@ -49,8 +52,9 @@ export function withWork(
 }
 
 /**
- * Fits a stored sheet to the assignment as it is now. All work stays. If predictions count differently now, each lesson
- * starts from the credit that needs no verdict, and the page adds the right answers once it has played the lesson.
+ * Adapts a stored score sheet to the current assignment, keeping all work. If the scoring of predictions has changed,
+ * lesson progress is reset to the credit that does not depend on correctness. The page adds the rest after playing the
+ * lesson.
  */
 export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreSheet {
   const { work, earlierScore } = sheet;
@@ -73,7 +77,7 @@ export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreShe
   };
 }
 
-/** Weights each task by its points. A credit is from 0 to 1, and only full credit on every task gives 100. */
+/** Computes a percentage from per-task credits (0 to 1), weighted by points. Only full credit is shown as 100. */
 export function percentOf(
   credits: readonly { readonly task: Task; readonly credit: number }[],
 ): number {
@@ -82,7 +86,7 @@ export function percentOf(
   return Math.min(earned < possible ? 99 : 100, Math.round((100 * earned) / possible));
 }
 
-/** A lesson earns a share for each credited answer, and a puzzle for each half. Any other task counts only once it is solved. */
+/** Returns the overall score. Lessons and puzzles earn partial credit, while other tasks count only when solved. */
 export function scoreOf(
   { tasks }: Assignment,
   { standings, earlierScore = 0 }: ScoreSheet,
@@ -128,7 +132,7 @@ export function packSheet(sheet: ScoreSheet, longest: number): string {
   }
 }
 
-/** `local` is this browser's copy, which has the runs that did not fit. */
+/** Unpacks a score sheet, and restores any runs that `packSheet` dropped from `local`, this browser's full copy. */
 export function unpackSheet(packed: string, local: ScoreSheet | null): ScoreSheet | null {
   const read = readBody(packed, 'sheet');
   const sheet = read.ok ? readSheet(read.content) : null;

@@ -7,7 +7,7 @@ import { builtFiles, escapedMarkup, withMeta, type ReadBuilt } from './built-fil
 import { withNoScriptAdvice } from './no-scripts.ts';
 import { mainText } from '../language/authored.ts';
 
-// There is no mastery score: a platform would use it to fail a student who only takes a break.
+// Omits the mastery score, which a platform would use to fail a student who only takes a break.
 // Untranslated: a platform reads this XML.
 const manifestOf = ({ id, title }: Assignment, files: readonly string[]): string =>
   `<?xml version="1.0" encoding="UTF-8"?>
@@ -37,7 +37,7 @@ ${files.map((file) => `      <file href="${escapedMarkup(file)}"/>`).join('\n')}
 export async function scormPackage(assignment: Assignment, read: ReadBuilt): Promise<Uint8Array> {
   const files = await builtFiles(read);
   const body = assignmentBody(studentsCopy(assignment, { scoresItself: true }));
-  // Platforms add to a launch address or rewrite it, so the assignment is in the page itself.
+  // Embed the assignment in the page rather than the URL, because learning platforms modify the launch URL.
   const page = withMeta(strFromU8(files['index.html'] ?? new Uint8Array()), [
     ['loom-assignment', body],
   ]);

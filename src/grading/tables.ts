@@ -1,4 +1,5 @@
-// Exports the gradebook as CSV: one row per student for people, and one row per student and task for programs.
+// Exports the gradebook as CSV in two layouts: a row per student for teachers, and a row per student and task for
+// scripts.
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -95,14 +96,14 @@ export function pointsIn({ cells }: GradeRow): [earned: number, possible: number
   return [earned, possible];
 }
 
-/** Spreadsheets that use semicolons have a decimal comma. */
+/** Formats earned and possible points, with a decimal comma for spreadsheets that use semicolons as separators. */
 function pointsCells(row: GradeRow, separator: string): string[] {
   return pointsIn(row).map((points) =>
     `${Math.round(100 * points) / 100}`.replace('.', separator === ';' ? ',' : '.'),
   );
 }
 
-/** Scores are whole percentages, because the decimal point depends on the spreadsheet's language. */
+/** Writes the gradebook with a row per student. Scores are whole percentages, to avoid locale-specific decimal separators. */
 export function gradebookCsv(book: Gradebook, separator = ','): string {
   const { roster, rows, waiting, short } = book;
   const revisions = isMixed(book) ? book.revisions : [book.assignment];
@@ -110,7 +111,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     ...new Map(revisions.flatMap((each) => each.tasks).map((task) => [keyOf(task), task])).values(),
   ];
   const isWeighted = revisions.some(hasPoints);
-  // A task that the student's revision does not have gets empty cells, so that it cannot be taken for a zero.
+  // Leave the cells empty for a task that is not in the student's revision, so that it is not mistaken for a zero.
   const markCells = (cell: GradeCell | undefined): string[] =>
     cell === undefined ? ['', ''] : [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
   const listed = [...roster.students.values()].find((student) => student.columns?.length);
@@ -119,7 +120,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     const student = unknown === null ? roster.students.get(name) : undefined;
     return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
   };
-  // The name column has `Ann Lee (2)` for a shared name, so the page's label goes into the note.
+  // Add a note that identifies a student with a shared name, because the name column only says `Ann Lee (2)`.
   const labelNote = ({ name, unknown }: GradeRow): string | null => {
     const label = unknown === null ? roster.labelOf(name) : name;
     return label === name ? null : t('This student is {label}.', { label });
@@ -182,7 +183,7 @@ export const COLUMNS = [
   'file',
 ];
 
-/** The columns `goals`, `rule`, `actions` and `hints`. */
+/** Returns the cells for the `goals`, `rule`, `actions` and `hints` columns. */
 export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
   if (diagnosis === undefined) return ['', '', '0', ''];
   const run = isRun(diagnosis) ? diagnosis : null;
@@ -194,7 +195,7 @@ export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
   ];
 }
 
-/** The columns of a single challenge's table, and then the task. */
+/** Writes a CSV row per student and task, with the same columns as a single challenge's results plus the task. */
 export function resultsCsv(book: Gradebook): string {
   const { rows, waiting } = book;
   const linesOf = (row: GradeRow) =>
@@ -226,7 +227,7 @@ export const handInsIn = (rows: readonly GradeRow[]): number =>
 export const handInCount = ({ rows, waiting }: Gradebook): number =>
   handInsIn([...rows, ...waiting]);
 
-/** A student is not listed while a hand-in with that student's name waits for a decision. */
+/** Lists students who submitted nothing, except those whose name is on a submission that the teacher has yet to assign. */
 export function withoutHandIn({ rows, waiting }: Gradebook): string[] {
   const undecided = new Set(waiting.flatMap(({ unknown }) => unknown?.namesakes ?? []));
   return rows

@@ -1,4 +1,4 @@
-// Counts how a class answered one question, for the gradebook and for the review.
+// Counts how a class answered one question, for the gradebook and the in-class review.
 
 import { t } from '../language/translate.ts';
 import type { Task } from './assignment.ts';
@@ -11,7 +11,7 @@ export type ChosenOption = string | null;
 
 export interface TallyLine {
   readonly text: string;
-  /** The lesson prints this under the option, as a reason to choose it. */
+  /** The note shown under the option in the lesson, giving a reason to choose it. */
   readonly note?: string;
   readonly count: number;
   readonly isRight: boolean;
@@ -22,8 +22,8 @@ export const bestOn = (rows: readonly GradeRow[], task: Task): NonNullable<Grade
   rows.flatMap((row) => cellFor(row, task)?.best ?? []);
 
 /**
- * One answer for each student who gave one. Copied hand-ins do not count. An answer to an earlier revision of a lesson
- * counts only if the question still offers it, and still has the same right answer.
+ * Collects one answer per student, ignoring copied submissions. An answer to an earlier lesson revision counts only if
+ * that option still exists and the correct answer is unchanged.
  */
 export function answersTo(
   rows: readonly GradeRow[],
@@ -41,7 +41,7 @@ export function answersTo(
   return given.filter((answer) => answer === null || options.some((each) => each.id === answer));
 }
 
-/** One line for each option. A lesson also offers “Show me the answer”. */
+/** Counts the answers per option, including “Show me the answer” for lessons. */
 export function tallyLines(
   task: Task,
   { options, right }: WordedQuestion,
@@ -55,7 +55,7 @@ export function tallyLines(
   }));
 }
 
-/** The gradebook's tally also has a line for the students who gave no answer. */
+/** Builds the gradebook's tally for a question, with an extra line for students who gave no answer. */
 export function tallyOf(
   { rows }: { readonly rows: readonly GradeRow[] },
   task: Task,

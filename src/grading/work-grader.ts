@@ -1,6 +1,6 @@
-// Grades one student's work. Runs are replayed with the seed derived from the name, rules are judged again, and a
-// puzzle's order and fix are run. Lesson answers are compared with what the cluster does, or with the key of their
-// revision. An experiment's file contains its answer, so nothing is run for it.
+// Grades one student's work on an assignment. Challenge runs are replayed with the student's seed, rule exercises and
+// puzzle answers are rechecked, and lesson answers are compared with the cluster's behavior or an older answer key.
+// Experiments need no run, because their files contain the answer.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -47,17 +47,17 @@ import type {
   StudentWork,
 } from './work.ts';
 
-/** The result of playing a lesson, for one question. It has no text, so it stays valid when the language changes. */
+/** A lesson question and its correct answer, found by playing the lesson. It holds no text, so it is language-independent. */
 export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
   readonly right: string | null;
-  /** The values that were bound when it was asked. */
+  /** The values of the lesson's variables when the question was asked. */
   readonly bound: StepDone['bound'];
-  /** The explanation of the answer may also use the values that its own step binds. */
+  /** The values of the variables after the question's step, which the explanation of the answer may use. */
   readonly boundAfter: StepDone['bound'];
 }
 
 export interface WordedQuestion {
-  /** The id of its step, or of its experiment. */
+  /** The ID of the lesson step or experiment that asks the question. */
   readonly id: string;
   readonly text: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
@@ -103,8 +103,8 @@ export function questionOf({ id, experiment }: ExperimentTask): WordedQuestion {
 }
 
 /**
- * Returns the revisions to try: only the named one, if it is known. A first-edition run that names none predates
- * revisions, so the oldest is tried first. Otherwise the newest is tried first.
+ * Returns the challenge revisions to replay a run against: just the one that the run names, if known. Otherwise all are
+ * tried newest first, or oldest first if the run predates revisions.
  */
 function inOrderOfTrial(
   revisions: readonly Scene[],
@@ -134,7 +134,7 @@ export class WorkGrader {
   readonly #puzzles = new Map<Puzzle, Map<string, Promise<PuzzleVerdict>>>();
   readonly #questions = new Map<Scene, Promise<readonly PlayedQuestion[]>>();
 
-  /** `others` are the assignment's other revisions. Each grades the work that was made with it. */
+  /** `others` are the assignment's other revisions. Work is graded against the revision that it was done on. */
   constructor(
     assignment: Assignment,
     library: Library,
@@ -169,12 +169,12 @@ export class WorkGrader {
       marks.push([keyOf(task), mark]);
     }
     if (assignment !== null) return Object.fromEntries(marks);
-    // A single run counts for one task, even if it was tried on several.
+    // A standalone run may have been tried against several tasks. Credit it to only one, preferring a task that it fits.
     const fitting = marks.filter(([, mark]) => fits(mark));
     return Object.fromEntries([...fitting, ...marks].slice(0, 1));
   }
 
-  /** A lesson is played once for the whole class. */
+  /** Returns a lesson's questions, cached so that the lesson is played only once for the whole class. */
   questions(scene: Scene): Promise<readonly PlayedQuestion[]> {
     const known = this.#questions.get(scene) ?? this.#judges.questions(scene);
     this.#questions.set(scene, known);
@@ -225,7 +225,10 @@ export class WorkGrader {
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  /** A class submits many orders but few fixes, and only fixes are slow to judge, so the halves are cached separately. */
+  /**
+   * Checks the step order and the fix with separate cache entries. Only fixes are slow to check, and a class submits far
+   * fewer distinct fixes than orders.
+   */
   async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
     const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
     const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });

@@ -21,7 +21,7 @@ import { tryRead, readFailure, type SubmissionRead } from './files/read-failure.
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 const WORK_FORMAT = 'loom-work/1';
-/** A Loom version predating revisions would grade revised work against the wrong tasks. This format makes it refuse instead. */
+/** The format for work on a revised assignment. Older Loom versions reject it, instead of grading the wrong tasks. */
 const REVISED_FORMAT = 'loom-work/2';
 const FORMATS = [WORK_FORMAT, REVISED_FORMAT];
 
@@ -92,7 +92,7 @@ export const workData = (work: StudentWork): object => ({
 
 export const writeWork = (work: StudentWork): string => canonicalJson(workData(work));
 
-/** The name is repeated before the `#`, so that a truncated link still identifies its sender. */
+/** Encodes work as a link. The name is repeated before the `#`, so that a truncated link still identifies its sender. */
 export function writeWorkLink(work: StudentWork): Read<{ readonly rest: string }> {
   const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
@@ -130,7 +130,7 @@ const TaskSchema = v.variant('kind', [
     guess: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(COLUMNS_MAX)),
     answer: v.nullable(short),
   }),
-  // A malformed half does not cost a student the other one.
+  // Validate the order and the fix separately, so that a malformed one does not invalidate the other.
   v.object({
     kind: v.literal('puzzle'),
     order: v.fallback(v.nullable(short), null),
@@ -154,7 +154,7 @@ export const tidyName = (name: string): string =>
     .replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
     .trim();
 
-/** Never throws for bad input. */
+/** Validates parsed JSON as a student's work. Returns a failure instead of throwing on bad input. */
 export function readWork(data: unknown): SubmissionRead<{ readonly work: StudentWork }> {
   const checked = v.safeParse(Schema, data);
   if (!checked.success) {
@@ -188,7 +188,10 @@ export function readWorkBody(body: string): SubmissionRead<{ readonly work: Stud
   return read.ok ? readWork(read.content) : read;
 }
 
-/** Converts a single challenge's hand-in to work. An ordinary recording names no challenge, so it may match several `ids`. */
+/**
+ * Converts a single-challenge submission to `StudentWork`. `ids` lists the candidate challenges, because a plain
+ * recording does not name its challenge.
+ */
 export function workOfHandIn(
   { by, revision = null, hints, moment }: HandIn,
   ids: readonly string[],

@@ -286,7 +286,7 @@ describe('conditions', () => {
           : [],
       );
     expect(times.length).toBeGreaterThan(2);
-    // The first message may be stuck behind a slower one, because a link delivers in order.
+    // Ignore the first message, which may be stuck behind a slower one because links deliver in order.
     expect(new Set(times.slice(1))).toEqual(new Set([80_000]));
   });
 

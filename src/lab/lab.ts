@@ -1,4 +1,5 @@
-// The lab, the only interface to a running cluster. It adds console lines and shareable links to core/lab-core.ts.
+// Defines `ClusterLab`, the single API through which the page, the CLI and tests control a simulated cluster. It extends
+// core/lab-core.ts with console commands and shareable links.
 
 import type { Cut } from '../sim/replay.ts';
 import { LabCore, type LabOptions } from './core/lab-core.ts';
@@ -20,7 +21,7 @@ export class ClusterLab extends LabCore {
     return runLine(this, line);
   }
 
-  /** Runs one line of a scene's `setup`. */
+  /** Runs one console line from the `setup` section of a lesson or challenge script. */
   runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
     return runSetupLine(this, line, isOpening);
   }

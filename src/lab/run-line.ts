@@ -23,11 +23,11 @@ import type { Allowance } from './commands/allowance.ts';
 import { whyStartForbidden } from './console/forbidden.ts';
 import { advice } from '../projections/topics/wording/advice.ts';
 
-/** See client/page-api.ts for the result. A line that exceeds the allowance has no effect at all. */
+/** Runs one console line (see client/page-api.ts for the result). A line that the challenge forbids has no effect. */
 export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
   lab.waits.finish(() => beginLine(lab, line, allowance));
 
-/** Runs a line of a scene's `setup`. Its command is marked as setup, so that neither the story nor the lesson mentions it. */
+/** Runs a line from a scene's `setup`, and tags its command so that the event narration and the lesson do not mention it. */
 export async function runSetupLine(
   lab: LabCore,
   line: string,
@@ -55,7 +55,7 @@ export function beginLine(
     );
   const read = readLine(line, lab.names(), lab.edition);
   if (!read.ok) {
-    // Do not suggest a fix that would only lead to a forbidden line.
+    // If the challenge forbids this command anyway, report that instead of the syntax error.
     const ban = whyStartForbidden(line);
     return answered(
       ban === null ? { ...read, at: lab.now() } : lab.refuse('challenge-forbids', ban),

@@ -11,7 +11,7 @@ type Translations = { readonly [language: string]: string };
 
 const baseOf = (code: string): string => code.split('-')[0] ?? code;
 
-/** The codes are sorted because a link sorts them, and it must display the same language as its file. */
+/** Sort the language codes as shared links do, so that a link and its file fall back to the same language. */
 const codesOf = (text: LocalizedText): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 
@@ -24,18 +24,18 @@ export function codeFor(text: LocalizedText, locale: string): string | undefined
 const shownCode = (text: Translations, locale: string): string =>
   codeFor(text, locale) ?? codeFor(text, 'en') ?? codesOf(text)[0] ?? 'en';
 
-/** The text in the reader's language, or else in English, or else in a language that it has. */
+/** Returns the text in the reader's language, falling back to English and then to any available language. */
 export const inLanguage = (text: LocalizedText, locale = languageNow().locale): string =>
   typeof text === 'string' ? text : (text[shownCode(text, locale)] ?? '');
 
-/** Returns the same text for every user, for uses such as file names. */
+/** Returns the English or default version of a text regardless of the user's language, for uses such as file names. */
 export const mainText = (text: LocalizedText): string => inLanguage(text, 'en');
 
 export const languagesOf = (texts: readonly LocalizedText[]): string[] => [
   ...new Set(texts.flatMap(codesOf)),
 ];
 
-/** A changed copy of a built-in has the id `my-ID`, or `my-ID-older-1`, and shares its translations. */
+/** Maps the ID of a customized copy (`my-ID` or `my-ID-older-1`) to the built-in ID, whose translations it shares. */
 const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
 
 /** Like `inLanguage`, but falls back to Loom's translation if the text is built in and the author gave none. */
@@ -49,11 +49,11 @@ export function ownedText(
   return isTranslated ? words : translatedText(`${kind}:${originalId(id)}`, words);
 }
 
-/** A form shows one language of a text, so typing replaces only that one. */
+/** Replaces only the displayed language of a text with what the user typed into a form. */
 export const retyped = (text: LocalizedText, typed: string): LocalizedText =>
   typeof text === 'string' ? typed : { ...text, [shownCode(text, languageNow().locale)]: typed };
 
-/** Leaves out the languages that are blank. Returns null if all are. */
+/** Trims each translation and drops the blank ones. Returns null if none remain. */
 export function trimmed(text: LocalizedText): LocalizedText | null {
   if (typeof text === 'string') return text.trim() || null;
   const filled = Object.entries(text)
@@ -62,7 +62,7 @@ export function trimmed(text: LocalizedText): LocalizedText | null {
   return filled.length === 0 ? null : Object.fromEntries(filled);
 }
 
-/** Whether stored data is a text. */
+/** Checks whether a stored value is a `LocalizedText`. */
 export const isText = (data: unknown): data is LocalizedText =>
   typeof data === 'string' ||
   (typeof data === 'object' &&

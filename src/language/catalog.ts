@@ -7,12 +7,12 @@ import type { Language } from './translate.ts';
 
 export interface Catalog {
   readonly locale: string;
-  /** The translations of messages and of texts. */
+  /** Translations of UI messages and lesson texts, keyed by a hash of the English. */
   readonly words: Readonly<Record<string, string>>;
   readonly pages: Readonly<Record<string, string>>;
 }
 
-/** A language's file in `translations`. An empty translation is a missing one. */
+/** The format of a language's file in `translations`. An empty string means that a translation is missing. */
 export interface Translations {
   readonly name: string;
   readonly locale: string;
@@ -20,14 +20,17 @@ export interface Translations {
   readonly texts?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** Eight characters make a clash unlikely among tens of thousands of keys. A message has no owner. */
+/**
+ * Hashes English text to a key of about eight characters, enough to make collisions unlikely among tens of thousands.
+ * `owner` is empty for UI messages.
+ */
 function keyOf(owner: string, english: string): string {
   const hash = newHash();
   hashPlain(hash, [owner, english]);
   return ((hash.a >>> 0) * 512 + (hash.b >>> 23)).toString(36);
 }
 
-/** A line must not end between a number and its unit. */
+/** Puts a non-breaking space between a number and its unit. */
 const withBoundUnits = (text: string): string =>
   text.replaceAll(/(?<=\d) (?=(?:ms|s|min|kB|MiB)\b)/g, '\u00a0');
 
@@ -36,7 +39,7 @@ export function catalogOf(file: Translations, pages: Catalog['pages'] = {}): Cat
   for (const [owner, table] of Object.entries({ '': file.messages, ...file.texts }))
     for (const [english, translation] of Object.entries(table)) {
       const key = keyOf(owner, english);
-      // Untranslated: the build reports it.
+      // Untranslated: only the build shows this error.
       if (key in words) throw new Error(`Another text has the same key. Reword “${english}”.`);
       if (translation !== '') words[key] = withBoundUnits(translation);
     }

@@ -1,15 +1,15 @@
-// Adjusts the spaces around placeholders in Chinese messages. Translations put a space beside each value, because most
-// values are Latin, and this removes it when the value is not.
+// Adjusts the spaces around placeholders in Chinese messages. Translations put a space beside each placeholder, because
+// most values are in Latin script. This file removes the space when the value turns out to be Chinese.
 
 import { TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';
 import { FORMATS, type Formatter } from './translate.ts';
 
 const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
-/** These punctuation marks already include space on both sides. */
+/** Full-width punctuation has built-in spacing, so it never needs a space next to it. */
 const FULL_WIDTH =
   /[\u3001-\u3003\u3008-\u301f\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]/;
-/** English has these marks too, so they count as wide only beside a wide character. */
+/** English uses these punctuation marks too, so they count as wide only next to a wide character. */
 const SHARED = /[“”‘’…—]/;
 
 function needsSpace(before: string, after: string): boolean {
@@ -19,11 +19,11 @@ function needsSpace(before: string, after: string): boolean {
   return !(WIDE.test(pair) && isWide(before) && isWide(after));
 }
 
-/** A space next to a placeholder is replaced with an argument of this name, which no message can use. */
+/** The placeholder name that stands for an optional space (a gap). No real message can use this name. */
 const GAP_NAME = ' ';
 const GAP = Symbol('gap');
 
-/** These values are data. A Chinese key would run into its sentence without its spaces. */
+/** Placeholders for user data always keep their spaces, or a Chinese key would blend into the surrounding sentence. */
 const DATA_NAMES: ReadonlySet<string> = new Set(['key', 'value', 'primary']);
 
 function isData(element: MessageFormatElement | undefined, edge: 0 | -1): boolean {
@@ -49,7 +49,7 @@ function withGaps(elements: readonly MessageFormatElement[]): MessageFormatEleme
 
 type Tag = (chunks: unknown[]) => unknown;
 
-/** A tag is applied only after its gaps are resolved, because their neighbors may be outside it. */
+/** Defers a rich-text tag until the spaces inside it are decided, since that can depend on characters outside the tag. */
 class Tagged {
   readonly tag: Tag;
   readonly chunks: readonly unknown[];
@@ -66,7 +66,7 @@ const leavesOf = (chunks: readonly unknown[]): unknown[] =>
 /** A placeholder for a value whose text is unknown, such as an icon. */
 const OBJECT = '\ufffc';
 
-/** A value is text, the parts of `rich`, or an element of `sentence`. */
+/** Extracts the plain text of a placeholder value, which may be a string, `TextPart`s or a React element. */
 function textOf(value: unknown): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value);
   if (Array.isArray(value)) return value.map(textOf).join('');
@@ -87,7 +87,7 @@ function spacesOf(chunks: readonly unknown[]): string[] {
   });
 }
 
-/** Fills the gaps and applies the tags, consuming entries from `spaces`. */
+/** Replaces each gap with the next entry of `spaces`, and applies the deferred tags. */
 function filled(chunks: readonly unknown[], spaces: string[]): unknown[] {
   const result: unknown[] = [];
   for (const chunk of chunks) {

@@ -1,4 +1,4 @@
-// Widths and line breaks of text in scripts with and without spaces.
+// Tests text widths and line breaking, in writing systems with and without spaces.
 
 import { expect, test } from 'vitest';
 import { unbreakablePieces } from './line-breaks.ts';

@@ -4,7 +4,7 @@
 import { clipped, cutsAround } from '../base/printable.ts';
 import { unbreakablePieces, WIDE } from './line-breaks.ts';
 
-/** Advances of the characters from space to tilde, in hundredths of an em, at weight 500 with tabular figures. */
+/** Glyph widths from space to tilde, in hundredths of an em, at weight 500 with tabular figures. */
 const ADVANCES = (
   '27 30 49 64 65 99 65 31 39 39 65 65 27 65 27 37 65 65 65 65 65 65 65 65 65 65 27 27 65 65 65 53 ' +
   '98 72 66 73 72 60 59 75 74 27 58 69 57 91 76 77 64 77 65 65 65 74 72 102 70 70 64 39 33 39 48 46 ' +
@@ -17,12 +17,12 @@ const ADVANCES = (
 const OTHER = 70;
 const SQUARE = 100;
 const CODE_LETTER = 60;
-/** Estimates for characters that drawings often use. Inter draws them in Chinese text too, because it comes first. */
+/** Widths of punctuation that diagrams often use. They hold in Chinese text too, because Inter is first in the font stack. */
 const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
 
 type FontKind = 'text' | 'code';
 
-/** Returns a character's advance in hundredths of an em, or null if it cannot tell yet. */
+/** Returns a character's width in hundredths of an em, or null if it cannot be measured yet. */
 export type Measurer = (char: string, font: FontKind) => number | null;
 
 let measurer: Measurer | null = null;
@@ -70,7 +70,7 @@ export function wrapped(text: string, size: number, maxWidth: number): string[] 
   return line === '' ? lines : [...lines, line];
 }
 
-/** The code font is monospaced, but other scripts fall back to the system's fonts. */
+/** Estimates the width of text in the monospaced code font. Non-Latin characters use fallback fonts, so they differ. */
 export function codeWidth(text: string, size: number): number {
   let letters = 0;
   for (const char of text)
@@ -108,11 +108,11 @@ export function clippedTo(text: string, size: number, maxWidth: number, bold = f
   return `${text.slice(0, cutsAround(text, kept).before)}…`;
 }
 
-/** The first of several wordings that fits in bold type, or else the last. */
+/** Returns the first wording that fits `maxWidth` in bold, or else the last one. */
 export const fitting = (wordings: readonly string[], size: number, maxWidth: number): string =>
   wordings.find((words) => textWidth(words, size, true) <= maxWidth) ?? wordings.at(-1) ?? '';
 
-/** The first wording that fits in bold type, as large as it can be. If none fits, the last is cut short. */
+/** Picks the first wording that fits in bold, and the largest font size for it. If none fits, truncates the last one. */
 export function fitted(
   wordings: readonly string[],
   [least, most]: readonly [number, number],

@@ -2,6 +2,6 @@
 
 import { languageNow } from './translate.ts';
 
-/** `owner` is `scene:ID`, `experiment:ID` or `puzzle:ID`. A text without a translation stays English, as all do inside `inEnglish`. */
+/** Translates a built-in text, falling back to English. `owner` is `scene:ID`, `experiment:ID` or `puzzle:ID`. */
 export const translatedText = (owner: string, english: string): string =>
   languageNow().translateText?.(owner, english) ?? english;

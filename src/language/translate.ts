@@ -8,7 +8,7 @@ import { CONTEXT, type Phrase } from '../base/phrase.ts';
 export interface Language {
   /** The BCP 47 tag that selects plural rules and digit grouping. */
   readonly locale: string;
-  /** A message without a translation is shown in English. */
+  /** Returns a message's translation, or undefined to fall back to English. */
   readonly translate: (message: string, hasTags: boolean) => Translation | undefined;
   /** Translates a lesson's or an experiment's text, which is not an ICU message. */
   readonly translateText?: (owner: string, english: string) => string | undefined;
@@ -33,7 +33,7 @@ export interface TextPart {
 
 export const ENGLISH: Language = { locale: 'en-US', translate: () => undefined };
 
-/** The styles of `{value, number, STYLE}` besides ICU's own. The page has no parser for ICU's skeletons. */
+/** Custom styles for `{value, number, STYLE}`. They are needed because the page omits the parser for ICU number skeletons. */
 export const FORMATS = {
   number: {
     measured: { maximumSignificantDigits: 3 },
@@ -42,7 +42,7 @@ export const FORMATS = {
   },
 } as const;
 
-/** Parsing costs far more than formatting, so each language keeps its parsed messages. */
+/** A per-language cache of parsed messages, because parsing costs far more than formatting. */
 interface Parsed {
   readonly language: Language;
   readonly plain: Map<string, Formatter>;
@@ -155,7 +155,7 @@ export function formatChunks<Piece>(
   return Array.isArray(formatted) ? formatted : [formatted];
 }
 
-/** Joins whole sentences and skips the missing ones. Not every language puts a space between them. */
+/** Joins sentences, skipping nulls. The separator is translated, because not every language puts a space between them. */
 export function paragraph(sentences: readonly (string | null)[]): string {
   const [first = '', ...rest] = sentences.filter((each) => each !== null).filter(Boolean);
   return rest.reduce((before, next) => t('{before} {next}', { before, next }), first);

@@ -1,4 +1,4 @@
-// Answers keep their grade when a lesson's questions change, and a student who has begun can go on.
+// Tests that answers keep their grade when a lesson's questions change, and that a student who has started can continue.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -122,7 +122,7 @@ test('work that lacks the answer to a question that is gone moves on with its ne
     revision: lessonRevisionOf(changed),
     answers: { locked: 'writes', sum: 'right' },
   });
-  // The sheet accepts the work even if fewer answers are known to be right, and a learning platform keeps its revision.
+  // The new work is accepted even though it scores lower, and its revision survives a round trip through LMS storage.
   const before = withWork(emptySheet(assignment, 'Ann'), 'lesson', begun, [1, 3]);
   const packed = packSheet(withWork(before, 'lesson', moved, [0, 3]), 4096);
   expect(unpackSheet(packed, null)?.work.tasks).toEqual({ lesson: moved });

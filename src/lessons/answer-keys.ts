@@ -1,5 +1,6 @@
-// The answer keys for every revision of the built-in lessons, stories and cases, so that hand-ins for an earlier revision
-// can still be graded. Append rows, and never change or remove one. answer-keys.slow.test.ts reports which rows to add.
+// The answer keys for every revision of the built-in lessons, stories and cases, so that submissions for an earlier
+// revision can still be graded. Append rows, and never change or remove one. answer-keys.slow.test.ts reports which rows
+// to add.
 
 import type { AnswerKey } from '../grading/lesson-revision.ts';
 
@@ -8,7 +9,7 @@ export type AnswerKeyRow = readonly [lesson: string, questions: Readonly<Record<
 
 // Untranslated: these are ids.
 export const KEY_ROWS: readonly AnswerKeyRow[] = [
-  // The keys of release d10de5c5, whose hand-ins do not record a revision.
+  // The answer keys of release d10de5c5. Submissions from that release do not record a lesson revision.
   ['away-for-long', { returns: 'snapshot entries' }],
   ['case-lost-write', { who: 'disk vote majority' }],
   ['case-wrong-total', { who: 'stale locks primary' }],
@@ -66,7 +67,7 @@ export const KEY_ROWS: readonly AnswerKeyRow[] = [
   ['versions-seek', { read: '70 25 nothing', collect: 'two three four' }],
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
-  // Hand-ins for the following keys record their revision.
+  // Submissions for the remaining answer keys do record the lesson revision.
   ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
   ['figure-8', { 'on-most': 'unsafe safe' }],
   ['four-stores', { half: 'no yes', overlap: 'no yes' }],

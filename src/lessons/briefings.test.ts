@@ -1,4 +1,5 @@
-// A challenge states its goal and leaves the commands to its hints, so that solving it takes more than copying.
+// Tests that a challenge's briefing states the goal but leaves the commands to the hints, so that it cannot be solved by
+// copying.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -16,7 +17,10 @@ function briefingOf(scene: Scene): string[] {
   return [...english, ...english.map((text) => CHINESE.texts[`scene:${scene.id}`]?.[text] ?? '')];
 }
 
-/** A command shows as its quoted verb, as its first two words, or as a name such as evict-leader-scheduler. */
+/**
+ * Returns the strings that would give a command away: its quoted verb, its first two words, and names such as
+ * evict-leader-scheduler.
+ */
 function signsOf(line: string): string[] {
   const words = line.replace(/^c\d: /, '').split(' ');
   const [verb] = words;

@@ -1,4 +1,5 @@
-// The English texts of the built-in lessons, experiments and puzzles, which a language's file translates under `texts`.
+// Collects the English texts of the built-in lessons, experiments and puzzles, for the `texts` section of each
+// translation file.
 
 import { textsOfExperiment } from '../experiments/experiment-file.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
@@ -7,7 +8,7 @@ import { PUZZLES, textsOfPuzzle } from '../puzzles/built-in.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
 
-/** A name such as `S2`, a lone placeholder and an address are the same in every language. */
+/** Checks whether a text needs translating. Names such as `S2`, bare placeholders and URLs do not. */
 const hasWords = (text: string): boolean =>
   /[a-z]/.test(text.replaceAll(/\{\{.*?\}\}/g, '')) && !/^https?:/.test(text);
 
@@ -16,8 +17,8 @@ const toTranslate = (texts: readonly LocalizedText[]): string[] => [
 ];
 
 /**
- * The texts of each `scene:ID`, `experiment:ID` and `puzzle:ID`, once each and in the order of reading. A challenge's earlier revisions
- * come last, because the gradebook still shows them.
+ * Returns the distinct texts of each `scene:ID`, `experiment:ID` and `puzzle:ID`, in reading order. Earlier revisions of
+ * a challenge are appended, because the gradebook still shows them.
  */
 export function builtInTexts(): Record<string, string[]> {
   const scenes = LIBRARY.sceneIds.map((id) => [

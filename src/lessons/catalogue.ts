@@ -141,13 +141,13 @@ export const BUILT_IN: readonly SceneSource[] = SOURCES.toSorted(
 const ofKinds = (...kinds: ItemKind[]): SceneSource[] =>
   BUILT_IN.filter(({ id }) => kinds.some((kind) => kind === placeOf(id)?.kind));
 
-/** The lessons: the stops, and those under “Go deeper”. */
+/** All lessons, both on the main course path and under “Go deeper”. */
 export const SCENES: readonly SceneSource[] = ofKinds('lesson');
 
-/** Goals that users try to reach on their own, with Loom as the referee. */
+/** Goals that users try to reach on their own. Loom checks whether they succeed. */
 export const CHALLENGES: readonly SceneSource[] = ofKinds('challenge');
 
-/** The scenes that run to the end without input. Each has golden values. */
+/** The scenes that run to the end without user input. Each is covered by a golden test. */
 export const SCRIPTED: readonly SceneSource[] = ofKinds(
   'lesson',
   'story',
@@ -166,7 +166,10 @@ const scenesIn = (chapter: Chapter | null): SceneSource[] =>
     (scene) => !OPENINGS.includes(scene),
   );
 
-/** The scenes that teachers choose from, by chapter and then the drills. Openings and closings would only lengthen their lists. */
+/**
+ * The scenes that teachers can choose from, grouped by chapter, then the operator drills. Chapter openings and closings
+ * are omitted for brevity.
+ */
 export const SCENE_GROUPS: readonly SceneGroup[] = [
   ...CHAPTERS.map((chapter) => ({ title: chapter.title, scenes: scenesIn(chapter) })),
   { title: () => t('For operators'), scenes: scenesIn(null) },

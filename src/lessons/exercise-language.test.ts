@@ -1,5 +1,5 @@
-// Tests that an exercise's stored data is the same in every language: its task in an assignment, and the name of its
-// work.
+// Tests that a rule exercise's stored data does not depend on the language: its task in an assignment, and the name that
+// its work is saved under.
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
@@ -8,7 +8,7 @@ import { readAssignmentText, writeAssignmentText } from '../grading/assignment-t
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { LIBRARY } from './library.ts';
 
-/** The teacher's exercise leaves out its facts and its prompt, so Loom fills them in. */
+/** The custom exercise omits its facts and prompt, so that Loom has to fill in its defaults. */
 function stored(name: string, rule: string, answer: string) {
   const own = `format: loom-rule/1\nname: mine\ntitle: Mine\nrule: ${rule}\nanswer: "${answer}"`;
   const tasks = `  - rule: ${name}\n  - rule: mine.yaml`;

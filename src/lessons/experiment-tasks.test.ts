@@ -1,4 +1,5 @@
-// Experiments as homework: what a teacher may set, what students can read, and how a guess and an answer are graded.
+// Tests experiments as homework: what a teacher may assign, what students can see, and how guesses and answers are
+// graded.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -35,7 +36,7 @@ function opened(read: AssignmentRead): Assignment {
   return read.assignment;
 }
 
-/** Reads an assignment of this one experiment, beside which there is a file `mine.yaml`. */
+/** Parses an assignment with this one experiment. `mine` is the content of a neighboring file, `mine.yaml`. */
 function reading(experiment: string, mine = ''): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - experiment: ${experiment}`;
   return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
@@ -46,7 +47,7 @@ const textWith = (changes: object): string =>
 
 const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
 
-// A released row never changes, because hand-ins store an option's id and a guess for each column.
+// Never change a released row, because submissions store an option's id and a guess for each column.
 test('the built-in experiments keep their answers, options, guessed measures and columns', () => {
   const rows = LIBRARY.experimentIds.toSorted().map((id) => {
     const { ask, measures, x } = taskOf(assignmentWith([{ experiment: id }])).experiment;

@@ -65,7 +65,10 @@ const hitsOf = (strategy: GuessingStrategy, questions: readonly GuessableQuestio
 const percentOf = (strategy: GuessingStrategy, questions: readonly GuessableQuestion[]): number =>
   (100 * hitsOf(strategy, questions)) / (questions.length || 1);
 
-/** Each task has the same weight, as in the gradebook. If a position does not exist, the student takes the last option. */
+/**
+ * Returns the score for always picking the option at `place`, or the last if there are fewer. Tasks have equal weight, as
+ * in the gradebook.
+ */
 function percentAt(place: number, tasks: readonly (readonly GuessableQuestion[])[]): number {
   const strategy: GuessingStrategy = (options) =>
     byPlace(Math.min(place, options.length - 1))(options);
@@ -124,7 +127,10 @@ const arrangementsOf = (questions: readonly GuessableQuestion[]): GuessableQuest
     [[]],
   );
 
-/** A guessing strategy may beat chance by ten points. With few questions, it may instead reach the next whole question. */
+/**
+ * Lists the guessing strategies that beat chance by more than ten percentage points, or, with few questions, by more than
+ * rounding up.
+ */
 function winningStrategies(questions: readonly GuessableQuestion[]): string[] {
   const chance = hitsOf(ANY_OPTION, questions);
   const most = Math.max(Math.ceil(chance - 1e-9), chance + questions.length / 10);
@@ -203,7 +209,10 @@ test.each<Group>([
   expectAtMost(50, [tasks.flat()]);
 });
 
-/** Only an unweighted revision grades predictions. plan-grades.slow.test.ts limits what guessing earns in the others. */
+/**
+ * Only plans that began with an unweighted revision grade predictions. plan-grades.slow.test.ts limits what guessing
+ * earns in the others.
+ */
 const gradesPredictions = ({ beganUnweighted }: Meeting): boolean => beganUnweighted === true;
 
 const gradedIn = ({ id }: Meeting): ItemPlace[] =>

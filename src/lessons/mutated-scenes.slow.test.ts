@@ -54,7 +54,7 @@ test(`${COUNT} damaged scenes: never a throw, never a wrong state`, async () => 
       );
       expect(read.reason.split(/\s+/).length, read.reason).toBeGreaterThan(6);
       expect(read.reason).not.toMatch(/Invalid (type|key)/);
-      // The longest reason lists every kind of message, which takes over 600 characters.
+      // The limit is high because the longest error message lists every kind of message, in over 600 characters.
       expect(read.reason.length, read.reason).toBeLessThan(800);
       continue;
     }

@@ -41,7 +41,7 @@ const week = assignmentWith([
 ]);
 const KEYS = ['challenge:two-leaders', 'challenge:read-old', 'rule:vote'];
 
-/** Renaming never looks into the work, so each piece only says who made it. */
+/** Builds a score sheet with dummy work that only names its author, which is enough because renaming never inspects the work. */
 function sheetOf(by: string, keys: readonly string[]): ScoreSheet {
   const work: TaskWork = { kind: 'rule', text: by, tries: 1 };
   return keys.reduce((sheet, key) => withWork(sheet, key, work, [1, 1]), emptySheet(week, by));

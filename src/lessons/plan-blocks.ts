@@ -1,23 +1,23 @@
-// Defines the blocks that make up a teaching plan, including those that all revisions of the plans share.
+// Defines the blocks (presentation, practice, homework and so on) that make up a class meeting in a teaching plan.
 
 import { t } from '../language/translate.ts';
 
 /** Class time that is not spent on a task. */
 interface Discussion {
   readonly minutes: number;
-  /** Advice for the teacher, shown on the run sheet. */
+  /** Advice for the teacher, shown in the meeting's schedule. */
   readonly words?: () => string;
   /** A question for the class to discuss. */
   readonly question?: () => string;
 }
 
-/** A task's name is a scene's id, `rule:ID`, `experiment:ID` or `puzzle:ID`. */
+/** One part of a class meeting. Tasks are identified by a scene id, `rule:ID`, `experiment:ID` or `puzzle:ID`. */
 export type Block =
   | {
       readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review';
       /** The minutes allotted to each task. They are fixed here so that rewriting a lesson cannot shift a schedule. */
       readonly tasks?: Readonly<Record<string, number>>;
-      /** A welcome with a primer explains Regions, leaders and PD, for a plan that has no lessons on them. */
+      /** Adds a primer on Regions, leaders and PD to the welcome block, for plans that have no lessons on them. */
       readonly hasPrimer?: true;
       /** Time for discussion or announcements, which follows the block's tasks. */
       readonly talk?: Discussion;

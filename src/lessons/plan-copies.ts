@@ -1,4 +1,5 @@
-// Relates the assignments that a teacher has stored to the revisions of the plans. (teaching.md#revisions-of-a-plan)
+// Compares a teacher's saved assignments with the revisions of the built-in teaching plans.
+// (teaching.md#revisions-of-a-plan)
 
 import { revisionNumber, type Assignment, type Task } from '../grading/assignment.ts';
 import { plannedRevisions } from './schedule.ts';
@@ -10,7 +11,7 @@ export function newerPlan(assignment: Assignment): Assignment | null {
   return current === undefined ? null : { ...current, title, about, pass };
 }
 
-/** Loom's tests try the seeds of the current plans' challenges, so a teacher need not wait for the same check. */
+/** Checks whether Loom's own tests already cover this challenge's seeds, so that the teacher can skip the slow seed check. */
 export function hasTestedSeeds({ id }: Assignment, task: Task): boolean {
   if (task.kind !== 'challenge' || task.isOwn) return false;
   const planned = plannedRevisions(id).at(-1)?.tasks ?? [];
@@ -24,7 +25,10 @@ export const isSuperseded = (assignment: Assignment, among: readonly Assignment[
     (other) => other.id === assignment.id && revisionNumber(other) > revisionNumber(assignment),
   );
 
-/** Lists the other revisions that can grade hand-ins. The teacher's copy of a revision wins over the built-in one. */
+/**
+ * Lists the assignment's other revisions, for grading submissions made with them. A teacher's copy overrides the built-in
+ * one.
+ */
 export function otherRevisions(
   assignment: Assignment,
   stored: readonly Assignment[],

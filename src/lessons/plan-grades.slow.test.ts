@@ -1,4 +1,5 @@
-// Grades hand-ins of the plans: what guessing earns, what a wrong prediction costs, and batches that mix revisions.
+// Tests grading of the teaching plans: what guessing earns, what a wrong prediction costs, and batches that mix
+// revisions.
 
 // @ci
 import { describe, expect, test } from 'vitest';
@@ -53,7 +54,7 @@ function answersTo(task: Task, luck: Luck): TaskWork | null {
   };
 }
 
-/** This student answers every question, and solves no challenge or rule. */
+/** Builds the submission of a student who answers every question, but solves no challenge or rule exercise. */
 function handIn(
   assignment: Assignment,
   by: string,
@@ -164,7 +165,7 @@ describe('with two revisions', () => {
     expect(entries.map(({ problem }) => problem)).toEqual(
       [2, 2, 1, 1].map((revision) => ({ kind: 'other-revision', revision })),
     );
-    // A version of Loom without revisions refuses every format but the first.
+    // The first revision keeps the old format, because versions of Loom that predate revisions reject any other.
     expect(old['a.json']).toContain('loom-work/1');
     expect(recent['c.json']).toContain('loom-work/2');
   });

@@ -12,12 +12,12 @@ export interface ChapterSummary {
   readonly points: readonly string[];
 }
 
-/** A slide has room for the takeaways of three chapters. With more, each chapter gets a single sentence. */
+/** Checks whether to summarize each chapter in one sentence. A slide fits the full takeaways of only three chapters. */
 export const isBrief = (chapters: number): boolean => chapters > 3;
 
 /**
- * A stop contributes the takeaways of its questions. A closing has no questions, but one that runs a schedule ends with a
- * general conclusion.
+ * Returns a lesson's takeaways, which come from its questions. If there are none, as in a chapter's closing, it uses the
+ * last step's title, provided that step runs a transaction schedule.
  */
 function pointsOfTask(task: Task): string[] {
   if (task.kind !== 'lesson') return [];
@@ -28,7 +28,7 @@ function pointsOfTask(task: Task): string[] {
   return (principles.length > 0 ? principles : conclusion).map(sceneTextRenderer(task.scene));
 }
 
-/** Homework is left out, because its takeaways would answer questions that the class has not seen yet. */
+/** Summarizes the meeting by chapter. Homework is excluded, because its takeaways would give away the answers. */
 export function summarizeMeeting(schedule: readonly Slot[]): ChapterSummary[] {
   const shown = schedule.filter(({ kind }) => kind !== 'homework').flatMap(({ tasks }) => tasks);
   const among = (ids: readonly string[]): Task[] =>

@@ -1,4 +1,4 @@
-// The plans add up, teach in order, and keep the assignments that hand-ins name.
+// Tests that the teaching plans' times add up, that they teach in order, and that released assignments never change.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -94,7 +94,8 @@ function lineOf(assignment: Assignment): string {
   return `${id} ${revision} ${predictions}: ${tasks.join(', ')}`;
 }
 
-// A change to one of these lines changes old grades. Retire the meeting's blocks instead, which adds a line.
+// Changing any of these lines would change old grades. Instead, move the meeting's blocks to `retired`, which adds a
+// line.
 test('each revision keeps its tasks, seeds and points', () => {
   expect(MEETINGS.flatMap(({ id }) => plannedRevisions(id)).map(lineOf)).toMatchInlineSnapshot(`
     [

@@ -1,4 +1,5 @@
-// The ready-made plans for teachers. They are plain data, so that a change to the road changes no plan. (teaching.md#plans)
+// The ready-made teaching plans. They list their tasks explicitly, so that reordering the course does not affect them.
+// (teaching.md#plans)
 
 import { t } from '../language/translate.ts';
 import {

@@ -1,4 +1,5 @@
-// Puzzles as homework: what a teacher may set, what students can read, and how an order and a fix are graded.
+// Tests puzzles as homework: what a teacher may assign, what students can see, and how their interleaving and their fix
+// are graded.
 
 import { expect, test, vi } from 'vitest';
 import { assignmentFragment, readAssignmentBody } from '../grading/assignment-link.ts';
@@ -25,7 +26,7 @@ import { LIBRARY } from './library.ts';
 const week = assignmentWith([{ puzzle: CUSTOM_PUZZLE }]);
 const KEY = 'puzzle:likes';
 
-/** Reads an assignment of this one puzzle, beside which there is a file `mine.yaml`. */
+/** Parses an assignment with this one puzzle. `mine` is the content of a neighboring file, `mine.yaml`. */
 function reading(puzzle: string, mine = JSON.stringify(CUSTOM_PUZZLE)): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - puzzle: ${puzzle}`;
   return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
@@ -38,11 +39,11 @@ function taskIn(read: AssignmentRead): PuzzleTask {
 
 const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
 
-// The class shares its judgments, as it does in a gradebook.
+// Use one grader for the whole class, so that results are cached across students as in the gradebook.
 const judge = vi.fn(judgesOf('').puzzle);
 const marker = new WorkGrader(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
 
-/** Each student hands in these fields as their work on the puzzle. */
+/** Grades a class in which each student submits the given fields as their puzzle answer. */
 function bookOf(works: Readonly<Record<string, object>>): ReturnType<typeof graded> {
   const files = Object.entries(works).map(([by, work]) => {
     const tasks = { [KEY]: { kind: 'puzzle', ...work } };

@@ -1,5 +1,5 @@
-// The earlier revisions of the workshops. They still grade the hand-ins that were made with them, and still give a teacher's
-// edited copy its schedule. Add revisions here, but never change the tasks of one.
+// Earlier revisions of the workshop plans, kept to grade old submissions and to schedule teachers' edited copies. Add
+// revisions here, but never change an existing revision's tasks.
 
 import { t } from '../language/translate.ts';
 import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Block } from './plan-blocks.ts';

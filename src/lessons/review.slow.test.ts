@@ -1,4 +1,4 @@
-// Tests the review of hand-ins that were actually played: what it selects, what it replays, and what it never contains.
+// Tests the class review of real submissions: what it selects, what it replays, and what it must never reveal.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -46,7 +46,7 @@ async function reviewed(marker: WorkGrader, files: Files, roster = ''): Promise<
 const filesOf = (texts: readonly string[]): Files =>
   Object.fromEntries(texts.map((text, i) => [`${i}.json`, text]));
 
-/** Each participant plays one of these attempts, whose console lines are separated by semicolons. */
+/** Builds a review in which each participant plays one of these attempts, given as semicolon-separated console lines. */
 async function reviewOfRuns(challenge: string, attempts: readonly string[]): Promise<Review> {
   const assignment = assignmentWith([{ challenge }]);
   const task = assignment.tasks[0] as ChallengeTask;

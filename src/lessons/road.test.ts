@@ -1,4 +1,4 @@
-// Every built-in item has one place on the road, and the lists follow it.
+// Tests that every built-in item appears exactly once on the road (the course map), and that all lists follow its order.
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';

@@ -1,5 +1,6 @@
-// Defines the road (the course map): the position of every built-in item, and so the order of all lists. It holds only
-// ids, so a page can look up a position without loading a lesson. To add an item, put its id in a list here.
+// Defines the road (the course map): its chapters, their stops (core lessons) and the optional items. This sets the order
+// of all lists. It holds only ids, so a page can look up a position without loading a lesson. To add an item, put its id
+// in a list here.
 
 import { t } from '../language/translate.ts';
 
@@ -36,7 +37,7 @@ export interface Chapter {
   readonly deeper: Readonly<Partial<Record<DeeperKind, readonly string[]>>>;
 }
 
-/** The cases of one challenge. Each has its own cluster and grade, and leads on to the next. */
+/** The three variants of the “keep up” challenge, in order. Each has its own cluster and is graded separately. */
 export const KEEP_UP_CASES: readonly string[] = ['keep-up', 'keep-up-2', 'keep-up-3'];
 
 export const CHAPTERS: readonly Chapter[] = [
@@ -162,7 +163,7 @@ const DRILLS: readonly string[] = [
   'lost-majority',
 ];
 
-/** These “Go deeper” items use terms that a stop in a later chapter introduces. */
+/** Maps optional items to the number of a prerequisite lesson, when they use terms from a later chapter. */
 const AFTER_STOP: ReadonlyMap<string, number> = new Map([
   ['disruptive', 4],
   ['pre-vote', 4],
@@ -181,9 +182,9 @@ export interface ItemPlace {
   readonly kind: ItemKind;
   /** Null for a drill, which is listed on the operators' page instead. */
   readonly chapter: Chapter | null;
-  /** The item's number on the road, starting at 1, or null if it is not a stop. */
+  /** The item's 1-based number among the core lessons (stops), or null if it is not one of them. */
   readonly stop: number | null;
-  /** The stop that a learner should see first. */
+  /** The number of the core lesson that the student should take first, if any. */
   readonly after: number | null;
 }
 
@@ -212,7 +213,7 @@ function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
   ];
 }
 
-/** Each chapter's opening, stops, closing and “Go deeper” items, followed by the drills. */
+/** Every course item in order: each chapter's opening, core lessons, closing and “Go deeper” items, then the drills. */
 export const ITEMS: readonly ItemPlace[] = [
   ...CHAPTERS.flatMap(itemsOf),
   ...DRILLS.map((id) => unnumbered(id, 'drill', null)),
@@ -221,7 +222,7 @@ export const ITEMS: readonly ItemPlace[] = [
 export const isOpeningOrClosing = ({ kind }: ItemPlace): boolean =>
   kind === 'opening' || kind === 'closing';
 
-/** The scenes that lead from one to the next: each chapter's opening, its stops and its closing. */
+/** The main path through the course: each chapter's opening, core lessons and closing. */
 export const ROAD: readonly ItemPlace[] = ITEMS.filter(
   (item) => item.stop !== null || isOpeningOrClosing(item),
 );
@@ -236,7 +237,7 @@ export const familyOf = ({ kind }: ItemPlace): ItemFamily =>
 export const placeOf = (id: string, family: ItemFamily = 'scene'): ItemPlace | null =>
   ITEMS.find((item) => item.id === id && familyOf(item) === family) ?? null;
 
-/** An experiment's progress is stored like a lesson's, under a name that no lesson can have. */
+/** Returns the key for an experiment's progress. It is stored with lesson progress, so the prefix prevents collisions. */
 export const experimentProgressId = (id: string): string => `experiment:${id}`;
 
 export const puzzleProgressId = (id: string): string => `puzzle:${id}`;
@@ -257,7 +258,7 @@ const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
 export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): string =>
   stop === null ? KIND_NAMES[kind]() : t('Stop {stop}', { stop });
 
-/** The stops that introduce Regions and PD, which most pictures show by default. */
+/** The numbers of the lessons that introduce Regions and PD. Pictures in earlier lessons hide these concepts. */
 const TAUGHT_AT = { region: 7, pd: 9 } as const;
 
 /** Whether the scene comes before the stop that teaches this concept, in which case its picture omits the concept. */

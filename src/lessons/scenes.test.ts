@@ -17,7 +17,10 @@ const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),
 ) as Golden;
 
-/** A question is shown beside the picture before its step, and the step's own texts beside the picture after it. */
+/**
+ * Plays a scene and collects texts that contradict the picture. A question is checked against the state before its step,
+ * and other texts after it.
+ */
 async function playAndRead(scene: Scene) {
   const contradictions: string[] = [];
   let world: ClusterLab['world'] | null = null;
@@ -28,7 +31,7 @@ async function playAndRead(scene: Scene) {
       if (!step.ok || world === null) return;
       const replies = scene.script[done]?.ask?.options.map(({ why }) => why) ?? [];
       done += 1;
-      // A schedule has clusters of its own, and openings/schedules.slow.test.ts checks its sentences.
+      // Skip schedule steps, which run on their own clusters. openings/schedules.slow.test.ts checks their texts.
       if (scene.script[done - 1]?.schedule !== undefined) return;
       for (const text of [
         step.texts.title,

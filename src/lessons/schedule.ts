@@ -22,7 +22,7 @@ interface Part extends Omit<Block, 'tasks'> {
   readonly hasPrimer?: true;
   /** The minutes that the plan allots to each task, by task key. Read them with `minutesFor`. */
   readonly allowed?: ReadonlyMap<string, number>;
-  /** Only practice and homework have a block. It numbers their tasks to match the students' list. */
+  /** The matching block of the assignment, so that task numbers agree with the students' list. Only for practice and homework. */
   readonly block?: TaskBlock;
 }
 
@@ -43,7 +43,7 @@ export const BLOCK_NAMES: Readonly<Record<Block['kind'], () => string>> = {
 
 function taskNamed(name: string): Task {
   const [id = name, kind = 'lesson'] = name.split(':').toReversed();
-  // An opening or a closing has nothing to grade, but a teacher can present it.
+  // Fall back to a plain scene task for chapter openings and closings, which can be presented but not graded.
   return (
     taskAt({ id, kind: kind as ItemKind, chapter: null, stop: null, after: null }) ??
     sceneTask(must(LIBRARY.revisions(name).at(-1), `the task ${name}`), false)
@@ -65,7 +65,10 @@ function partOf(block: Block): Part {
 const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
   (retired[revision - 1] ?? blocks).map(partOf);
 
-/** Homework, and tasks that the teacher added to a block, use the task's own estimate. */
+/**
+ * Returns the minutes that the plan allots to a task, or the task's own estimate for homework and tasks that the teacher
+ * added.
+ */
 export const minutesFor = ({ allowed }: Part, task: Task): number =>
   allowed?.get(keyOf(task)) ?? taskMinutes(task);
 
@@ -74,7 +77,7 @@ export const minutesOfTasks = (part: Part): number =>
 
 const isAssigned = ({ kind }: Part): boolean => kind === 'practice' || kind === 'homework';
 
-/** Nobody solves a challenge, a rule or a puzzle by guessing, so those tasks carry most of the score. */
+/** Gives extra points to challenges, rule exercises and puzzles, because they cannot be solved by guessing. */
 const weighted = (task: Task): Task =>
   ['challenge', 'rule', 'puzzle'].includes(task.kind) ? { ...task, points: 3 } : task;
 
@@ -93,7 +96,7 @@ function assignmentAt(meeting: Meeting, revision: number): Assignment {
 export const assignmentOf = (meeting: Meeting): Assignment =>
   assignmentAt(meeting, meeting.retired.length + 1);
 
-/** Lists the revisions of the plan with this id, oldest first. Any other id has none. */
+/** Lists the revisions of the plan with this id, oldest first. Returns an empty list for an unknown id. */
 export function plannedRevisions(id: string): Assignment[] {
   const meeting = meetingNamed(id);
   if (meeting === undefined) return [];
@@ -109,7 +112,10 @@ export function isAsPlanned(assignment: Assignment): boolean {
   return planned !== undefined && gradingOf(planned) === gradingOf(assignment);
 }
 
-/** If the assignment names no blocks, each task goes where the plan has it, and added tasks join the last block. */
+/**
+ * Returns the assignment's blocks. If it defines none, tasks are grouped as in the plan, and added tasks go in the last
+ * block.
+ */
 function blocksFor(assigned: readonly Part[], assignment: Assignment): TaskBlock[] {
   const blocks = blocksOf(assignment);
   if (namesBlocks(assignment.tasks)) return blocks;
@@ -128,7 +134,10 @@ const filled = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
   tasks: block.tasks.map(({ task }) => task),
 });
 
-/** A block that the teacher emptied is dropped with its discussion. Blocks that the teacher added follow the plan's last one. */
+/**
+ * Applies the teacher's edits to the plan. Emptied blocks are dropped along with their discussion, and new blocks follow
+ * the plan's last.
+ */
 function adapted(parts: readonly Part[], assignment: Assignment): Part[] {
   const assigned = parts.filter(isAssigned);
   const blocks = blocksFor(assigned, assignment);

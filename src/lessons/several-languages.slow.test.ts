@@ -1,5 +1,5 @@
-// Tests that an author's texts keep all their languages, that the user's language is chosen last, and that no stored data
-// depends on it.
+// Tests multilingual lessons: an author's texts keep all their languages, one is picked only for display, and no stored
+// data depends on it.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -269,7 +269,7 @@ describe('an assignment', () => {
   });
 });
 
-/** Everything that is stored or handed on when a class does the week's work. */
+/** Returns everything that is stored or shared when a class does the assignment. */
 async function stored() {
   const week = weekOf();
   const scene = sceneOf(LESSON);

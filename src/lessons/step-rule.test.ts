@@ -1,4 +1,5 @@
-// Checks that every built-in step has a headline, highlights an entity, and shows that entity's mark in its text.
+// Checks that every built-in lesson step has a headline, highlights something in the picture, and refers to it in its
+// text.
 
 import { expect, test } from 'vitest';
 import { textSpansOf } from '../scenes/scene-words.ts';
@@ -6,7 +7,7 @@ import { inLanguage } from '../language/authored.ts';
 import { SCRIPTED } from './catalogue.ts';
 import { OPENINGS } from './openings/all.ts';
 
-/** In an opening or a closing, the only ring in the picture is the one to click. */
+/** Chapter openings and closings need no highlight, because the only thing circled there is the one to click. */
 const needsNoMark = (id: string): boolean => OPENINGS.some((scene) => scene.id === id);
 
 test('every step has a headline, a highlight, and words that wear its mark', () => {

@@ -48,7 +48,7 @@ const summaryOf = ({ fields: { ask }, right }: QuestionSuggestion): string =>
     ' ',
   );
 
-/** Tries each suggestion by itself, and returns their summaries by step. */
+/** Tests each suggested question separately, and returns their summaries by step. */
 async function tryAll(scene: Scene): Promise<string[][]> {
   const steps = await suggestQuestions(scene);
   for (const [index, { questions }] of steps.entries())

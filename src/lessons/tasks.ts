@@ -36,10 +36,10 @@ export const isCustomTask = (task: Task): boolean =>
 export const placeOfTask = (task: Task): ItemPlace | null =>
   isCustomTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
 
-/** Only scenes have their own estimate. Other tasks use the default for their kind. */
+/** The default duration of each kind of task. Only lessons and challenges can override it with their own estimate. */
 const USUAL_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
 
-/** A chapter's opening or closing has at most four steps and no question. */
+/** Chapter openings and closings are short: at most four steps and no questions. */
 const OPENING_OR_CLOSING_MINUTES = 2;
 
 export function taskMinutes(task: Task): number {

@@ -1,4 +1,4 @@
-// Grades hand-ins of “Transactions in 90 minutes”, whose puzzles are judged by running the answers.
+// Tests grading of the “Transactions in 90 minutes” plan, whose puzzles are graded by running the answers.
 
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -1,4 +1,4 @@
-// A mistake in a teacher's YAML is never read as something else, and its message names the real cause.
+// Tests that a mistake in a teacher's YAML is never silently misread, and that its error message names the real cause.
 
 import { expect, test } from 'vitest';
 import { readExperimentText } from '../experiments/experiment-text.ts';

@@ -1,4 +1,4 @@
-// Checks that the manual's table of anomalies matches what the cluster does, in every order.
+// Checks that the manual's table of anomalies matches what the cluster does, in every interleaving.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Tests the cheap rows of limits.md, at each limit and one past it.
+// Tests the limits in limits.md that are quick to reach, both at each limit and one past it.
 
 // @ci
 import { expect, test } from 'vitest';

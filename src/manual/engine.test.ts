@@ -1,4 +1,4 @@
-// The tour of the engine names functions and rules that exist, in the files that it links to.
+// Checks that the functions and rules named in engine.md exist in the files that it links to.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8');
 
-/** Each step or paragraph, as its links to code. */
+/** The code links in each line of engine.md. */
 const steps = read('engine.md')
   .split('\n')
   .map((line) =>

@@ -1,4 +1,4 @@
-// Runs every code block of the manual. testing.md#editing-the-manual says what each language means.
+// Runs every code block in the manual. testing.md#editing-the-manual explains how each block language is run.
 
 import {
   existsSync,
@@ -119,7 +119,8 @@ class PageRun {
 }
 
 async function runExamples(page: string, examples: readonly Example[]): Promise<void> {
-  // Vitest compiles modules only inside the project, and not in node_modules.
+  // Create the folder in the project root, because Vitest compiles only modules inside the project and outside
+  // node_modules.
   const folder = mkdtempSync(join(root, '.examples-'));
   process.chdir(folder);
   const run = new PageRun();
@@ -148,7 +149,7 @@ async function runExamples(page: string, examples: readonly Example[]): Promise<
   }
 }
 
-/** A translated page, such as `teaching.zh.md`, repeats the examples of the English one. */
+/** Skip translated pages such as `teaching.zh.md`, which repeat the English examples. */
 const pages = readdirSync(import.meta.dirname).filter((name) => /^[\w-]+\.md$/.test(name));
 
 test.each(pages.filter((page) => examplesOf(page).length > 0))('the examples of %s run', (page) =>

@@ -1,4 +1,5 @@
-// Tests the costly rows of limits.md, at each limit and one past it. cheap-limits.slow.test.ts has the others.
+// Tests the limits in limits.md that are slow to reach, both at each limit and one past it. cheap-limits.slow.test.ts has
+// the others.
 
 import { expect, test } from 'vitest';
 import { AUTHORED } from '../testing/limits/authored.ts';

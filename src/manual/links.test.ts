@@ -1,4 +1,4 @@
-// Every relative link and anchor in the repository's Markdown leads somewhere.
+// Checks that every relative link and anchor in the repository's Markdown resolves.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// Every view has its picture in the manual, and every picture is shown.
+// Checks that the manual has a screenshot of every view, and no unused images.
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,11 +1,12 @@
-// Finds the built page. An installed package ships it; a checkout builds it when a source has changed.
+// Locates the built web app. An installed package includes it, while a source checkout rebuilds it if any source has
+// changed.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** This file runs from `src`, from `lib` and from the build cache, so its depth is not fixed. */
+/** Finds the package root by searching upward, because this file may run from `src`, `lib` or the build cache. */
 function packageAbove(folder: string): string {
   const isTop = existsSync(join(folder, 'package.json')) || dirname(folder) === folder;
   return isTop ? folder : packageAbove(dirname(folder));
@@ -16,7 +17,7 @@ const build = join(home, 'src', 'scripts', 'build.mjs');
 
 export const isCheckout = (): boolean => existsSync(build);
 
-/** The folder with the page's `index.html`. */
+/** Returns the folder that contains the app's `index.html`, building it first in a source checkout. */
 export function builtPage(): string {
   if (isCheckout() && spawnSync(process.execPath, [build], { stdio: 'inherit' }).status !== 0)
     throw new Error('The page could not be built. The reason is above.');

@@ -1,4 +1,4 @@
-// Animates the cursor in a demo: it glides to its target and clicks or drags it.
+// Animates the mouse cursor in a recorded demo video: it glides to an element, and then clicks or drags it.
 
 import type { Locator } from 'playwright';
 import type { PagePoint, DemoStage } from './stage.ts';
@@ -28,7 +28,7 @@ export class DemoCursor {
     await stage.cursor(null);
     // Move the pointer away, so that it does not open a tooltip.
     await stage.page.mouse.move(0, 0);
-    // A button may load its code before it issues its command, and time must not advance in between.
+    // Wait for the click to take effect before time advances, because a button may lazy-load its code first.
     await stage.remote('settle');
   }
 
@@ -62,7 +62,7 @@ export class DemoCursor {
   async #approach(stage: DemoStage, locator: Locator, pace: number): Promise<void> {
     const from = this.#at ?? (await centerOf(stage.page.locator('iframe')));
     for (const part of partsOf(GLIDE_FRAMES / pace)) {
-      // The target may be moving too.
+      // Measure the target on every frame, because it may be moving.
       const to = await centerOf(locator);
       const eased = ease(part);
       this.#at = { x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
@@ -78,7 +78,7 @@ export class DemoCursor {
 
 const ease = (part: number): number => part * part * (3 - 2 * part);
 
-/** Returns the progress at each of this many frames, ending at 1. */
+/** Returns the progress fraction for each frame of an animation, ending at 1. */
 function partsOf(frames: number): number[] {
   const length = Math.ceil(frames);
   return Array.from({ length }, (_, i) => (i + 1) / length);
@@ -100,7 +100,7 @@ async function locate(stage: DemoStage, name: string): Promise<Locator> {
   return selector === null ? named((await named(true).count()) > 0) : loom.locator(selector);
 }
 
-/** Whether this names a button that presentation mode (large type) omits. */
+/** Checks whether `name` refers to a button that is hidden in presentation mode. */
 export async function isLeftOut(stage: DemoStage, name: string): Promise<boolean> {
   await stage.remote('settle');
   if ((await stage.loom.locator('.present, .schedule-wall').count()) === 0) return false;

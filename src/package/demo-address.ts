@@ -1,11 +1,11 @@
-// Turns the query of `demo.open` into an address, and serves the lesson file that it names.
+// Builds the page URL for a recorded demo from the query given to `demo.open`, and serves any lesson file that it names.
 
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
 import { isLink } from '../lab/recording/is-link.ts';
 
-/** Exact demos were written for this edition before they could name one, so this value must never change. */
+/** The default engine version for `exact` (reproducible) demos. Older demo scripts rely on it, so it must never change. */
 const UNNAMED_EDITION = 4;
 
 export function demoUrlOf(loom: string, query: string, exact: boolean, edition?: number): URL {
@@ -15,9 +15,9 @@ export function demoUrlOf(loom: string, query: string, exact: boolean, edition?:
   const all = {
     storage: 'memory',
     present: '1',
-    // A demo finds elements by their text, so it must not depend on the machine's language.
+    // Pin the language, because a demo script finds elements by their text.
     lang: searchParams.get('lang') ?? 'en',
-    // Without a seed, the page would draw a new one for each take.
+    // Pin the seed, or the page would pick a random one for each recording.
     ...(exact && { seed: searchParams.get('seed') ?? '1' }),
     ...Object.fromEntries(new URLSearchParams(search)),
   };
@@ -35,7 +35,7 @@ export function demoUrlOf(loom: string, query: string, exact: boolean, edition?:
   return address;
 }
 
-/** Whether the URL opens a new cluster or a shared moment. A lesson specifies its own edition. */
+/** Checks whether the URL opens a new cluster or a shared run, rather than a lesson, which sets its own engine version. */
 const opensCluster = ({ searchParams, hash }: URL): boolean =>
   !searchParams.has('scene') && (hash === '' || isLink(hash));
 
@@ -56,7 +56,7 @@ export async function serveCustomLesson(page: Page, address: URL, folder: string
   address.searchParams.set('scene', served);
 }
 
-/** Some servers answer every unknown path with their front page. */
+/** Checks whether the server has the file. HTML does not count, because some servers return their front page for any path. */
 async function isOnServer(page: Page, { href }: URL): Promise<boolean> {
   const response = await page.request.get(href).catch(() => null);
   return response?.ok() === true && !response.headers()['content-type']?.includes('html');

@@ -1,5 +1,6 @@
-// The API for scripted demos, shared by `loom film` and the Playwright fixture. It drives Loom's page and pauses so that
-// viewers can follow.
+// The API for scripted demos, shared by `loom film` (which records videos) and the Playwright fixture. It drives Loom's
+// page and pauses so that viewers can follow. In an exact demo, virtual time advances only when the script says so, which
+// makes it reproducible.
 
 import type { Frame, Locator, Page } from 'playwright';
 import type { RemoteSceneStatus } from '../browser/protocol/remote.ts';
@@ -13,16 +14,16 @@ import { SENTENCE, DemoStage } from './stage.ts';
 import { Take } from './take.ts';
 
 const POLL_MS = 60;
-/** How long a lesson's question stays before the answer is played, unless the demo is exact. */
+/** How long a lesson's question is shown before its answer. Exact (reproducible) demos use the reading time instead. */
 const QUESTION_SECONDS = 3;
 
-/** A film pauses for at least this long at each new headline. */
+/** The minimum time for which a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
 export interface OpenOptions {
-  /** If true, only the script advances time, so every take shows the same run. */
+  /** If true, only the script advances virtual time, so every recording shows the same run. */
   readonly exact?: boolean;
-  /** The engine's edition. Without one, an exact demo of a cluster uses edition 4, and any other demo the newest. */
+  /** The engine version. Defaults to 4 for an exact demo of a cluster, and otherwise to the newest. */
   readonly edition?: number;
   /**
    * By default, captions appear in a band below the picture. With `headline` they replace Loom's own text, and with false
@@ -34,24 +35,24 @@ export interface OpenOptions {
 interface Setup {
   /** The first folder to search for lesson files. */
   readonly folder?: string;
-  /** Whether the stage fills the window, even if the demo is not exact. */
+  /** Whether the demo fills the browser window. Exact demos always do. */
   readonly fills?: boolean;
   readonly take?: Take;
 }
 
-/** Chinese has no spaces, and about two characters to a word. */
+/** Estimates the reading time of a text. Chinese has no spaces, so two Han characters count as one word. */
 function secondsToRead(text: string, least = 2.5): number {
   const words = text.split(/\s/).length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2;
   return Math.max(least, words / 2.5);
 }
 
 export class Demo {
-  /** The outer page: the picture, and the band with the caption. */
+  /** The outer page, which contains Loom's iframe and the caption bar. */
   readonly page: Page;
-  /** `at` is in milliseconds since the first `open`. */
+  /** The chapter titles shown so far. `at` is in milliseconds since the first `open`. */
   readonly chapters: { at: number; title: string }[] = [];
   readonly captions: { at: number; words: string }[] = [];
-  /** The captions, and the headlines at which a film has paused. */
+  /** The subtitle track: all captions, plus the headlines at which the video paused. */
   readonly subtitles: { at: number; words: string }[] = [];
   readonly #address: string;
   readonly #pace: number;
@@ -78,7 +79,10 @@ export class Demo {
     return this.#opened?.loom ?? this.page.mainFrame();
   }
 
-  /** Opens Loom in large type with this query, such as `?seed=7&stores=5`, `?scene=elect`, `?scene=mine.yaml` or `?schedule=lost-update`. */
+  /**
+   * Opens Loom in presentation mode with a query such as `?seed=7&stores=5`, `?scene=elect`, `?scene=mine.yaml` or
+   * `?schedule=lost-update`.
+   */
   async open(
     query = '',
     { exact = false, edition, captions = true }: OpenOptions = {},
@@ -94,7 +98,7 @@ export class Demo {
       fills: fills || exact,
     });
     this.#hasHeadlines = captions === 'headline';
-    // The bank is set up after the first render, and is ready when the last client's read ends.
+    // Wait for the bank example, which is set up after the first render and is ready once the last client's read ends.
     if (given.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
@@ -116,7 +120,7 @@ export class Demo {
     return answer;
   }
 
-  /** Plays until the condition is true. An exact demo stops at that event, and counts `seconds` in virtual time. */
+  /** Plays until the condition is true. An exact demo stops at that event, and measures the timeout in virtual time. */
   async see(condition: string, { seconds = 60 }: { seconds?: number } = {}): Promise<void> {
     needText('see', condition, 'locks().length == 2');
     const isVirtual = this.#isExact || this.#isUnseen;
@@ -138,14 +142,17 @@ export class Demo {
       throw new Error(`Cannot wait ${duration}. Give a duration of at most a day, such as '1.5s'.`);
   }
 
-  /** Shows a schedule such as `r1(x) w2(x) c1 c2`, by default in the mode of the open one. Throws if Loom refuses it. */
+  /** Shows a transaction schedule such as `r1(x) w2(x) c1 c2`, by default in the current mode. Throws if it is invalid. */
   async schedule(text: string, { mode }: { mode?: Mode } = {}): Promise<void> {
     needText('schedule', text, 'r1(x) w2(x) c1 c2');
     await this.#endCaption();
     throwIf(await this.#stage.remote('schedule', text, mode));
   }
 
-  /** Drags a step of the open schedule next to another one. `w1(ann)` needs no value, and `r1(x)#2` is the second `r1(x)`. */
+  /**
+   * Drags a schedule step before or after another one. A write needs no value (`w1(ann)`), and `r1(x)#2` is the second
+   * `r1(x)`.
+   */
   async moveStep(step: string, place: { after: string } | { before: string }): Promise<void> {
     const { after, before }: { after?: string; before?: string } = place ?? {};
     const other = after ?? before;
@@ -167,7 +174,7 @@ export class Demo {
         { grip: grip(move.from), target: grip(move.to), within: sheet },
         this.#pace,
       );
-    // The result must not depend on the pace, or on how the table scrolled under the cursor.
+    // Set the final schedule explicitly, so that the result does not depend on the pace or on scrolling during the drag.
     await this.schedule(move.text);
   }
 
@@ -191,7 +198,7 @@ export class Demo {
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
-    // In a demo that is not exact, the caption stays while the cluster and Loom's own text keep changing.
+    // Show Loom's own text again, because outside an exact demo the cluster keeps changing while the caption stays up.
     if (!this.#isExact) await this.#stage.voice('all');
   }
 
@@ -221,15 +228,15 @@ export class Demo {
   }
 
   /**
-   * Moves the cursor to a locator, an entity such as `store:s1`, or the button with this name, and clicks. A button that
-   * large type omits is pressed off screen.
+   * Moves the cursor to a locator, an entity such as `store:s1` or a named button, and clicks. A button that presentation
+   * mode hides is clicked without viewers seeing it.
    */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
     if (typeof target === 'string' && (await isLeftOut(this.#stage, target)))
       await this.unseen(() => this.#clickOnOrdinaryPage(target));
     else await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
-    // The click may have started a lesson's step.
+    // Play any lesson step that the click started.
     if (this.#isExact) await this.#play();
   }
 
@@ -248,7 +255,7 @@ export class Demo {
     });
   }
 
-  /** Saves the picture without the band, or only the part that `of` names. The file ends in `.png` or `.jpg`. */
+  /** Saves a `.png` or `.jpg` screenshot of Loom without the caption bar, or only of the element `of`. */
   async still(file: string, { of }: { of?: Locator } = {}): Promise<void> {
     await this.#stage.remote('settle');
     if (this.#isExact) await this.#take.finishMotion(this.#stage);
@@ -260,7 +267,7 @@ export class Demo {
   async next(): Promise<void> {
     let place = await this.#standing();
     const { done, steps } = place;
-    // Outside large type, a schedule shows all of its steps at once.
+    // There is no next step outside presentation mode, where a schedule shows all of its steps at once.
     if (steps === 0) return;
     if (done === steps) throw new Error('The scene is at its last step.');
     await this.point();
@@ -298,7 +305,7 @@ export class Demo {
     return found.value;
   }
 
-  /** The journal's hash. For a schedule, it covers the whole run, without a crash. */
+  /** Returns the journal's hash. For a transaction schedule, this is the hash of its complete run with no crash injected. */
   async hash(): Promise<string> {
     if ((await this.#stage.loom.locator('.schedule-main').count()) > 0)
       return this.#stage.remote('scheduleHash');
@@ -344,7 +351,7 @@ export class Demo {
     await stage.remote('settle');
   }
 
-  /** Plays for a film, pausing at each new headline long enough to read it. Tests skip these pauses. */
+  /** Plays the simulation for a video, pausing at each new headline long enough to read it. Tests skip these pauses. */
   async #playHeadlines(): Promise<void> {
     const stage = this.#stage;
     await stage.voice('headline');
@@ -393,12 +400,12 @@ export class Demo {
       : this.#stage.write('p', words);
   }
 
-  /** In an exact demo, a caption describes one moment, so it is removed before anything can make it false. */
+  /** Removes the caption in an exact demo, because it describes one moment and could become false once the run continues. */
   async #endCaption(): Promise<void> {
     if (this.#isExact && this.captions.at(-1)?.words) await this.#caption('');
   }
 
-  /** Leaves time to read the lesson's own words, which also become a subtitle. */
+  /** Pauses long enough to read the lesson's text, and adds that text to the subtitles. */
   async #read(): Promise<void> {
     if (this.#isHurried) return;
     await this.#endCaption();
@@ -428,7 +435,7 @@ export class Demo {
       }
       throwIf(place.failure);
       if (!place.busy) return place;
-      // A lesson reaches its first step on its own.
+      // Do not drive time before the first step, because a lesson gets there by itself.
       if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
       await this.page.waitForTimeout(POLL_MS);
     }

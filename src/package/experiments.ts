@@ -14,17 +14,20 @@ import { seedProblem, type Read } from '../lab/recording/recording-format.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
 
 export interface ExperimentOptions {
-  /** Seeds 1 to this number run at each point. The default is the experiment's own number. */
+  /** Runs each point with the seeds from 1 to this number. Defaults to the experiment's own setting. */
   readonly seeds?: number;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** A row has the columns of the CSV: each varied name without its `$`, `seed`, and each measure. */
+/** One run's results, keyed by CSV column: each varied parameter (without its `$`), `seed`, and each measurement. */
 export type ExperimentRow = Readonly<Record<string, number | string | boolean | null>>;
 
 export interface ExperimentResults {
   readonly rows: readonly ExperimentRow[];
-  /** `estimate` is the first measure's median or share, with the band that the chart draws. */
+  /**
+   * A summary per parameter combination. `estimate` is the first measurement's median or proportion, with the chart's
+   * error band.
+   */
   readonly points: readonly {
     readonly at: ExperimentRow;
     readonly runs: number;
@@ -35,7 +38,7 @@ export interface ExperimentResults {
       readonly high: number;
     } | null;
   }[];
-  /** `run` has the varied values and the seed. */
+  /** The runs that failed. `run` holds the parameter values and the seed. */
   readonly failures: readonly { readonly run: ExperimentRow; readonly reason: string }[];
   readonly csv: string;
   readonly svg: string;
@@ -46,8 +49,8 @@ export interface ExperimentResults {
 const EXAMPLE = "Try runExperiment('replicas', { seeds: 20 }).";
 
 /**
- * Takes the name of a built-in experiment, the text of a file, or a file's fields, and works in the caller's thread.
- * Rejects with a `TypeError` if an argument is wrong.
+ * Runs an experiment in the calling thread. `source` is a built-in experiment's name, or a file's text or parsed
+ * contents. Rejects with a `TypeError` if an argument is invalid.
  */
 export async function runExperiment(
   source: string | object,

@@ -39,11 +39,11 @@ export { runCrashes, runOrders, runSchedule } from './schedules.ts';
 export interface Lab {
   /** Runs one console line, such as `kill s1` or `wait 2s`. */
   run(line: string): Promise<RunAnswer>;
-  /** Moves time until the condition is true, for at most `within`: milliseconds, or a duration such as `5s`. */
+  /** Advances time until the condition is true or `within` elapses (milliseconds, or a duration such as `5s`). */
   until(condition: string, options?: UntilOptions): Promise<UntilAnswer>;
-  /** The value of an expression now, such as `leader('r1')`. */
+  /** Evaluates an expression, such as `leader('r1')`, against the current state. */
   evaluate(expression: string): Evaluation;
-  /** Runs exactly one input. `moved` is false if nothing can happen any more. */
+  /** Processes one simulation input, such as a message or timer. `moved` is false if nothing is left to run. */
   step(): Promise<StepAnswer>;
   now(): number;
   /** The cluster's state. The object changes as time moves, so clone what you want to keep. */
@@ -61,7 +61,7 @@ export interface Lab {
 export interface StartOptions {
   /** A whole number below 2^32. The default is 1. */
   readonly seed?: number;
-  /** The edition of the engine and of the console, from 1 on. The default is the newest. */
+  /** The version of the engine and console language, starting at 1. Defaults to the newest. */
   readonly edition?: number;
   /** The default is three stores, one client, one PD member (`pds`: 1, 3 or 5) and Loom's settings. */
   readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
@@ -72,12 +72,12 @@ export interface StartOptions {
 }
 
 /**
- * A lab holds its client under this key. A WeakMap would keep every finished cluster until a full garbage collection,
- * because V8's quick collections keep a map's values and the client refers to its lab. That slows short runs.
+ * The property under which a lab stores its client. A WeakMap would slow down short runs: V8's minor collections treat
+ * its values as live, and the client refers to its lab, so finished clusters would survive until a full collection.
  */
 const CLIENT = Symbol('client');
 
-/** Starts a cluster. Rejects with a `TypeError` if an option is wrong. There is nothing to close. */
+/** Starts an in-memory cluster, which needs no cleanup. Rejects with a `TypeError` if an option is invalid. */
 export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
   const problem = optionsProblem(options);
   if (problem !== null) throw new TypeError(problem);

@@ -5,10 +5,10 @@ import { ProgramCalls } from '../lab/client/program-calls.ts';
 import type { LabCore } from '../lab/core/lab-core.ts';
 import { beginLine } from '../lab/run-line.ts';
 
-/** A test may install fake timers later, and a bundle for a browser has no `process`. */
+/** Captured at load time, before a test can install fake timers. Falls back to `setTimeout` in browsers. */
 const defer: (then: () => void) => void = globalThis.process?.nextTick?.bind(process) ?? setTimeout;
 
-/** A tick scheduled from a microtask runs after all microtasks, but before any timer or I/O, whose timing would vary. */
+/** Resolves after all pending microtasks but before any timer or I/O callback, whose timing would be nondeterministic. */
 const quiet = (): Promise<void> => Promise.resolve().then(() => new Promise((done) => defer(done)));
 
 export function programOn(lab: LabCore): Program {
@@ -16,7 +16,7 @@ export function programOn(lab: LabCore): Program {
   return new Program({
     quiet,
     warn: (warning) => console.warn(warning),
-    // As in the page, every part of the program receives its answers before the next call changes anything.
+    // Let the program handle all pending results before the next call starts, as it would in the page.
     start: (id, call) =>
       quiet().then(() => calls.start(lab, id, call, (line) => beginLine(lab, line))),
     move: () => calls.move(lab),

@@ -1,5 +1,5 @@
-// Implements the library's `measureOdds` (“When was it decided?”), which returns the odds of an outcome along a recording
-// as plain data.
+// Implements the library's `measureOdds`, the API behind the “When was it decided?” screen. It estimates how likely an
+// outcome was at each point in a recording, and returns the results as plain data.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { oddsAnswerOf, methodWords } from '../experiments/odds/answer.ts';
@@ -14,15 +14,15 @@ import { readRecording } from '../lab/recording/recording-format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 
 export interface OddsOptions {
-  /** A condition that counts if it holds at the recording's end, or a name such as `split-vote`. */
+  /** The outcome to measure: a condition that is checked at the end of the run, or a predefined name such as `split-vote`. */
   readonly outcome: string;
-  /** The number of runs that continue from each moment. The default is 400, or fewer if the recording is long. */
+  /** The number of random continuations to run from each point. Defaults to 400, or fewer for a long recording. */
   readonly runs?: number;
 }
 
 /** Times are in milliseconds, as everywhere in the library, and odds range from 0 to 1. */
 export interface MeasuredOdds {
-  /** Whether the recording itself has the outcome. */
+  /** Whether the outcome occurred in the recorded run. */
   readonly happened: boolean;
   readonly answer: string;
   readonly runs: number;
@@ -31,10 +31,10 @@ export interface MeasuredOdds {
     readonly at: number;
     readonly before: number;
     readonly after: number;
-    /** The random draw behind the step, in words. */
+    /** A description of the random event that changed the odds. */
     readonly draw: string;
   }[];
-  /** The JSON text of a recording that ends differently, if any run did. */
+  /** A recording (as JSON text) of a run with the opposite outcome, or null if there was none. */
   readonly otherWay: string | null;
   readonly csv: string;
   readonly svg: string;
@@ -60,7 +60,10 @@ async function published(odds: Odds): Promise<MeasuredOdds> {
   };
 }
 
-/** Takes the text that `lab.export()` returns, and works in the caller's thread. Rejects with a `TypeError` if an argument is wrong. */
+/**
+ * Measures the odds for a recording from `lab.export()`, in the calling thread. Rejects with a `TypeError` if an argument
+ * is invalid.
+ */
 export async function measureOdds(recording: string, options: OddsOptions): Promise<MeasuredOdds> {
   const example = "Try measureOdds(lab.export(), { outcome: 'split-vote' }).";
   const { outcome, runs: asked, ...others } = { ...options };

@@ -15,7 +15,7 @@ export type { DemoView } from '../projections/pictures/views/names.ts';
 export type { OpenOptions } from './demo.ts';
 export type { RunAnswer } from './types.ts';
 
-/** For `test.use`, or for `use` in the configuration. */
+/** The fixture's options, which can be set with `test.use` or under `use` in Playwright's configuration. */
 export interface DemoOptions {
   /** The address of a Loom that is already running. Without it, the fixture serves the package's own page. */
   loomAddress: string | undefined;
@@ -29,10 +29,10 @@ export interface DemoOptions {
 export const test = base.extend<DemoOptions & { demo: Demo }>({
   loomAddress: [undefined, { option: true }],
   pace: [1, { option: true }],
-  // Playwright looks only for the browser that it has downloaded itself.
+  // Search for an installed Chromium, because Playwright by itself finds only the browser that it downloaded.
   launchOptions: [
     async ({ launchOptions, browserName }, provide, { project }) => {
-      // The fixtures `channel` and `headless` depend on this one, so their values come from the configuration.
+      // Read `channel` and `headless` from the configuration, because requesting those fixtures here would be circular.
       const { channel, headless = true } = { ...launchOptions, ...project.use };
       const isChosen = browserName !== 'chromium' || channel || launchOptions.executablePath;
       const executablePath = isChosen ? null : await findChromium({ headless });
@@ -40,7 +40,7 @@ export const test = base.extend<DemoOptions & { demo: Demo }>({
     },
     { scope: 'worker' },
   ],
-  // The stage is served by a route, and routes do not see what a service worker handles.
+  // Block service workers, because they would bypass the Playwright route that serves the demo's wrapper page.
   serviceWorkers: 'block',
   viewport: STAGE_SIZE,
   demo: async ({ page, loomAddress, pace }, provide, { file }) => {

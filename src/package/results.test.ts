@@ -1,4 +1,4 @@
-// The fields that `runExperiment` and `measureOdds` return.
+// Tests the fields that `runExperiment` and `measureOdds` return.
 
 import { expect, test } from 'vitest';
 import { SMALL_EXPERIMENT } from '../testing/fixtures/experiment-fields.ts';
@@ -63,7 +63,7 @@ test.each([
   ['failed-op', true],
   ['broken-rule:leader-completeness', false],
 ])('the commands make %s %s in every continuation', async (outcome, happened) => {
-  // The second insert finds the value of the first.
+  // Run this twice, so that the second insert finds that the key already exists.
   const insert = ['begin', 'insert a 1', 'commit'].flatMap((line) => [line, 'wait 40ms']);
   const settings = {
     'network.latency': 1,

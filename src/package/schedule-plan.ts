@@ -17,7 +17,7 @@ import type { ScheduleRefused } from './schedule-types.ts';
 export interface ReadPlan {
   readonly ok: true;
   readonly plan: RunPlan;
-  /** The transaction whose commit a crash interrupts. */
+  /** The number of the transaction whose commit is interrupted in crash runs. */
   readonly txn: number;
 }
 
@@ -25,7 +25,7 @@ const EXAMPLE = "Try 'r1(x) r2(x) w1(x) w2(x)' with { mode: 'pessimistic' }.";
 
 const refused = (reason: string): ScheduleRefused => ({ ...refuse(reason), from: null, to: null });
 
-/** The error for an invalid option begins with its name. `extra` lists the options that only this caller accepts. */
+/** Validates a schedule and its options, and returns a run plan or an error. `extra` lists caller-specific options. */
 export function readPlan(
   source: unknown,
   options: unknown,
@@ -65,7 +65,7 @@ export function readPlan(
 function readSource(source: string): ScheduleParse {
   const read = readSchedule(exampleNamed(source)?.text ?? source);
   if (read.ok) return read;
-  // A result's `schedule` must parse again, even if its implied commits exceed the step limit.
+  // Accept a schedule that Loom printed itself, even if the commits that it added push it over the step limit.
   const printed = readSchedule(source, { isPrinted: true });
   if (printed.ok && printSchedule(printed.schedule) === source) return printed;
   const ids = SCHEDULE_EXAMPLES.map(({ id }) => id);

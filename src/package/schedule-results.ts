@@ -23,7 +23,7 @@ import type {
   ScheduleResults,
 } from './schedule-types.ts';
 
-/** `fromEntries` makes `__proto__` an ordinary key, which an assignment would not. */
+/** Converts pairs to an object. Uses `fromEntries`, because plain assignment would mishandle a key named `__proto__`. */
 const valuesOf = (pairs: readonly ReadPair[]): ScheduleResults['end'] =>
   Object.fromEntries(pairs.map(([key, value]) => [textOf(key), value && textOf(value)]));
 

@@ -12,7 +12,7 @@ import {
 } from '../schedules/pictures/grid-words.ts';
 import type { CrashGrid } from '../schedules/run-many.ts';
 
-/** A row's last cell may overflow, so it does not widen its column. */
+/** Aligns rows into columns. The last cell of a row may overflow, so it is ignored when measuring column widths. */
 export function columns(rows: readonly (readonly string[])[]): string {
   const safe = rows.map((row) => row.map(escapeControls));
   const widthOf = (column: number): number =>
@@ -22,7 +22,7 @@ export function columns(rows: readonly (readonly string[])[]): string {
   return safe.map((row) => row.map(padded).join('   ').trimEnd()).join('\n');
 }
 
-/** Each transaction has a column, and the remarks have the last one. */
+/** Formats the steps as a table with one column per transaction, followed by a column of notes. */
 export function stepColumns({ clients, rows }: StepsTable, names: readonly string[]): string {
   const steps = rows.filter(({ type }) => type !== 'gap' && type !== 'start');
   const lines = steps.map(({ client, label, value, note, why, isPart }) => {
@@ -33,7 +33,7 @@ export function stepColumns({ clients, rows }: StepsTable, names: readonly strin
   return columns([[...names, ''], ...lines]);
 }
 
-/** The crash points have long names, so the columns are numbered and explained in a legend. */
+/** Formats the crash results as a table. Crash points have long names, so the columns are numbered and listed in a legend. */
 export function crashTable({ txn, points, victims, squares }: CrashGrid): string {
   if (points.length === 0) return noCrashWords(txn);
   const rows = victims.map((victim, row) => [

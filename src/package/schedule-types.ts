@@ -5,15 +5,18 @@ import type { Refused } from '../lab/verbs/refusals.ts';
 
 export type ScheduleMode = 'none' | 'read-committed' | 'optimistic' | 'pessimistic' | 'lock-reads';
 
-/** The first that applies: no serial order explains the run, a transaction failed, a step waited, or none of these. */
+/**
+ * `wrong`: the result is not serializable. `failed`: a transaction failed. `waited`: a step had to wait. `right`: none of
+ * these. The first match applies.
+ */
 export type ScheduleOutcome = 'wrong' | 'failed' | 'waited' | 'right';
 
 export interface ScheduleOptions {
-  /** The default is `optimistic`, for the examples too. */
+  /** The concurrency control mode. Defaults to `optimistic`, even for the built-in examples. */
   readonly mode?: ScheduleMode | undefined;
-  /** The edition of the engine, from 1 on. The default is the newest. */
+  /** The engine version, starting at 1. Defaults to the newest. */
   readonly edition?: number | undefined;
-  /** A rule to switch off, named as for the console's `mutate`: `txn/write-conflict` or `M19`. */
+  /** A safety rule to disable, such as `txn/write-conflict` or `M19`, as in the console's `mutate` command. */
   readonly without?: string | undefined;
 }
 
@@ -36,7 +39,7 @@ interface Played {
   /** The schedule in Loom's canonical notation, with its implied commits. */
   readonly schedule: string;
   readonly mode: ScheduleMode;
-  /** The ids of the safety checks that failed. An anomaly that the mode allows fails none. */
+  /** The IDs of the safety checks that failed. Anomalies that the mode permits do not count as failures. */
   readonly broken: readonly string[];
 }
 
@@ -44,22 +47,25 @@ export interface ScheduleResults extends Played {
   readonly outcome: ScheduleOutcome;
   /** Names such as `T1`, in ascending order of their numbers. */
   readonly transactions: readonly string[];
-  /** For each of `transactions`, what its reading steps got, or null if it did not commit. */
+  /** The results of each transaction's reads, in the order of `transactions`. Null if the transaction did not commit. */
   readonly reads: readonly (readonly ScheduleRead[] | null)[];
   /** Every key's value at the end, or null if it is missing. */
   readonly end: Readonly<Record<string, string | null>>;
-  /** These sentences and the table are for people, and may be reworded. */
+  /** A human-readable verdict and table. Their wording may change between releases. */
   readonly verdict: { readonly headline: string; readonly reason: string };
   readonly table: string;
-  /** Run one at a time in this order, the committed transactions would read and leave the same values. */
+  /** An equivalent serial order of the committed transactions, or null if there is none. */
   readonly serialOrder: readonly string[] | null;
-  /** Why there is no such order, if the outcome is `wrong`. A `kind` is a name such as `lost-update`. */
+  /** The anomaly that rules out a serial order, if the outcome is `wrong`. `kind` is a name such as `lost-update`. */
   readonly anomaly: {
     readonly kind: string;
     readonly transactions: readonly string[];
     readonly keys: readonly string[];
   } | null;
-  /** The textbook's test of the schedule as written. In a cycle, each transaction has to come before the next. */
+  /**
+   * The textbook conflict-serializability test on the schedule as written. In `cycle`, each transaction must precede the
+   * next.
+   */
   readonly conflicts:
     | { readonly isSerializable: true; readonly order: readonly string[] }
     | { readonly isSerializable: false; readonly cycle: readonly string[] };
@@ -69,13 +75,13 @@ export interface ScheduleResults extends Played {
 }
 
 export interface OrderResults extends Played {
-  /** How many of `orders` have each outcome. They are not probabilities. */
+  /** The number of `orders` with each outcome. These counts should not be read as probabilities. */
   readonly counts: Readonly<Record<ScheduleOutcome, number>>;
-  /** How many orders there are. Beyond 2^53, this is rounded. */
+  /** The total number of possible interleavings, rounded if it exceeds 2^53. */
   readonly total: number;
-  /** Whether only some of them ran. A sample cannot show that no order is wrong. */
+  /** True if only a sample of the interleavings ran, in which case finding no anomaly proves nothing. */
   readonly isSample: boolean;
-  /** Pass a `schedule` to `runSchedule` to see its run. */
+  /** The interleavings that ran. Pass an entry's `schedule` to `runSchedule` for details. */
   readonly orders: readonly { readonly schedule: string; readonly outcome: ScheduleOutcome }[];
 }
 
@@ -83,12 +89,12 @@ export interface CrashResults extends Played {
   /** The name of the transaction whose commit was interrupted. */
   readonly transaction: string;
   readonly counts: Readonly<Record<'all' | 'nothing' | 'half', number>>;
-  /** Empty if the transaction commits no write. */
+  /** One entry per crash tried. Empty if the transaction commits no writes. */
   readonly crashes: readonly {
     readonly victim: 'client' | 'leader' | 'pd';
-    /** The key whose leader died, or null for another victim. */
+    /** The key whose leader was killed, or null if the victim was the client or PD. */
     readonly key: string | null;
-    /** A step of the commit, such as `before-answer`. In the mode `none`, it is the number of writes that were done. */
+    /** The commit step at which the crash happened, such as `before-answer`. In mode `none`, the number of completed writes. */
     readonly point: string | number;
     /** How much of the transaction's writes survived. */
     readonly left: 'all' | 'nothing' | 'half';

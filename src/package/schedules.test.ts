@@ -1,4 +1,4 @@
-// Tests what `runSchedule` returns, and the input that all three calls refuse.
+// Tests what `runSchedule` returns, and the invalid input that all three schedule functions reject.
 
 import { expect, test } from 'vitest';
 import { MODES } from '../sim/mark.ts';

@@ -22,7 +22,7 @@ export async function runSchedule(
   return read.ok ? scheduleResults(read.plan) : read;
 }
 
-/** Plays every order in which the schedule's transactions can take turns, or a fixed sample of 2,000. */
+/** Runs every interleaving of the schedule's transactions, or a fixed sample of 2,000 if there are more. */
 export async function runOrders(
   source: string,
   options: ScheduleOptions = {},

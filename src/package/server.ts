@@ -1,4 +1,4 @@
-// The static server behind `loom serve`, `npm start`, films and the Playwright fixture.
+// The static file server for the built app, used by `loom serve`, `npm start`, `loom film` and the Playwright fixture.
 
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -32,7 +32,7 @@ interface Extras {
 
 const EMBED = /^\/(?:index\.html)?\?(?:.*&)?embed(?:&|$)/;
 
-/** Port 0 picks any free port. Rejects with Node's own error, such as `EADDRINUSE`. */
+/** Serves a folder over HTTP. Port 0 picks any free port. Rejects with Node's own error, such as `EADDRINUSE`. */
 export async function serveFolder(
   folder: string,
   port = 0,
@@ -40,13 +40,14 @@ export async function serveFolder(
   extras?: Extras,
 ): Promise<Served> {
   const compress = compression();
-  // `dev` looks at the disk for each request, so a new build or an added lesson needs no restart.
+  // With `dev`, sirv checks the disk on each request, so a new build or lesson is served without a restart.
   const files = sirv(folder, { dev: true, etag: true, brotli: true, setHeaders: keepHashedFiles });
   const server = createServer((request, response) => {
     if (extras?.answers(request, response) === true) return;
-    // The page needs no ranges, and sirv throws on one that ends before it starts.
+    // Drop the Range header, because the page never needs it and sirv throws on a reversed range.
     delete request.headers.range;
-    // Each embed in an article has its own URL, so caching would not save it from downloading the unused first screen.
+    // Serve embeds a page without the prerendered first screen. Each embed has its own URL, so caching would not avoid
+    // that download.
     if (EMBED.test(request.url ?? '') && existsSync(join(folder, 'embed.html')))
       request.url = '/embed.html';
     compress(request, response, () => files(request, response));
@@ -64,7 +65,7 @@ export async function serveFolder(
   };
 }
 
-/** The build names these files by their content, so a browser never needs to ask for them again. */
+/** Lets browsers cache build assets indefinitely, which is safe because their names contain a content hash. */
 function keepHashedFiles(response: ServerResponse, path: string): void {
   if (/^\/(?:assets|embed)\/[^/]+-[\w-]{8}\.(?:js|json|css|webp|woff2)$/.test(path))
     response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');

@@ -1,10 +1,11 @@
-// Renders and controls the page around Loom in a demo: Loom's frame, a band for captions, a title card and a cursor.
+// Renders and controls the stage: the wrapper page for a demo, with Loom's iframe, a caption bar, a title card and a
+// cursor.
 
 import type { Frame, Page } from 'playwright';
 import { EXACT_FRAME, type Remote } from '../browser/protocol/remote.ts';
 import './page.ts';
 
-/** Captions have a band below the picture, so they cover nothing. */
+/** The height in pixels of the caption bar, which sits below Loom so that captions cover nothing. */
 const BAND = 88;
 export const PICTURE_SIZE = { width: 1280, height: 720 };
 export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAND };
@@ -21,7 +22,7 @@ export interface PagePoint {
   readonly y: number;
 }
 
-/** An exact demo has no caption while time moves, so its band has the page's color and does not flash. */
+/** Gives the caption bar the page's color, so that it does not flash in an exact demo, where captions come and go often. */
 const PLAIN_BAND = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
 const FIXED_SIZE = `body { width: ${STAGE_SIZE.width}px; height: ${STAGE_SIZE.height}px }`;
 
@@ -46,20 +47,20 @@ const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!docty
 </svg>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
-/** Notices and undo offers are for an interactive user, not for viewers. Earlier releases have a status line instead. */
+/** Selects interactive elements to hide from viewers, such as notices and undo offers, and older releases' status line. */
 const UNSEEN =
   '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
 /**
- * Hidden in an exact demo, where the script says when time is stopped, and a step's text disappears once the next step
- * changes the picture.
+ * Selects text to hide in an exact demo: the footer, since the script controls time, and a lesson step's text while the
+ * next step runs.
  */
 const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
 
-/** How much of Loom's own text viewers see. A caption hides all of it, and a moving picture leaves time only for a headline. */
+/** How much of Loom's own narration is visible: none under a caption, and only the headline while the simulation runs. */
 type NarrationLevel = 'all' | 'headline' | 'none';
 
-/** This text is only made transparent, so that a script can still read and test it. */
+/** Selects the narration to hide. It is made transparent rather than removed, so that scripts can still read it. */
 const SILENT =
   '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
 
@@ -74,13 +75,13 @@ const SHOWN_WORDS = [
   '.program-status + .job-headline',
 ].join(', ');
 
-/** This always matches, so that no script waits for a sentence that is not on the screen. */
+/** Selects Loom's current narration, with a hidden fallback element so that a script never hangs when none is shown. */
 export const SENTENCE = `${SHOWN_WORDS}, #unshown-sentence`;
 
 /** A caption uses the first of these sizes that fits the band. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
-/** Releases older than the package have no remote control, and later ones may lack some calls. */
+/** The page's remote-control API. It is optional and partial, because older releases of Loom lack some or all of it. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
 
 export class DemoStage {
@@ -96,7 +97,7 @@ export class DemoStage {
 
   /** Shows Loom at this address, and waits until it runs. */
   static async open(page: Page, address: URL, look: StageOptions): Promise<DemoStage> {
-    // The stage has Loom's origin, so that it can reach into the frame.
+    // Serve the wrapper page from Loom's origin, so that it can access the iframe.
     const stage = new URL('film', address).href;
     await page.route(stage, (route) =>
       route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(look) }),
@@ -134,7 +135,7 @@ export class DemoStage {
     );
   }
 
-  /** `p` is the caption, and `h1` the title. */
+  /** Sets the text of the caption (`p`) or the title card (`h1`). */
   async write(tag: 'p' | 'h1', words: string): Promise<void> {
     await this.page.locator(tag).evaluate(
       async (element, { text, sizes }) => {
@@ -156,7 +157,7 @@ export class DemoStage {
     );
   }
 
-  /** Returns the narrator's headline in large type. It is empty in a lesson, whose text waits for the reader anyway. */
+  /** Returns the headline shown in presentation mode. It is empty during a lesson, which already pauses for the reader. */
   headline(): Promise<string> {
     return this.loom.evaluate(
       () =>
@@ -164,7 +165,7 @@ export class DemoStage {
     );
   }
 
-  /** Null hides the cursor. As `press` goes from 0 to 1, a disk grows under it. */
+  /** Moves the cursor, or hides it if `at` is null. As `press` goes from 0 to 1, a circle grows under it to show a click. */
   async cursor(at: PagePoint | null, press = 0): Promise<void> {
     const style = at && `translate: ${at.x}px ${at.y}px; --press: ${press}`;
     await this.page.locator('svg').evaluate((cursor, text) => {
@@ -173,7 +174,7 @@ export class DemoStage {
     }, style);
   }
 
-  /** A hidden Loom can still be clicked. */
+  /** Hides or shows the page by changing its opacity, so that it can still be clicked while hidden. */
   async hide(isHidden: boolean): Promise<void> {
     await this.page.evaluate(
       (opacity) => void (document.body.style.opacity = opacity),
@@ -182,13 +183,13 @@ export class DemoStage {
   }
 }
 
-/** Runs in the page and clears saved state, since a returning workbench user would get an empty cluster and their last speed. */
+/** Runs in the page. Clears saved state, which could otherwise make the demo start with an empty cluster or another speed. */
 function clearSavedState(): void {
   localStorage.removeItem('loom.tools');
   sessionStorage.clear();
 }
 
-/** While the screen shows no sentence, keeps the headline, if any, in a hidden element. This runs in Loom's frame. */
+/** Runs in Loom's frame. Whenever no narration is visible, mirrors the headline into a hidden element for scripts to read. */
 function keepUnshownSentence(shown: string): void {
   const hidden = document.createElement('p');
   hidden.id = 'unshown-sentence';
@@ -204,11 +205,11 @@ function keepUnshownSentence(shown: string): void {
   update();
 }
 
-/** The stage uses Loom's fonts and colors. This runs in the page. */
+/** Runs in the wrapper page, and copies Loom's fonts and colors into it. */
 async function borrowStyles(): Promise<void> {
   const inner = frames[0]?.document ?? document;
   document.documentElement.dataset['theme'] = inner.documentElement.dataset['theme'];
-  // The text font is declared in the HTML itself.
+  // Copy the inline `@font-face` rules too, because the text font is declared in Loom's HTML rather than a stylesheet.
   for (const style of inner.head.querySelectorAll('style'))
     for (const rule of style.sheet?.cssRules ?? [])
       if (rule.cssText.startsWith('@font-face')) document.styleSheets[0]?.insertRule(rule.cssText);

@@ -1,5 +1,5 @@
-// Controls the timing of a demo's frames and pauses. This base class waits in real time, for tests, and the cameras of
-// `loom film` extend it.
+// Controls the timing of frames and pauses in one take (recording) of a demo. This base class waits in real time, for
+// tests, and the video recorders of `loom film` extend it.
 
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { DemoStage } from './stage.ts';
@@ -12,12 +12,12 @@ export class Take {
   #began: number | null = null;
   #framedAt = 0;
 
-  /** In milliseconds since the first `open`. */
+  /** Returns the milliseconds since the demo's first `open`. */
   now(): number {
     return Date.now() - (this.#began ?? Date.now());
   }
 
-  /** This is called after each `open`. */
+  /** Starts the clock if it is not running yet. Called after each `open`. */
   async begin(_stage: DemoStage): Promise<void> {
     this.#began ??= Date.now();
   }
@@ -37,7 +37,7 @@ export class Take {
     await page.waitForTimeout(MOTION_MS);
   }
 
-  /** Runs work that viewers should not see. A film cuts it out. */
+  /** Runs work that viewers should not see. Video recorders override this to cut it out. */
   async skip(work: () => Promise<void>): Promise<void> {
     await work();
   }

@@ -18,7 +18,7 @@ async function inNode(seed: number): Promise<Host> {
   return { lab, client: clientOf(lab) };
 }
 
-/** The page's cluster starts at the same instant as Node's. */
+/** Opens a fake page whose cluster starts in the same state as the in-memory one. */
 async function inPage(seed: number) {
   vi.stubGlobal('navigator', {});
   const page = await fakePage({ memory: 'This is a test.' });
@@ -141,7 +141,7 @@ test('a program that awaits one thing at a time has the hash that edition 4 was 
   expect(lab.hash()).toBe('ef798c3eb84385d0');
 });
 
-/** These conditions change within a few inputs, and no command in the test changes them immediately. */
+/** Conditions that change within a few simulation steps, but never as the immediate result of a test command. */
 const CONDITIONS = [
   'locks().length > 0',
   'locks().length == 0',
@@ -149,7 +149,7 @@ const CONDITIONS = [
   "messages().some(m => m.from == 's2')",
 ];
 
-/** One of a program's concurrent parts. Returns the instants at which it acted. */
+/** Runs one concurrent task of a random program, and returns the virtual times at which it acted. */
 async function strand(host: Host, seed: number, name: string): Promise<number[]> {
   const { lab, client } = host;
   const rng = newRng(seed, name);

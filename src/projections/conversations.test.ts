@@ -1,8 +1,8 @@
-// Runs plain-text console transcripts (testdata/*.txt), which are the golden files for all sentences. A line after `>`
-// goes to the console, and is followed by its output. `npx vitest run src/projections/conversations -u` regenerates the
+// Runs plain-text console transcripts (testdata/*.txt), the golden files for all generated sentences. A line after `>` is
+// sent to the console, and is followed by its output. `npx vitest run src/projections/conversations -u` regenerates the
 // output. `cluster` starts a cluster with a seed and settings. `given` runs a console line and omits its events. `now`
-// prints what the page says at that moment: the narrator, the center of the ring, its chip, and the headline for all
-// Regions. Delivered heartbeats are omitted, and so are lost messages until `show lost messages`.
+// prints the page's current status texts: the narrator, the center of the ring picture, its chip, and the headline for
+// all Regions. Delivered heartbeats are omitted, and so are lost messages until `show lost messages`.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ import { namesIn } from '../scripts/listing.mjs';
 
 const FOLDER = join(import.meta.dirname, 'testdata');
 
-/** Comments and input lines are not indented, and their output is. */
+/** Distinguishes input lines and comments from output, which is indented. */
 const isAsked = (line: string) => !line.startsWith('  ');
 
 class Conversation {

@@ -1,8 +1,11 @@
-// The built-in puzzles in their file format, easiest first. The road (the course map) lists them without loading the
-// parser.
+// The built-in puzzles, easiest first. They are kept in their file format, so that the course map can list them without
+// loading the parser.
 // Untranslated file: a language's file translates these texts under `texts`.
 
-/** Hand-ins refer to these puzzles by id. Reword them freely, but use a new id if the steps, goals or allowed changes differ. */
+/**
+ * Student submissions refer to puzzles by id. Rewording is safe, but changing the steps, goals or allowed changes needs a
+ * new id.
+ */
 export const PUZZLE_FILES = [
   {
     id: 'lost-deposit',

@@ -1,5 +1,5 @@
-// Tests search results for the built-in puzzles, and that their texts are true of every answer. With LOOM_MATRIX=all, it
-// tests every allowed fix of every puzzle.
+// Tests the built-in puzzles by searching their solutions, and checks that their texts hold for every answer. With
+// LOOM_MATRIX=all, it tests every allowed fix of every puzzle.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -63,7 +63,7 @@ async function* endings(player: SchedulePlayer, chance = 1): AsyncGenerator<Endi
   const nexts = txnsOf(schedule)
     .map((txn) => player.nextOf([...steps.keys()].filter((i) => steps[i]!.txn === txn)))
     .filter((index) => index >= 0);
-  // A rollback takes no click, and neither does a commit without transactions.
+  // Some steps run without a click: rollbacks, and commits in the mode without transactions.
   const free = nexts.find((index) => mode === 'none' && steps[index]!.does === 'commit');
   if (free !== undefined || nexts.length === 0) {
     if (await player.playNext({ index: free ?? -1 })) yield* endings(player, chance);
@@ -81,7 +81,7 @@ const end = (player: SchedulePlayer) => Object.fromEntries(endValues(player));
 const readBy = ({ plan, results }: SchedulePlayer, txn: number) =>
   plan.schedule.steps.flatMap((step, i) => (step.txn === txn ? (results[i]?.values ?? []) : []));
 
-/** Each puzzle's `harm`, as a condition on a run's values. */
+/** The anomaly that each puzzle asks for, as a condition on a run's values. */
 const HARMS: Record<string, (player: SchedulePlayer) => boolean> = {
   'lost-deposit': (run) => Number(end(run)['ann']) < 170,
   'last-seat': (run) => run.results.every((result) => !result?.skipped && !result?.hasFailed),
@@ -120,7 +120,7 @@ test(
 const programsIn = (puzzle: Puzzle, fix: PuzzleFix): string[] =>
   programsOf(planOfPuzzle(puzzle, fix).schedule).map((steps) => steps.map(printStep).join(' '));
 
-/** The claim that each afterword makes about the fix. */
+/** What each puzzle's closing text claims about a correct fix. */
 const AFTERWORDS: Record<string, (mode: string, programs: string[]) => boolean> = {
   'lost-deposit': (mode) => mode === 'optimistic' || mode === 'lock-reads',
   'last-seat': (mode, programs) =>

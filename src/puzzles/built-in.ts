@@ -6,7 +6,7 @@ import { PUZZLE_FILES } from './built-in-files.ts';
 import { PUZZLE_FORMAT, type Puzzle } from './puzzle.ts';
 import { readPuzzle } from './read-puzzle.ts';
 
-/** A later edition must not change the grade of a hand-in. */
+/** Pins the engine version, so that a newer engine cannot change the grade of a student's submission. */
 const EDITION = 6;
 
 /** Sorted from easiest to hardest. */

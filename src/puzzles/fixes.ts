@@ -24,7 +24,7 @@ function idsOf({ schedule }: Puzzle, isMeant: (step: ScheduleStep) => boolean): 
   return stepIds(schedule).filter((_, index) => isMeant(must(schedule.steps[index], 'a step')));
 }
 
-/** The fix that changes nothing. */
+/** Returns the empty fix, which leaves the puzzle's mode, locks and step order as they are. */
 export const unchangedFix = (puzzle: Puzzle): PuzzleFix => ({
   mode: puzzle.mode,
   locked: idsOf(puzzle, ({ does }) => does === 'lock'),
@@ -60,7 +60,7 @@ function unreadName(
     .at(0)?.name;
 }
 
-/** Whether a program can continue with the step at `next`, after those at `positions`. */
+/** Checks whether the step at index `next` may follow the steps at `positions` when a program is reordered. */
 function canFollow(
   puzzle: Puzzle,
   program: readonly ScheduleStep[],
@@ -115,7 +115,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
   return { schedule: { ...schedule, steps }, mode: fix.mode, edition };
 }
 
-/** For each step of `planOfPuzzle`, its id in the puzzle's own schedule. */
+/** Returns the original id of each step in the fixed schedule, in the order that `planOfPuzzle` uses. */
 export const idsInFix = ({ schedule }: Puzzle, { programs }: PuzzleFix): string[] =>
   txnsOf(schedule).flatMap(
     (txn, who) => programs[who]?.map((position) => `${txn}.${position}`) ?? [],
@@ -154,7 +154,7 @@ export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
   return fixes.toSorted((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0));
 }
 
-/** A move counts once for each step that it passes. */
+/** Counts the changes in a fix. Moving a step counts as one change for each step that it jumps over. */
 export function countChanges(puzzle: Puzzle, fix: PuzzleFix): number {
   const passed = fix.programs.flatMap((positions) =>
     positions.flatMap((position, index) =>

@@ -23,9 +23,9 @@ import {
 } from './puzzle.ts';
 
 interface JudgeOptions {
-  /** Without this, everything runs in the calling thread. */
+  /** The workers to run schedules on. Defaults to the calling thread. */
   readonly threads?: ScheduleThreads;
-  /** After an abort, the result is meaningless. */
+  /** Cancels the work early. Discard the result if this was aborted. */
   readonly signal?: { readonly aborted: boolean };
 }
 
@@ -36,7 +36,7 @@ export interface PuzzleVerdict {
   readonly isFixed: boolean;
 }
 
-/** An order or a fix that is malformed or not allowed earns nothing. */
+/** Checks whether the student's order breaks the puzzle and their fix works. Malformed or forbidden answers fail. */
 export async function judgeAnswer(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,
@@ -64,12 +64,15 @@ interface BadOrder {
   readonly hazard: Hazard;
 }
 
-/** Why a fix does not count. */
+/** The reason why a student's fix is rejected. */
 type FixFlaw =
   | { readonly type: 'not-allowed' | 'other-work' }
   | ({ readonly type: 'order' } & BadOrder);
 
-/** Returns null if the fix is valid. The `suspects` run first, because an order that broke one fix often breaks the next. */
+/**
+ * Returns why a fix fails, or null if it works. Tries `suspects` first, since an order that broke one fix often breaks
+ * others.
+ */
 export async function findFlaw(
   puzzle: Puzzle,
   fix: PuzzleFix,
@@ -117,14 +120,14 @@ async function findOrder(
   return found;
 }
 
-/** When run serially in any order, the fixed programs must read and write the same values as the originals. */
+/** Checks that the fixed programs read and write the same values as the originals, when run serially in any order. */
 export async function keepsWork(
   puzzle: Puzzle,
   fix: PuzzleFix,
   { threads = THIS_THREAD }: JudgeOptions = {},
 ): Promise<boolean> {
   const plan = planOfPuzzle(puzzle, fix);
-  // A mode or a lock changes only what happens when transactions overlap.
+  // Only reordering can change a serial run. Modes and locks matter only when transactions overlap.
   if (!fix.programs.some(isReordered)) return true;
   const ids = stepIds(puzzle.schedule);
   const summary = (runs: readonly SerialResult[], own: readonly string[]): string =>

@@ -11,7 +11,7 @@ export const PUZZLE_MARK = '#p=';
 export const puzzleFragment = (puzzle: Puzzle): string =>
   `${PUZZLE_MARK}${writeBody(JSON.stringify(puzzleData(puzzle)))}`;
 
-/** Never throws for bad input. */
+/** Decodes a puzzle from a URL fragment. Returns an error result for bad input instead of throwing. */
 export function readPuzzleLink(fragment: string): PuzzleRead {
   const body = readBody(fragment.slice(PUZZLE_MARK.length).trim(), 'puzzle');
   return body.ok ? readPuzzle(body.content) : body;

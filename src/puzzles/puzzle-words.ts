@@ -16,7 +16,7 @@ export const puzzleText = ({ id }: Pick<Puzzle, 'id'>, text: LocalizedText): str
 export const puzzleTitle = (puzzle: Pick<Puzzle, 'id' | 'title'>): string =>
   puzzleText(puzzle, puzzle.title);
 
-/** States in a sentence that a hazard occurs. */
+/** Describes a bad outcome in a sentence, such as `The transactions deadlock.` */
 export function hazardWords({ kind, txn }: Hazard): string {
   if (kind === 'wrong') return t('The result is wrong.');
   if (kind === 'deadlock') return t('The transactions deadlock.');
@@ -30,7 +30,7 @@ export function hazardWords({ kind, txn }: Hazard): string {
 export const harmWords = (puzzle: Puzzle): string =>
   puzzle.harm === null ? hazardWords(puzzle.breaksWith) : puzzleText(puzzle, puzzle.harm);
 
-/** States as a checklist item that a hazard never occurs. */
+/** Describes avoiding a bad outcome as a checklist item, such as `No deadlock`. */
 export function goalWords({ kind, txn }: Hazard): string {
   if (kind === 'wrong') return t('No order is wrong');
   if (kind === 'deadlock') return t('No deadlock');
@@ -57,7 +57,7 @@ export const otherWorkWords = (): string =>
     'Even when they run one after the other, these programs read or leave other values than before.',
   );
 
-/** Describes a fix's changes, one sentence each. It accepts any fix, even one from a forged hand-in. */
+/** Describes each change in a fix in one sentence. Safe to call with any fix, even one from a forged submission. */
 export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
   if (!isAllowed(puzzle, fix)) return notAllowedWords();
   const { schedule } = puzzle;

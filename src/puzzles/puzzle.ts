@@ -9,22 +9,22 @@ import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
 export const PUZZLE_FORMAT = 'loom-puzzle/1';
 
-/** A fix is tested in every order, never just a sample, so a puzzle with more orders is refused. */
+/** The maximum number of interleavings that a puzzle may have, because a fix is tested in every one of them. */
 export const PUZZLE_ORDERS_MAX = 600;
-/** The search for a fix may have to try every combination of the allowed changes. */
+/** The maximum number of possible fixes, because the search for a solution may have to try them all. */
 export const FIXES_MAX = 1000;
 
-/** Something that can happen in a run. With `txn`, it counts only if it happens to that transaction. */
+/** A bad outcome of running a schedule. If `txn` is set, it counts only when it happens to that transaction. */
 export type Hazard =
   | { readonly kind: 'wrong' | 'deadlock'; readonly txn?: undefined }
   | { readonly kind: 'failure' | 'wait'; readonly txn?: number };
 
 interface AllowedChanges {
-  /** The modes to choose from. The puzzle's own is always among them. */
+  /** The isolation modes that the student may choose. Always includes the puzzle's initial mode. */
   readonly modes: readonly Mode[];
-  /** A read can become a locking read, and the reverse. */
+  /** Whether the student may turn a plain read into a locking read, or the reverse. */
   readonly locks: boolean;
-  /** A step can move within its program. */
+  /** Whether the student may reorder the steps within a transaction. */
   readonly moves: boolean;
 }
 
@@ -32,17 +32,17 @@ export interface Puzzle {
   readonly id: string;
   readonly title: LocalizedText;
   readonly story: LocalizedText;
-  /** What each transaction does, in the order of `txnsOf`. There may be fewer, or none. */
+  /** A short description of each transaction, in the order of `txnsOf`. The list may be incomplete or empty. */
   readonly roles: readonly LocalizedText[];
-  /** The programs in serial order. */
+  /** The steps of all transactions, one transaction after another. */
   readonly schedule: Schedule;
   readonly mode: Mode;
   readonly edition: number;
-  /** An order in which this happens breaks the puzzle. */
+  /** The bad outcome that the student must cause in order to break the puzzle. */
   readonly breaksWith: Hazard;
   /** Describes `breaksWith` in the story's terms, such as “Seat 7 is sold twice.” */
   readonly harm: LocalizedText | null;
-  /** A fix has to rule these out too, besides `breaksWith` and a wrong result. */
+  /** Further outcomes that a fix must prevent, in addition to `breaksWith` and a wrong result. */
   readonly avoid: readonly Hazard[];
   readonly allowed: AllowedChanges;
   readonly hints: Readonly<Record<PuzzleHalf, readonly LocalizedText[]>>;
@@ -51,7 +51,7 @@ export interface Puzzle {
 
 export type PuzzleHalf = 'break' | 'fix';
 
-/** A fix only rearranges the puzzle's own steps, so it cannot leave any work out. */
+/** A student's fix. It can only change the mode, locks and order of the puzzle's steps, so it cannot skip any work. */
 export interface PuzzleFix {
   readonly mode: Mode;
   /** The reads that lock, by their ids in the puzzle's schedule: `2.0` is T2's first step. */
@@ -68,7 +68,7 @@ export interface PuzzleAnswer {
 
 export const NO_ANSWER: PuzzleAnswer = { order: null, fix: null };
 
-/** Each transaction's implied commit is a step too. */
+/** The maximum number of steps in a schedule, including each transaction's implicit commit. */
 const LONGEST = STEPS_MAX + TRANSACTIONS_MAX;
 
 const upTo = <Item extends v.GenericSchema>(item: Item, most: number) =>
@@ -80,7 +80,7 @@ export const PuzzleFixSchema: v.GenericSchema<unknown, PuzzleFix> = v.object({
   programs: upTo(upTo(v.pipe(v.number(), v.integer()), LONGEST), TRANSACTIONS_MAX),
 });
 
-/** This checks only the shape. `judgeAnswer` says whether an answer fits its puzzle. */
+/** Validates only the shape of a student's answer. `judgeAnswer` checks whether it solves the puzzle. */
 export const PuzzleAnswerSchema: v.GenericSchema<unknown, PuzzleAnswer> = v.object({
   order: v.nullable(v.pipe(v.string(), v.maxLength(LONGEST))),
   fix: v.nullable(PuzzleFixSchema),

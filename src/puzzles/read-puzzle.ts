@@ -38,7 +38,7 @@ export const STORY_MAX = 500;
 export const HARM_MAX = 120;
 const ALIASES_MAX = 20;
 
-/** A single item is short for a list of one. */
+/** A schema for an optional list that also accepts a single item in place of a one-item list. */
 const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.optional(
     v.pipe(
@@ -99,11 +99,11 @@ export const PuzzleSchema = v.strictObject({
 
 export type PuzzleRead = Read<{ readonly puzzle: Puzzle }> & {
   readonly path?: FieldPath;
-  /** The reason without its location, for display in a form. */
+  /** The error message without its location, for display in a form. */
   readonly problem?: string;
 };
 
-/** Never throws on bad input. It runs nothing, so use `checkPuzzle` to find out whether the puzzle can be solved. */
+/** Validates puzzle data, returning an error instead of throwing. Use `checkPuzzle` to test whether it is solvable. */
 export function readPuzzle(data: unknown): PuzzleRead {
   const refuseField = (path: FieldPath, message: string): PuzzleRead => ({
     ...refuse(problemWords({ path, message }, data)),
@@ -174,7 +174,7 @@ function meaningProblem(puzzle: Puzzle): FieldProblem | null {
   return null;
 }
 
-/** Whether a text is meant to be a puzzle. An assignment that contains a puzzle is not. */
+/** Checks whether the text looks like a puzzle file, rather than an assignment that contains a puzzle. */
 export const isPuzzleText = (saved: string): boolean =>
   /format"?\s*:\s*["'“‘]?loom-puzzle\//i.test(saved) &&
   !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(saved);
@@ -191,7 +191,7 @@ export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzl
   return readYaml<{ readonly puzzle: Puzzle }>(saved, t('A puzzle'), readPuzzle, ALIASES_MAX);
 }
 
-/** The file's fields as plain data, from which `readPuzzle` makes the same puzzle. */
+/** Converts a puzzle back to the plain data of its file. This is the inverse of `readPuzzle`. */
 export function puzzleData(puzzle: Puzzle): Readonly<Record<string, unknown>> {
   const { id, title, story, roles, harm, avoid, allowed, afterword } = puzzle;
   const halves = Object.entries(puzzle.hints).filter(([, texts]) => texts.length > 0);

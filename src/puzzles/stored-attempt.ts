@@ -17,16 +17,16 @@ import {
 
 const AttemptSchema = v.object({
   half: v.picklist(['break', 'fix']),
-  /** The turns taken so far in the first half. */
+  /** The order of steps that the student has chosen so far while trying to break the puzzle, as transaction indexes. */
   given: v.pipe(v.string(), v.regex(/^[0-3]{0,50}$/)),
   fix: PuzzleFixSchema,
-  /** The number of hints revealed in each half. */
+  /** The number of hints revealed for breaking the puzzle and for fixing it. */
   hints: v.object({ break: v.number(), fix: v.number() }),
 });
 
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
-/** A reworded puzzle keeps its storage name, but one with different steps, goals or allowed changes gets a new one. */
+/** Returns the key for saved progress. It survives rewording, but changes with the steps, goals or allowed changes. */
 export function puzzleStorageName(puzzle: Puzzle): string {
   const { id, schedule, mode, breaksWith, allowed } = puzzle;
   const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
@@ -36,7 +36,7 @@ export function puzzleStorageName(puzzle: Puzzle): string {
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
 
-/** Without a stored attempt, the student continues after the halves that are already solved. */
+/** Restores the saved attempt if it still fits the puzzle. Otherwise starts at the fix if the break is already solved. */
 export function resumeAttempt(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,

@@ -47,7 +47,7 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
 const identityOf = (step: ScheduleStep): string =>
   printStep(step.does === 'lock' ? { ...step, does: 'read' } : step).replaceAll(' ', '');
 
-/** A program that `typed` leaves out stays as it is. */
+/** Parses a fix typed in schedule notation. Transactions that `typed` does not mention are left unchanged. */
 export function readFix(
   puzzle: Puzzle,
   mode: Mode,

@@ -127,7 +127,7 @@ describe('a lesson', () => {
       ok: false,
       says: expect.stringMatching(/^script\[1\] \(second\)\.ask\.answer: .* no field `running`/),
     });
-    // No field that a real event has would be refused.
+    // Every field of a real event must be accepted by the checker.
     expect([...strangers]).toEqual([]);
   });
 });
@@ -159,7 +159,7 @@ describe('a console line', () => {
     ['lock k --wait 200 ms', 'lock k --wait 200ms'],
     ['wait until quiet() within 5 s', 'wait until quiet() within 5s'],
     ['put “a b” ‘it’s so’', `put "a b" "it’s so"`],
-    // A line that has always worked keeps its meaning.
+    // Lines that earlier releases accepted must keep their meaning.
     ['put ‘k’ 5', 'put "‘k’" 5'],
     ['put 5 s', 'put "5" "s"'],
   ])('%s is %s', (typed, clean) => {

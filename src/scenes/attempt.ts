@@ -14,12 +14,12 @@ type AttemptFailure =
   | { readonly kind: 'never'; readonly index: number };
 
 export interface ChallengeAttempt {
-  /** For each goal, when it was met in milliseconds, or null if not yet. A goal for the end counts only while it holds. */
+  /** When each goal was met, in milliseconds, or null if it is unmet. An end-state goal counts only while it still holds. */
   readonly goals: readonly (number | null)[];
   /** The names of the violated invariants. */
   readonly broken: readonly string[];
   readonly actions: number;
-  /** The rule that is switched off. */
+  /** The engine rule that is switched off in this attempt, if any. */
   readonly rule: string | null;
   /** Why the attempt failed, or null if it has not. */
   readonly failed: AttemptFailure | null;
@@ -31,7 +31,7 @@ export interface ChallengeAttempt {
   readonly endsAt: number | null;
 }
 
-/** Why an attempt is over, or why a command is refused. */
+/** Explains why a challenge attempt failed, or why the challenge rejected a command. */
 export function attemptFailureWords(scene: Scene, failure: AttemptFailure): string {
   const { allow, never } = must(scene.challenge, 'a challenge');
   switch (failure.kind) {
@@ -44,7 +44,7 @@ export function attemptFailureWords(scene: Scene, failure: AttemptFailure): stri
   }
 }
 
-/** Why an attempt that has not failed is not solved either. */
+/** Lists what the student still has to achieve in an attempt that has neither failed nor been solved. */
 export function unmetGoals(scene: Scene, attempt: ChallengeAttempt): string[] {
   const { goals } = must(scene.challenge, 'a challenge');
   const left = goals

@@ -1,5 +1,6 @@
-// Validates a scene (a lesson or challenge) for its author: every step succeeds, every question has an answer, each
-// variant shows what it promises, and the challenge can be solved, but not in a wrong way or by doing nothing.
+// Validates a scene (a lesson or challenge) for its author. Every step must succeed, every question must have an answer,
+// and each option's variant run must make that option correct. A challenge must be solved by its sample solutions, but
+// not by its wrong ones or by doing nothing.
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
@@ -21,7 +22,7 @@ import { translationProblems } from './scene-translations.ts';
 const SETTLE_TIME = 30_000_000;
 const SETTLE_STEP = 100_000;
 
-/** Pass `played` if the whole scene has already been played. */
+/** Runs all checks on a scene. Pass `played` to reuse a complete run instead of playing the scene again. */
 export async function checkScene(scene: Scene, played?: PlayedScene): Promise<SceneFinding[]> {
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
@@ -66,10 +67,10 @@ export function failureFinding(
   return { ok: false, says: failureWords(failed), path: [...step, ...field] };
 }
 
-/** Each failure requires playing the scene again. */
+/** The maximum number of failures to report, because finding each one requires another replay of the scene. */
 const FAILURES_MAX = 10;
 
-/** Expectations and answers do not affect the run, so a failing one is removed and the scene is played again. */
+/** Collects several failures by removing each failed expectation or question and replaying. Neither affects the run. */
 export async function failuresOf(
   whole: Scene,
   played?: PlayedScene['steps'],
@@ -80,13 +81,13 @@ export async function failuresOf(
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
     const { id, place, text } = last;
     const failure = failureFinding(whole, last);
-    // A condition with a misspelled field is already reported as a typo, which is the only reason that it fails.
+    // Skip conditions with a misspelled field, so that the typo is not reported twice.
     const isTypo = typosOf(whole).some((typo) => typo.path.join() === failure.path.join());
     if (!isTypo) failures.push(failure);
     if (!/^(?:expect|ask)/.test(place) || failures.length === FAILURES_MAX) break;
     script = script.map((step) => ({
       ...step,
-      // Later steps with the same expectation would only repeat the mistake.
+      // Disable this expectation in every step, so that the same mistake is not reported again.
       expect: step.expect.map((each) => (each === text ? 'true' : each)),
       ask: step.id === id && place === 'ask.answer' ? null : step.ask,
     }));
@@ -103,7 +104,7 @@ const summary = (steps: number, questions: number): string =>
         { steps, questions },
       );
 
-/** Only the author can tell whether the option that wins is the one that was meant. */
+/** Reports which option turned out to be correct for each question, so that the author can confirm it was intended. */
 const winners = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   scene.script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
@@ -117,7 +118,7 @@ const winners = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
     return [{ ok: true, says }];
   });
 
-/** Only wrong answers show their `why`, so a right one that has it was meant to be wrong. */
+/** Flags a correct option that has a `why`. That text explains a wrong answer, so the author expected a different result. */
 const rightWithWhy = ({ script }: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
@@ -198,7 +199,7 @@ export const attemptWith = async (
   lines: readonly string[],
 ): ReturnType<typeof attemptIn> => attemptIn(await playScene(scene), scene, lines);
 
-/** Runs the attempt in a scene that the caller has already played, so that the caller can then take its recording. */
+/** Like `attemptWith`, but in a scene that the caller has already played, so that the caller can keep the recording. */
 export async function attemptIn(
   { lab, referee }: PlayedScene,
   scene: Scene,
@@ -207,7 +208,7 @@ export async function attemptIn(
   const judge = must(referee, 'a referee');
   for (const line of lines) {
     const answer = await lab.run(line);
-    // With another seed, the win may come before the last line.
+    // Stop once the challenge is solved, which with a different seed may happen before the last line.
     if (judge.attempt.solvedAt !== null) break;
     if (!answer.ok)
       return {

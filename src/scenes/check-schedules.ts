@@ -1,5 +1,5 @@
-// Validates the schedules in a lesson's steps: each must parse, and one that asks the student for a wrong order must have
-// one.
+// Validates the transaction schedules in a lesson's steps. Each must parse and, if the student is asked to find an
+// interleaving with a wrong result, such an interleaving must exist.
 
 import { t } from '../language/translate.ts';
 import { ALL_MODES_MAX, listOrders } from '../schedules/notation/orders.ts';
@@ -23,7 +23,7 @@ export async function checkSchedules(scene: Scene): Promise<SceneFinding[]> {
       continue;
     }
     const { orders } = listOrders(read.plan.schedule);
-    // The editor checks as you type, so it leaves a long search to `loom schedule`.
+    // Skip long searches, because the editor runs this check on every edit. `loom schedule` can do the full search.
     if (schedule.show !== 'turns' || orders.length > ALL_MODES_MAX) continue;
     const results = await playOrders({ plan: read.plan, orders });
     if (results.some(({ outcome }) => outcome === 'wrong')) continue;

@@ -14,7 +14,7 @@ type Evaluator = Pick<SceneLab, 'evaluate'>;
 
 export type CommandMatcher = (issued: Command | string) => Promise<boolean>;
 
-/** The step's lines are parsed up front, because `kill {leader('r1')}` means something else after the kill. */
+/** Returns a test for the step's commands. They are parsed now, because `kill {leader('r1')}` changes meaning once run. */
 export async function commandMatcher(
   step: SceneStep,
   world: World,
@@ -40,7 +40,7 @@ function withSortedGroups(command: Command): Command {
   return { ...command, groups };
 }
 
-/** The parser cannot await an expression's value, so the line is parsed again after each value that it needs is evaluated. */
+/** Parses a console line. The parser is synchronous, so each embedded expression is evaluated and the line parsed again. */
 async function commandOf(line: string, world: World, lab: Evaluator): Promise<Command | null> {
   const values = new Map<string, { readonly text: string }>();
   for (;;) {

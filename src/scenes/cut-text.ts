@@ -69,18 +69,18 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
   return cuts.toSorted((a, b) => a.at - b.at);
 }
 
-/** `[1,2,3]` has three numbers. But `1,500` is probably one if the list's other commas have a space, and so is `1,000` anywhere. */
+/** Guesses whether a comma is a thousands separator: always in `1,000`, and in `1,500` if other commas have a space. */
 const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
   NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 
-/** Whether an item of a list between brackets reads as if the next one were its second half. */
+/** Guesses whether two items of a `[...]` list are really one text that a comma has split. */
 function continuesInNext(before: string, later: readonly string[], field: string): boolean {
   if (before.split('(').length > before.split(')').length) return true;
   if (!SENTENCES.test(field) || ENDS.test(before)) return false;
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
 }
 
-/** An intentional comment has a space after its `#`, and follows text that looks finished. */
+/** Reports text that a `#` has cut off. A real comment has a space after the `#` and follows text that looks complete. */
 function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];

@@ -8,7 +8,7 @@ import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import type { SceneFinding } from './scene-warnings.ts';
 
 export interface PlayCheck {
-  /** Every step of the script succeeded. A variant, a `try` or the challenge may still have a mistake. */
+  /** True if every step of the script succeeded. Its variants, `try` exercises or challenge may still have mistakes. */
   readonly plays: boolean;
   readonly mistakes: readonly FieldProblem[];
   readonly warnings: readonly FieldProblem[];
@@ -24,7 +24,7 @@ export async function checkDraft(scene: Scene): Promise<PlayCheck> {
   const findings = await checkPlay(scene, played);
   const wrong = findings.filter(({ ok }) => !ok);
   const failed = played.steps.find((step) => !step.ok);
-  // The check leaves out a failure that a typo explains, but in the editor a typo is only a warning.
+  // `checkPlay` omits failures caused by typos. Add this one back, because the editor shows typos only as warnings.
   if (failed !== undefined && wrong.length === 0) wrong.push(failureFinding(scene, failed));
   return {
     plays: failed === undefined,

@@ -1,6 +1,6 @@
-// Finds all independent mistakes in a draft's fields. `readScene` stops at the first problem, so the faulty field is
-// renamed, moved or replaced with a valid stand-in, and the draft is read again. A field that had to be replaced or
-// removed is called lost. Problems that a lost field may have caused are not reported.
+// Finds all independent mistakes in the fields of a lesson draft. `readScene` stops at the first problem, so each faulty
+// field is renamed, moved or replaced with a placeholder, and the draft is read again. Replaced or removed fields are
+// called "lost", and any follow-on errors from them are not reported.
 
 import { isCollection, isMap, isScalar, type Document, type Pair, YAMLMap } from 'yaml';
 import { closestWord } from '../base/closest-word.ts';
@@ -94,7 +94,7 @@ function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
   const mayBind = !/\.(?:do|until|expect|say|title|highlight|ask|action)\b/.test(from);
   return (
     isWithin(path, lost.path) ||
-    // A list whose items are all of the wrong kind is one mistake.
+    // Report a list whose items all have the wrong type as a single mistake.
     (/(?:solution|wrong|options)\.\d+$/.test(to) &&
       path.length === lost.path.length &&
       isWithin(path, lost.path.slice(0, -1))) ||
@@ -131,7 +131,7 @@ export class DraftFields {
     this.#document = document;
   }
 
-  /** Returns the scene with stand-ins for its faulty fields, or null if it is still invalid after `most` passes. */
+  /** Returns the scene with placeholders for its faulty fields, or null if it is still invalid after `most` passes. */
   read(most: number): Scene | null {
     for (let round = 0; round < most; round++) {
       const read = readScene(this.#document.toJS());

@@ -1,4 +1,4 @@
-// A beginner's mistakes are each reported once, alone and among others.
+// Tests that each of a beginner's mistakes in a lesson draft is reported exactly once, whether alone or among others.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -13,15 +13,15 @@ import { typosOf } from './scene-typos.ts';
 import { placedWords, withPlainSpaces, type YamlLineProblem, type YamlRead } from './yaml-text.ts';
 
 export interface DraftReport {
-  /** Sorted by line. `reason` is the message with its location. */
+  /** The mistakes, sorted by line. `reason` is the message prefixed with its location. */
   readonly mistakes: readonly (YamlLineProblem & { readonly reason: string })[];
-  /** The initial steps that can be played despite the mistakes. */
+  /** The scene cut down to the first steps that can be played despite the mistakes, or null if there are none. */
   readonly intact: Scene | null;
 }
 
 const READINGS_MAX = 60;
 
-/** `refused` is the parser's result for this text. */
+/** Finds all the mistakes in a draft that the parser has rejected with `refused`. */
 export function examineDraft(
   saved: string,
   refused: YamlRead<object> & { ok: false },
@@ -33,7 +33,7 @@ export function examineDraft(
   const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat;
   if (refused.mistake === undefined || !isLesson) return { mistakes: [first], intact: null };
   const asTyped = examine(text);
-  // The parser straightens the quotes in a line that it rejects, so those are not mistakes.
+  // Straighten curly quotes in the failing lines and retry, as the real parser does, so that they are not reported.
   const straight = text
     .split('\n')
     .map((typed, i) => (hasLine(asTyped.mistakes, i + 1) ? straightened(typed) : typed))
@@ -55,7 +55,7 @@ const withReason = ({ line, message }: YamlLineProblem) => ({
 });
 
 function examine(draft: string): DraftReport {
-  // Each repair parses the text many times while the editor waits, so a long text gets fewer.
+  // Allow fewer repairs for a long draft, because each one re-parses the text many times and blocks the editor.
   const { text, mistakes: syntax } = repairSyntax(draft, SCENE_LENGTH_MAX / draft.length);
   const { document, lines } = parseScene(text ?? '');
   if (!isMap(document.contents) || aliasIn(document) !== null)
@@ -71,7 +71,7 @@ function examine(draft: string): DraftReport {
   for (const typo of scene === null ? [] : typosOf(scene)) fields.report(typo);
   for (const { offset, message, words } of fields.found) {
     const place = lines.linePos(offset);
-    // The remainder of a line that YAML misread is rejected for reasons that its author would not recognize.
+    // Skip lines that already have a syntax error, because their follow-on errors would only confuse the author.
     if (hasLine(misread, place.line)) continue;
     mistakes.push({ line: place.line, message, reason: placedWords(place, words) });
   }

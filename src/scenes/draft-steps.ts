@@ -15,7 +15,7 @@ export interface TextEdit {
   readonly insert: string;
 }
 
-/** The parser tolerates unusual spaces and a Markdown fence. Here they are blanked out, so that no offset changes. */
+/** Returns the YAML nodes of the steps. Unusual spaces and Markdown fences are blanked out, so offsets are preserved. */
 function stepsIn(text: string): ParsedNode[] {
   const plain = text
     .replace(/\s/g, (space) => withPlainSpaces(space) || space)
@@ -26,20 +26,20 @@ function stepsIn(text: string): ParsedNode[] {
 
 const lineStart = (text: string, offset: number): number => text.lastIndexOf('\n', offset - 1) + 1;
 
-/** Counts the steps that begin at or before the cursor. A step's indentation and hyphen belong to it. */
+/** Returns the 1-based number of the step at the cursor, counting its leading indentation and hyphen as part of it. */
 export function stepAt(text: string, cursor: number): number {
   const skipped = text.slice(cursor).search(/[^ -]|$/);
   return stepsIn(text).filter(({ range }) => range[0] <= cursor + skipped).length;
 }
 
-/** `edits` must be in the order of their offsets. */
+/** Applies the edits to the text. `edits` must be sorted by offset. */
 export const withEdits = (text: string, edits: readonly TextEdit[]): string =>
   edits.reduceRight(
     (now, { from, to, insert }) => now.slice(0, from) + insert + now.slice(to),
     text,
   );
 
-/** Returns the edits that give the step at `index` these fields, or null if the result could not be read. */
+/** Returns the edits that add these fields to the step at `index`, or null if the result would not parse. */
 export function addToStep(
   text: string,
   index: number,
@@ -65,12 +65,12 @@ function addField(text: string, step: YAMLMap.Parsed, name: string, value: unkno
   const isFlow = step.flow === true;
   const margin = text.slice(lineStart(text, start), start);
   const newLine = (text.includes('\r\n') ? '\r\n' : '\n') + ' '.repeat(margin.length);
-  // The hyphen of a step is one level deep, unless the author does not indent lists.
+  // Infer the indentation width from the step's hyphen, using 2 if the author does not indent lists.
   const indent = Math.max(2, margin.indexOf('-'));
   const block = writeFields('script', { [name]: value }, { indent, isFlow }).slice(0, -1);
   const written = isFlow ? block.slice('{ '.length, -' }'.length) : block.replaceAll('\n', newLine);
 
-  // An existing field is replaced. A lesson that was printed as JSON has every field, with null for the unset ones.
+  // Replace the field if it already exists, as it always does in a lesson exported as JSON, where unset fields are null.
   const old = step.items.find((field) => nameOf(field) === name);
   if (old !== undefined) {
     const to = text.slice(0, endOf(old)).trimEnd().length;
@@ -80,7 +80,7 @@ function addField(text: string, step: YAMLMap.Parsed, name: string, value: unkno
   const earlier = ORDER.slice(0, ORDER.indexOf(name));
   const end = Math.max(...step.items.filter((field) => earlier.includes(nameOf(field))).map(endOf));
   if (isFlow) return { from: end, to: end, insert: `, ${written}` };
-  // A block's range includes its last line break, and a comment after a value must stay on that value's line.
+  // Insert at the end of the previous field's last line, so that a trailing comment stays with its value.
   const last = text.slice(0, end).trimEnd().length;
   const at = last + text.slice(last).search(/[\r\n]|$/);
   return { from: at, to: at, insert: newLine + written };

@@ -8,9 +8,9 @@ import { refuseSyntax, type YamlLineProblem } from './yaml-text.ts';
 
 interface Repair {
   readonly of: (line: string) => string;
-  /** Without this, the parser's own error names the mistake and its line. */
+  /** The message for this mistake. If it is omitted, the parser's own error and line number are used. */
   readonly says?: () => string;
-  /** Whether the repair of the line `first` continues into a later line. */
+  /** Returns whether a repair that starts at the line `first` should also be applied to the line `later`. */
   readonly extends?: (later: string, first: string) => boolean;
 }
 
@@ -22,7 +22,7 @@ const quoted = (line: string): string =>
 
 const indentOf = (line: string): number => line.search(/\S|$/);
 
-/** Any line but a field or an item would only become part of the text above it. */
+/** Re-indents a field or list item. Other lines are left alone, because YAML would join them to the text above. */
 const shifted = (by: number): Repair => ({
   of: (line) =>
     line.replace(/^ *(?=- |\$?\w+:(?: |$))/, ({ length }) => ' '.repeat(Math.max(0, length + by))),
@@ -90,7 +90,7 @@ function withRepair(lines: readonly string[], line: number, repair: Repair): str
 
 const reachOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
 
-/** The parser may fail one line before or after the mistake. The best repair is the one that lets it get furthest. */
+/** Finds the repair that lets the parser get furthest. Also tries adjacent lines, since the error may be off by one. */
 function bestRepair(lines: readonly string[], error: YamlLineProblem) {
   let best = null;
   let furthest = error.line;
@@ -102,7 +102,7 @@ function bestRepair(lines: readonly string[], error: YamlLineProblem) {
       const repaired = withRepair(lines, line, repair);
       const reach = reachOf(repaired);
       if (reach <= furthest) continue;
-      // A guess that only moves the error to the next line is wrong, unless that line lacks its quotes.
+      // Reject a repair that only moves the error to the next line, unless that line just needs quotes.
       const isNext = says !== undefined && reach <= Math.max(line, error.line) + 1;
       if (isNext && reachOf(withRepair(repaired, reach, { of: quoted })) <= reach + 1) continue;
       furthest = reach;
@@ -112,7 +112,7 @@ function bestRepair(lines: readonly string[], error: YamlLineProblem) {
   return best;
 }
 
-/** `text` is the repaired draft, or null if it still has an error after `most` repairs. */
+/** Returns the syntax mistakes and the repaired `text`, which is null if errors remain after `most` repairs. */
 export function repairSyntax(
   draft: string,
   most: number,
@@ -121,7 +121,7 @@ export function repairSyntax(
   let lines = draft.split('\n');
   for (let error = firstError(lines); error !== undefined; error = firstError(lines)) {
     const repair = mistakes.length < most ? bestRepair(lines, error) : null;
-    // An error that cannot be repaired may have been caused by an earlier repair.
+    // Report an unrepairable error only if it is the first, because an earlier repair may have caused it.
     if (repair === null) return { text: null, mistakes: mistakes.length > 0 ? mistakes : [error] };
     mistakes.push(repair.mistake);
     lines = repair.repaired;

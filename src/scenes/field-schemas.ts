@@ -34,7 +34,7 @@ export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
 const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
 export const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));
-/** A list of lines, or a single line. */
+/** A schema for a list of console lines that also accepts a single line. */
 export const lines = v.optional(
   v.pipe(
     v.union(
@@ -69,7 +69,7 @@ const hasLanguage = (input: unknown): boolean =>
   input !== null &&
   Object.keys(input).some((code) => LANGUAGE.test(code));
 
-/** Allows a text in several languages, `{ en: …, zh: … }`, wherever `one` is allowed. */
+/** Extends the string schema `one` to also accept translations, as in `{ en: …, zh: … }`. */
 export const inLanguages = (one: v.GenericSchema<string>) =>
   v.union(
     [
@@ -90,7 +90,7 @@ export const inLanguages = (one: v.GenericSchema<string>) =>
 
 export const words = (longest: number) => inLanguages(text(longest));
 
-/** Returns the specific problem with an input that was meant as a simple string. */
+/** If the input is a plain string, returns the string schema's specific error instead of the union's generic one. */
 function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
   return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
 }
@@ -99,7 +99,7 @@ export const bindings = v.record(bound, line, () =>
   t("must have names and values, such as '{ $term: … }'"),
 );
 
-/** These fields of a step act on the cluster, or ask about it. */
+/** The fields of a step that run commands on the cluster or query its state. */
 export const ACTING_FIELDS = {
   do: lines,
   until: v.optional(

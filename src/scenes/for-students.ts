@@ -1,4 +1,5 @@
-// Makes the students' copy of a scene by stripping its solutions. The copy runs and is graded like the teacher's.
+// Makes the student copy of a scene (a lesson or challenge) by removing its solutions. The copy runs and is graded
+// exactly like the teacher's.
 
 import { t } from '../language/translate.ts';
 import { WITHHELD, WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';

@@ -3,7 +3,7 @@ import type { LocalizedText } from '../language/authored.ts';
 import { checkScene } from './check-scene.ts';
 import { readScene } from './scene-reader.ts';
 
-/** The right option comes first here, and changes its place from one question to the next. */
+/** A question's options, with the correct one first. Its position is then varied from one question to the next. */
 type Question = readonly (LocalizedText | [text: LocalizedText, note: LocalizedText])[];
 
 function stepOf(question: Question, index: number): object {

@@ -17,7 +17,7 @@ interface ShownOption {
 
 type Options = readonly ShownOption[];
 
-/** Returns the options among which a guesser is undecided: all of them if there is no clue. */
+/** Returns the options that a guessing student would choose among, which is all of them if there is no clue. */
 export type GuessingStrategy = (options: Options) => Options;
 
 type Measure = (option: ShownOption) => number;
@@ -36,7 +36,7 @@ export const byPlace =
       options,
     );
 
-/** Picks the options that have a trait, unless most do. */
+/** A strategy that picks the options with a given trait, as long as at most half of the options have it. */
 export const oddOneOut =
   (has: (option: ShownOption) => boolean): GuessingStrategy =>
   (options) => {
@@ -46,7 +46,7 @@ export const oddOneOut =
 
 export const BY_NOTE = [oddOneOut(({ note }) => note !== ''), oddOneOut(({ note }) => note === '')];
 
-/** An East Asian character is as wide as two letters, and so is a typical bound value. */
+/** Estimates a text's display width, counting each East Asian character and each `{{…}}` placeholder as two letters. */
 const widthOf = (text: string): number =>
   text.replaceAll(/\{\{.*?\}\}|[\u2E80-\uD7A3\uFF01-\uFF60]/g, '..').length;
 
@@ -66,7 +66,7 @@ interface Gap {
 }
 
 const ANY: Gap = { letters: 1, factor: 1 };
-/** “Yes” and “No”, or “One” and “Three”, look equally long. */
+/** The smallest difference in length that students notice. “Yes” and “No”, or “One” and “Three”, look alike. */
 export const VISIBLE: Gap = { letters: 4, factor: 1.1 };
 const GLARING: Gap = { letters: 15, factor: 1.5 };
 
@@ -96,10 +96,10 @@ const hitsOf = (
   questions: readonly GuessableQuestion[],
 ): GuessableQuestion[] => questions.filter(({ options }) => chanceOf(strategy, options) === 1);
 
-/** The success rate that is tolerated. With three two-option questions, some position always scores this well. */
+/** The highest success rate allowed for a guessing strategy. With three two-option questions, 2 of 3 is unavoidable. */
 const FAIR_SHARE = 2 / 3;
 
-/** If a strategy wins too often, returns the question at which its wins become a pattern. */
+/** If a guessing strategy succeeds too often, returns the second question that it gets right, as the place to warn. */
 function patternOf(
   strategy: GuessingStrategy,
   questions: readonly GuessableQuestion[],
@@ -120,7 +120,7 @@ const placeProblems = (questions: readonly GuessableQuestion[]): FieldProblem[] 
     })),
   ).slice(0, 1);
 
-/** A wrong option that stands out is a clue too, so this check does not need the answer. */
+/** Checks whether only some options have a note. This is a clue whether or not the odd one out is correct. */
 const hasOddNote = ({ options }: GuessableQuestion): boolean =>
   BY_NOTE.some((strategy) => strategy(options).length < options.length);
 
@@ -156,7 +156,7 @@ function lengthProblems(extreme: Extreme, questions: readonly GuessableQuestion[
     }));
 }
 
-/** Uneven notes have their own warning, so they do not count as length too. */
+/** Removes uneven notes before comparing lengths, because they already get a warning of their own. */
 const withoutOddNotes = (question: GuessableQuestion): GuessableQuestion =>
   hasOddNote(question)
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }
@@ -189,8 +189,8 @@ function problemsIn(
 }
 
 /**
- * A literal option id is known immediately; any other answer is known once its step is in `played`. A warning names its
- * language unless it applies to all of them.
+ * Returns warnings about guessable questions. Answers that are expressions are taken from the steps in `played`. A
+ * warning names its language unless it applies to all of them.
  */
 export function guessingProblems(scene: Scene, played: readonly SceneStepResult[]): FieldProblem[] {
   const options = scene.script.flatMap(({ ask }) => ask?.options ?? []);

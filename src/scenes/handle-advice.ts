@@ -1,12 +1,12 @@
-// Warns about handles (draggable parameters) that work but that their figure would misplace or omit. These are not
-// errors, because saved lessons must still open.
+// Warns lesson authors about handles (controls that a student drags in a diagram) that the diagram would misplace or not
+// draw. These are warnings rather than errors, because saved lessons must still open.
 
 import { t } from '../language/translate.ts';
 import { FIGURES } from '../projections/pictures/figures/all.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
 import type { TryHandle, StepTry } from './scene-format.ts';
 
-/** `nodes` includes nodes that join only after a handle is moved. */
+/** Returns a warning about the handle, or null. `nodes` also includes nodes that join only after a handle is moved. */
 export function handleAdvice(
   handle: TryHandle,
   tried: StepTry,
@@ -15,7 +15,7 @@ export function handleAdvice(
 ): string | null {
   const { name, on = '', values } = handle;
   const [place = '', node = ''] = on.split(':');
-  // A split is at a key, which may look like a node's name.
+  // Skip `split:` handles, whose target is a key that may happen to look like a node's name.
   if (place !== 'split' && /^(?:s|c|pd)\d+$/.test(node) && !nodes.has(node))
     return t('The handle {name} is on `{on}`, but this cluster has no node {node}.', {
       name,

@@ -43,7 +43,7 @@ export interface HandoutQuestion {
   readonly schedule: StepSchedule | undefined;
   /** The trace at that moment, if the picture is `trace`. */
   readonly trace: Trace | null;
-  /** The sections shown at that moment, if the picture is `inside`. */
+  /** The store internals shown when the question is asked, if the lesson uses the `inside` view. */
   readonly inside: readonly InsideSection[] | null;
 }
 
@@ -59,7 +59,7 @@ async function insideAt(lab: LabCore, highlight: readonly string[]): Promise<Ins
   return insideSections(insideOf(lab.world, await lookInside(lab, replica)));
 }
 
-/** Replays the lesson for each question, because a world is mutated as time passes. */
+/** Builds a lesson's handout. The lesson is replayed for each question, because `World` is mutable and cannot be reused. */
 export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: Handout }>> {
   const { steps } = await playScene(scene);
   const questions: HandoutQuestion[] = [];
@@ -68,7 +68,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      // A printed page has no button, and the step's text may not mention the action.
+      // Include the button's label, because a printed page has no button and the step's text may not mention the action.
       const label = scene.script[i]?.action?.label;
       const actionText =
         label && withPeriod(sceneTextRenderer(scene, (steps[i - 1] as StepDone).bound)(label));

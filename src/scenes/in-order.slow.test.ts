@@ -1,4 +1,4 @@
-// Tests what the lines of an `in-order` script wait for, and which other scripts are advised to use it.
+// Tests what each line of an `in-order` script waits for, and when Loom suggests that option for other scripts.
 import { expect, test } from 'vitest';
 import { recordingOfScript } from './script-recording.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';

@@ -2,6 +2,6 @@
 
 import { hexOf } from '../base/bytes.ts';
 
-/** Questions and buttons appear before their step binds anything, so one bracket is written as a hex escape instead. */
+/** Hex-escapes one bracket of each `{{`, `}}` or `](`. Bindings cannot be used, as questions and buttons appear before them. */
 export const literalText = (text: string): string =>
   text.replace(/\{(?=\{)|\}(?=\})|\](?=\()/g, (bracket) => `\\x${hexOf(bracket)}`);

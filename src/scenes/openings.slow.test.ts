@@ -1,4 +1,5 @@
-// Tests that each opening causes its harm and its closing does not, with the same clicks and any seed.
+// Tests that each chapter's naive design (its opening) fails and TiKV (its closing) does not, with the same clicks and
+// any seed.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -13,7 +14,7 @@ import { OPENINGS } from '../lessons/openings/all.ts';
 
 const sceneNamed = (id: string): Scene => sceneOf(OPENINGS.find((scene) => scene.id === id));
 
-/** The other openings violate no invariant, so only a measurement shows their harm. */
+/** The invariant that each of these openings violates. The others violate none, so their failure shows only in measurements. */
 const FAILING_CHECKS: Readonly<Record<string, string>> = {
   'log-opening': 'leader-completeness',
   'majorities-opening': 'state-machine-safety',
@@ -28,7 +29,10 @@ async function judged(scene: Scene) {
   return { ...played, failing };
 }
 
-/** The other chapters close with schedules, which lessons/openings/schedules.slow.test.ts runs. */
+/**
+ * The chapters whose closing repeats the opening's steps. The others close with schedules, which
+ * lessons/openings/schedules.slow.test.ts runs.
+ */
 const PAIRED = CHAPTERS.map(({ id }) => id).filter(
   (id) => sceneNamed(`${id}-closing`).script[0]?.schedule === undefined,
 );

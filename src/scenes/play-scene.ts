@@ -15,7 +15,7 @@ import {
 } from './scene-run.ts';
 
 export interface PlayedScene {
-  /** The referee of the scene's challenge, which begins where the last step ended. */
+  /** Scores the scene's challenge, starting from the end of the last step. Null if there is no challenge. */
   readonly referee: Referee | null;
   /** The steps that were played. Only the last one can have failed. */
   readonly steps: readonly SceneStepResult[];
@@ -28,11 +28,11 @@ export interface PlayedScene {
 export interface PlayOptions {
   /** Called when each step ends. */
   readonly onStep?: (step: SceneStepResult) => void;
-  /** Called with each record, right after the lab has taken it. */
+  /** Called with each journal record, right after it has been applied to `lab`. */
   readonly onRecord?: (lab: ClusterLab, record: JournalRecord) => void;
   /** The number of steps to play. Defaults to all of them. */
   readonly steps?: number;
-  /** Overrides the scene's edition, because a hand-in must replay the scene as it ran when the hand-in was made. */
+  /** Overrides the scene's engine version, so that a student's submission replays exactly as it originally ran. */
   readonly edition?: number;
   /** Pass these to get access to the disks, for example to copy them. */
   readonly hosts?: MemoryHosts;
@@ -77,7 +77,7 @@ export async function playScene(
   return { steps, hash: lab.hash(), lab, run, referee };
 }
 
-/** @throws if the step failed. */
+/** Returns the result of a successful step. @throws if the step failed. */
 export function mustBeDone(step: SceneStepResult): StepDone {
   if (!step.ok) throw new Error(failureWords(step));
   return step;

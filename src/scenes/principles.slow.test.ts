@@ -1,6 +1,6 @@
-// Lists every built-in principle with the decision that Show the rule opens for it. After `-u`, read the changed lines of
-// principles.txt, and make sure that the values fit the sentence above them.
-// For the stops of the course, the list also has What if's answer without the rule.
+// Snapshots each lesson's stated principles with the rule decision that “Show the rule” opens for them. After `-u`, check
+// that the values in the changed lines of principles.txt fit the sentence above them. For core lessons, it also records
+// the “What if” result with the rule off.
 
 import { expect, test } from 'vitest';
 import { mainText } from '../language/authored.ts';
@@ -36,7 +36,7 @@ async function linesAt(
   const done = [...steps, last].filter((step) => step.ok);
   const asked = { world: lab.world, records: recordsOf(records) };
   const decision = stepDecision(asked, link, done);
-  // Under a principle, the panel describes what the rule found, and gives the reason without restating the rule.
+  // When opened from a principle, the panel shows the rule's finding and a separate reason, so both texts must exist.
   const { rule, values } = decision;
   expect.soft(values === null || hasFinding(rule), `${rule} has a finding`).toBe(true);
   expect.soft(rule in REASONS, `${rule} has a separate reason`).toBe(true);

@@ -28,14 +28,14 @@ export interface PlacementTrial {
 export const TRIAL_REGIONS_MAX = 6;
 export const TRIAL_KEYS_MAX = 100;
 
-/** PD can split a Region only once its leader has reported to it. */
+/** Wait until the leader has sent PD a heartbeat, because PD cannot split the Region before that. */
 // Untranslated: this is an expression.
 const PD_IS_READY = 'now > 3000 && quiet()';
 const ALL_ENDED = 'ops().every(o => o.ended)';
 // Untranslated: this is an expression.
 const hasRegions = (count: number): string => `regions().length == ${count} && quiet()`;
 
-/** The result contains the trial's original keys, without the hash prefix. */
+/** Runs the comparison on a new in-memory cluster. The keys in the result have their hash prefix removed. */
 export async function runTrial(
   trial: PlacementTrial,
 ): Promise<Read<{ readonly placement: KeyPlacement }>> {
@@ -92,7 +92,7 @@ const splitAt = (keys: readonly Bytes[]): Command => ({
   request: { type: 'split-region', region: 1, policy: 'usekey', keys, space: 'raw' },
 });
 
-/** The part of a scan under one hash prefix. `0` is the byte after `/`, so it bounds an open-ended scan. */
+/** Returns the scan's range within one hash prefix. `0` is the byte after `/`, so it ends an unbounded scan. */
 const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
   from: `${hash}/${from}`,
   to: to === '' ? `${hash}0` : `${hash}/${to}`,
@@ -101,7 +101,7 @@ const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
 
 const stripHash = (keys: readonly Bytes[]): Bytes[] => keys.map((key) => key.slice('0/'.length));
 
-/** The client merges the parts of its scan, and keeps as many keys as were asked for. */
+/** Strips the hash prefixes, and merges the per-prefix scans into one sorted result up to the limit, as a client would. */
 const withoutHashes = (placed: KeyPlacement, scan: ScanRange | null): KeyPlacement => ({
   regions: placed.regions.map((region) => ({
     ...region,

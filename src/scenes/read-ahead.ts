@@ -1,15 +1,15 @@
-// Reads a scene's console line before the scene runs, with stand-ins for whatever only the run can tell.
+// Parses a console line of a scene (lesson or challenge) without running it, using placeholders for run-time values.
 
 import { readLine, type LineRead } from '../lab/console/console.ts';
 import type { ConsoleNames } from '../lab/syntax/line-args.ts';
 import type { NodeId } from '../tikv/ids.ts';
 
-/** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
+/** The Region ids to accept while parsing. Regions can be created at run time, and PD assigns ids above 1,000. */
 const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
 /** Sample values for an expression in a line. The real value is known only when the scene runs. */
 const STAND_INS = ['s1', 's1#1', 'c1', '1'];
 
-/** `onExpression` gets each expression in braces that the line contains. */
+/** Parses a line, trying each placeholder value in turn. Calls `onExpression` for each `{…}` expression in the line. */
 export function readAhead(
   text: string,
   nodes: readonly NodeId[],
@@ -20,9 +20,9 @@ export function readAhead(
       onExpression?.(expression);
       return { text: standIn };
     };
-    // The timestamps that PD will issue are not known until the scene is played.
+    // Accept any timestamp, because those that PD will issue are unknown until the scene is played.
     const timestamp = (position: number): number => position;
-    // The same goes for the nodes of a zone.
+    // Treat every zone that the line mentions as containing all nodes, since zone membership is known only at run time.
     const zones = () =>
       new Map([...text.matchAll(/zone=([^\s|,]+)/g)].map(([, zone = '']) => [zone, nodes]));
     return readLine(text, { nodes, regions: REGIONS, value, timestamp, zones });

@@ -1,4 +1,4 @@
-// Tests a scene with a question, and a challenge with its referee.
+// Tests a scene with a question, and a challenge with its referee, which decides whether an attempt succeeds.
 
 import { expect, test } from 'vitest';
 import type { Conductor } from '../sim/conductor.ts';

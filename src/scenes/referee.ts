@@ -80,7 +80,7 @@ export function refereeFunctions(
   };
 }
 
-/** Attaches a referee to a lab, which must not have received any record yet. Returns null if there is no challenge. */
+/** Attaches a referee (challenge scorer) to `lab`, or returns null if there is no challenge. Call it before the first record. */
 export function refereeIn(lab: ClusterLab, scene: Scene): Referee | null {
   const { challenge } = scene;
   if (challenge === null) return null;
@@ -103,8 +103,8 @@ export class Referee {
   #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
   /**
-   * The latest record that advanced the time or issued a command. If the challenge sets `moment.before`, the picture of
-   * the win shows the state just before this record, because a later state could include a half-finished change.
+   * The latest record that advanced the time or issued a command. If the challenge sets `moment.before`, the winning
+   * state is shown from just before this record, because a later state could include a half-finished change.
    */
   #opening: JournalRecord | null = null;
 
@@ -171,7 +171,7 @@ export class Referee {
     return holdAt(late, this.#never).includes(true) ? null : late;
   }
 
-  /** The journal position to show in the picture once the challenge is solved, or null while it is unsolved. */
+  /** The journal position to display once the challenge is solved, or null while it is unsolved. */
   get winningRecord(): number | null {
     return this.#attempt.solvedAt === null ? null : this.#winningRecord;
   }
@@ -260,7 +260,7 @@ export class Referee {
     this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
-  /** A condition that reads a step's binding does not parse here, so it never holds. `typosOf` reports it to the author. */
+  /** Parses a condition, treating an invalid one (such as one that uses a step's binding) as false. `typosOf` reports it. */
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
     return parsed.ok ? parsed.expression : this.#parse('false');

@@ -1,4 +1,4 @@
-// A question's `decidedBy`: how it is read and stored, and which decision it finds.
+// Tests a question's `decidedBy` field: how it is parsed and stored, and which rule decision it finds.
 
 import { expect, test } from 'vitest';
 import { queryOf } from '../lab/explain/why-context.ts';

@@ -12,14 +12,14 @@ interface Written {
   readonly answer: string | number | boolean;
 }
 
-/** An id such as `now` is not a string when evaluated, so it is safe to treat as an id. Only `null` keeps its meaning. */
+/** Checks whether `answer` is an option's id rather than an expression. An id always wins, except for the reserved `null`. */
 const isId = ({ options, answer }: Written): boolean =>
   answer !== WITHHELD && options.some(({ id }) => id === String(answer));
 
 export const answerExpression = (ask: Written): string =>
   isId(ask) ? `'${ask.answer}'` : String(ask.answer);
 
-/** An answer with no calls, quotes or bound names was meant as an id. Others are checked as expressions later. */
+/** Reports an `answer` that looks like an option id but matches none. Real expressions are validated later. */
 export function answerProblem(ask: Written): string | null {
   const { options, answer } = ask;
   if (isId(ask)) return null;

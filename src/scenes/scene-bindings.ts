@@ -1,5 +1,5 @@
-// Orders a step's bindings. They run in the written order, except that a binding runs after any unset names that it
-// reads. Links from earlier releases list them alphabetically, so the written order alone is not enough.
+// Sorts the variable bindings of a lesson step, so that each comes after any unset variable that it reads. The written
+// order is otherwise kept, but cannot be relied on, because links from earlier releases sort bindings alphabetically.
 
 import { readTokens } from '../base/expression-tokens.ts';
 import type { SceneStep } from './scene-format.ts';

@@ -1,4 +1,5 @@
-// A short description of each field of a scene, for the editor and the manual. A missing field is a compile error.
+// A short description of each field of a scene (lesson or challenge) file, for the editor and the manual. The types
+// ensure that every field has one.
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';

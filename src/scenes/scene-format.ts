@@ -80,7 +80,7 @@ export interface SceneSource {
   readonly title: LocalizedText;
   /** How long the scene takes if you read everything. */
   readonly minutes?: number;
-  /** The edition of the engine that the scene was written for. Read it with `editionOf`. */
+  /** The edition (engine version) that the scene was written for. Use `editionOf` to apply the default. */
   readonly edition?: number;
   readonly seed: number;
   readonly cluster: {
@@ -100,7 +100,7 @@ export interface SceneSource {
   readonly steer?: readonly Steer[];
   /** Hidden console lines that populate the cluster before the first step. They may wait, and `put` writes a sample key. */
   readonly setup?: readonly string[];
-  /** The picture to show. The default is the cluster's only Region, or the whole cluster once it has several. */
+  /** The view to show. Defaults to the cluster's only Region, or to the whole cluster once it has several. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];
@@ -135,8 +135,8 @@ export interface StepSource {
 }
 
 /**
- * With `turns`, the student chooses which transaction goes next, and with `crash`, which client crashes and when.
- * `orders` and `crashes` show every such run.
+ * The ways to show a schedule. In `turns` the student picks which transaction goes next, and in `crash` which client
+ * crashes and when. `orders` and `crashes` show all possible choices at once.
  */
 export const SCHEDULE_SHOWS = ['run', 'turns', 'orders', 'crash', 'crashes'] as const;
 
@@ -145,7 +145,7 @@ export interface StepSchedule {
   readonly text: string;
   readonly mode: Mode;
   readonly show: (typeof SCHEDULE_SHOWS)[number];
-  /** `orders` has a row for each of these modes too. */
+  /** Additional isolation modes to compare. The `orders` view shows one row for each. */
   readonly compare?: readonly Mode[];
 }
 
@@ -161,8 +161,8 @@ export interface StepAction {
 }
 
 /**
- * Lets the student experiment with controls, called handles, after the step has been played. The Next button discards
- * the experiment and continues the scene.
+ * An exercise after a step, in which the student experiments with controls called handles. The Next button discards the
+ * experiment and continues the lesson.
  */
 export interface TrySource {
   /** The task for the student. It should name the handle and ask a question. */
@@ -304,7 +304,7 @@ type Complete<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>>
   readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null;
 };
 
-/** A validated scene with its defaults filled in, ready to be played. Use `sceneText` to display one of its texts. */
+/** A validated scene (lesson or challenge) with its defaults filled in. Use `sceneText` to display one of its texts. */
 export interface Scene
   extends
     Omit<
@@ -363,17 +363,17 @@ export interface Challenge
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 
-/** Declares a built-in scene, without validating it. Tests check these against every change, so they use the newest edition. */
+/** Declares a built-in scene without validating it. It uses the newest engine version, since tests replay it on every change. */
 export const defineScene = (scene: Omit<SceneSource, 'format' | 'edition'>): SceneSource => ({
   format: SCENE_FORMAT,
   ...scene,
   edition: NEWEST_EDITION,
 });
 
-/** The last edition before scenes could name one. It must never change, or stored scenes would play differently. */
+/** The engine version for scenes that do not specify one. Never change it, or stored scenes would play differently. */
 export const DEFAULT_SCENE_EDITION = 5;
 
-/** A scene's sentences and answers describe one run, so a correction to the engine must not change that run. */
+/** Returns the engine version that the scene is pinned to, so that engine fixes cannot invalidate its texts and answers. */
 export const editionOf = ({ edition }: Scene): number => edition ?? DEFAULT_SCENE_EDITION;
 
 /** The number of commands that the scene itself issues. In a challenge, all later commands are the student's. */

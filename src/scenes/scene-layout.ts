@@ -1,4 +1,4 @@
-// Lays out a scene, or a part of one, as a teacher would write it in YAML: no defaults, the fields in the manual's
+// Formats a scene (a lesson or challenge) as YAML the way a teacher would write it: no defaults, fields in the manual's
 // order, short lists on one line, and a blank line between steps. The YAML library decides what needs quotes.
 
 import { Document, isCollection, isMap, isScalar, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
@@ -23,7 +23,7 @@ export function writeFields(parent: string, fields: object, layout: YamlLayout =
   return print(map, layout.indent);
 }
 
-/** Never wraps long texts, because the editor wraps lines itself. */
+/** Serializes a YAML node without wrapping long lines, because the editor does its own wrapping. */
 const print = (node: Node, indent = 2): string =>
   new Document(node).toString({ indent, lineWidth: 0, doubleQuotedMinMultiLineLength: Infinity });
 
@@ -37,7 +37,7 @@ export function withoutDefaults(value: unknown): unknown {
   return Object.fromEntries(fields.filter(([name, field]) => !isDefault(name, field)));
 }
 
-/** An empty `show` is not a default: it hides the parts that the lesson shows. */
+/** Checks whether a field can be omitted. An empty `show` must be kept, because it overrides the lesson's own `show`. */
 const isDefault = (name: string, field: unknown): boolean =>
   field === null ||
   (name === 'within' && field === '30s') ||
@@ -68,7 +68,7 @@ function mapOf(parent: string, fields: object): YAMLMap {
   return map;
 }
 
-/** The library pads both kinds of brackets or neither, but people write `{ a: 1 }` and `[a, b]`. */
+/** Prints lists as `[a, b]` while maps keep `{ a: 1 }`. The YAML library can only pad both kinds or neither. */
 class UnpaddedList extends YAMLSeq<Node> {
   override toString(...[context, ...rest]: Parameters<YAMLSeq['toString']>): string {
     const isUnpadded = context !== undefined && this.items.every(isScalar);
@@ -83,17 +83,20 @@ function listOf(field: string, values: readonly unknown[]): YAMLSeq {
   const list = new UnpaddedList();
   list.items = values.map((value) => nodeOf(field, value));
   if (field === 'script') for (const step of list.items.slice(1)) step.spaceBefore = true;
-  // Items such as options are easier to compare if they all have the same layout.
+  // If any map in the list needs block style, use it for all of them, so that they are easier to compare.
   const maps = list.items.filter(isMap);
   if (maps.some(({ flow }) => flow !== true)) for (const map of maps) map.flow = false;
-  // Between brackets, two hints would look like one sentence with a comma.
+  // Always put hints on separate lines, because `[a, b]` would read as one sentence with a comma.
   list.flow = field !== 'hints' && fitsOnOneLine(list, list.items);
   return list;
 }
 
 const LONGEST_INLINE = 60;
 
-/** Commas and brackets would need quotes on one line, and conditions are easier to read on lines of their own. */
+/**
+ * Checks whether a collection is short and simple enough to inline. Commas and brackets would need quotes there, and
+ * conditions read better on their own lines.
+ */
 const fitsOnOneLine = (collection: Node, values: readonly (Node | null)[]): boolean =>
   values.every((node) => !isCollection(node) && !/[,()[\]{}]/.test(String(node?.value))) &&
   print(collection).length <= LONGEST_INLINE;

@@ -11,7 +11,7 @@ import { forClass, packScene, unpackScene } from './for-students.ts';
 import { readScene, writeScene } from './scene-reader.ts';
 
 const PREFIX = '#s=';
-/** Many programs truncate longer links. */
+/** The maximum length of a link to a scene, because many programs truncate longer URLs. */
 export const SCENE_LINK_LENGTH_MAX = 16_000;
 
 /** Returns the URL fragment, without a length limit. Links go to students, so a challenge's solutions are removed. */
@@ -32,7 +32,7 @@ export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }
 
 export const isSceneLink = (fragment: string): boolean => fragment.startsWith(PREFIX);
 
-/** Never throws for bad input. */
+/** Decodes a scene from a URL fragment. Returns an error result for bad input instead of throwing. */
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
   const body = readBody(fragment.slice(PREFIX.length).trim(), 'lesson');
   if (!body.ok) return body;
@@ -42,7 +42,7 @@ export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }>
 
 const CARRIED = '&s=';
 
-/** Returns a suffix for a run's link that embeds its challenge, for recipients who lack it. Empty if it would be too long. */
+/** Returns a suffix that embeds a challenge in a link to a run, so that the recipient gets both. Empty if it is too long. */
 export function carryScene(scene: Scene): string {
   const made = writeSceneLink(scene);
   return made.ok ? made.fragment.replace(PREFIX, CARRIED) : '';

@@ -1,4 +1,4 @@
-// Determines which picture a lesson's step shows, and which parts and Region its figure draws.
+// Determines which view a lesson step shows and, if it is a figure (a teaching diagram), which parts and Region it draws.
 
 import type { FigureOptions } from '../projections/pictures/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
@@ -23,21 +23,21 @@ export function figureStepFor(scene: Scene, step: SceneStep | undefined): SceneS
   return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** Returns the cluster picture to show instead of a step's figure. Null selects the default, with logs and terms. */
+/** Returns the cluster view to show in place of a step's diagram. Null selects the default view, with logs and terms. */
 export function clusterFor(scene: Scene, step: SceneStep | undefined): Picture | null {
   const picture = pictureOf(scene, step);
   if (!replacesCluster(picture)) return picture;
   return figureOf(picture) === 'logs' ? null : 'regions';
 }
 
-/** A step with its own picture does not inherit the scene's `show` parts. */
+/** Returns the optional diagram parts to draw. A step with its own picture does not inherit the scene's `show` list. */
 export function shownParts(scene: Scene, step: SceneStep | undefined): readonly string[] {
   const picture = pictureOf(scene, step);
   const shown = step?.show ?? (picture === scene.picture ? scene.show : undefined) ?? [];
   return [...shown, ...(resolveView(picture).parts ?? [])];
 }
 
-/** A figure shows the first Region that the step highlights, or `region` if there is none. */
+/** Builds the options for drawing a diagram. It shows the first highlighted Region, or `region` if there is none. */
 export function figureRequestOf(
   show: readonly string[],
   highlight: readonly string[],

@@ -472,7 +472,7 @@ export function adviceFor(field: string): string | null {
     : null;
 }
 
-/** Like `readScene`, but a refusal is a sentence. */
+/** Like `readScene`, but returns the error as a readable sentence. */
 export function readSceneData(data: unknown): Read<{ readonly scene: Scene }> {
   const read = readScene(data);
   return read.ok ? read : refuse(problemWords(read.problem, data));

@@ -18,7 +18,7 @@ const FORMS: Readonly<
   link: { form: /^[a-z]+\d*-[a-z]+\d*$/, examples: ['link:s1-s2'] },
   entry: { form: /^(s\d+\/)?\d+$/, examples: ['entry:7', 'entry:s1/7'] },
   message: { form: /^[a-z][a-z-]*$/, examples: ['message:vote'] },
-  // These become part of a CSS rule, so they must not have quotes or anything else that could end it.
+  // Keys end up in a CSS selector, so they must not contain quotes or other characters that could break out of it.
   key: { form: /^[\w./-]{1,60}$/, examples: ['key:ann'] },
   lock: { form: /^[\w./-]{1,60}$/, examples: ['lock:ann'] },
   term: { form: /^\d+$/, examples: ['term:7'] },
@@ -32,7 +32,7 @@ export const HIGHLIGHTS: readonly string[] = [
   ...Object.values(FORMS).flatMap(({ examples }) => examples),
 ];
 
-/** Returns why the reference is invalid, or null. One that contains a bound name can be checked only by playing the scene. */
+/** Returns why a highlight reference is invalid, or null. References with placeholders can only be checked at run time. */
 export function refProblem(ref: string, nodes: readonly string[]): string | null {
   if (/^pd\d?$/.test(ref)) return null;
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);

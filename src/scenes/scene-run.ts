@@ -1,6 +1,6 @@
-// Plays a scene step by step. Each step runs its `setup`, `do`, `until`, `bind` and `expect` fields, and returns its highlights
-// and texts. The player depends only on the small `SceneLab` interface, so the command line, the tests and the page all
-// get the same journal. A failure is returned, not thrown, and names the step and what went wrong.
+// Plays a scene (a lesson or challenge) step by step. Each step runs its `setup`, `do`, `until`, `bind` and `expect`
+// fields, and returns its highlights and texts. It depends only on the small `SceneLab` interface, so the command line,
+// the tests and the page all get the same journal. Failures are returned rather than thrown.
 
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
@@ -63,7 +63,7 @@ export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig =>
   ...(cluster.accounts.length === 0 ? {} : { accounts: cluster.accounts.map(bytesOf) }),
 });
 
-/** Returns the condition that a scene waits for before it applies `steer`: the first Region has all its replicas. */
+/** Returns the condition that a scene waits for before it starts: the first Region has all its replicas. */
 function readyCondition({ cluster }: Scene): string {
   const most = cluster.config['replication.max-replicas'];
   const replicas = Math.min(cluster.stores, typeof most === 'number' ? most : cluster.stores);
@@ -107,7 +107,7 @@ export class SceneRun {
     return this.#setUp(null, this.scene.setup);
   }
 
-  /** `id` is the step's, or null for the scene's own setup. */
+  /** Runs hidden setup lines. `id` is the id of their step, or null for the scene's own setup. */
   async #setUp(id: string | null, lines: readonly string[] = []): Promise<StepFailed | null> {
     for (const [i, line] of lines.entries()) {
       const answer = await this.#lab.runSetup(line, id === null);

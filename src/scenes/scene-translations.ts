@@ -1,5 +1,5 @@
-// Checks a scene's placeholders and marks in each of its languages. `readScene` checks only the main language, so that a
-// mistake in a translation does not keep a lesson from opening.
+// Validates the placeholders and highlight links in each translation of a scene (a lesson or challenge). `readScene`
+// checks only the main language, so that a bad translation cannot prevent a lesson from opening.
 
 import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import { inLanguage, languagesOf } from '../language/authored.ts';

@@ -1,4 +1,4 @@
-// Tests how a custom lesson's “Try it” is parsed, refused, played and checked.
+// Tests how a custom lesson's “Try it” is parsed, validated, played and checked.
 
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';

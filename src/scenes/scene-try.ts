@@ -1,6 +1,6 @@
-// Plays a step's `try` exercise: the scene up to the fork point, then the console lines for the student's handle moves.
-// The same moves produce the same journal in any lab, so a figure can update from one thread while the lesson's lab
-// catches up.
+// Plays a step's `try` exercise, in which the student moves controls called handles. The lesson runs up to a fork point,
+// followed by the console lines for each move. This is deterministic, so one thread can update the diagram while the
+// lesson's own cluster catches up.
 
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
@@ -19,13 +19,13 @@ export interface HandleMove {
 export const tryOf = (scene: Scene, step: number): StepTry =>
   must(scene.script[step]?.try, 'a try');
 
-/** Returns the number of steps that are played before this step's try. `step` is a zero-based index. */
+/** Returns how many steps are played before the `try` exercise of step `step` (zero-based) branches off. */
 export function forkOf(scene: Scene, step: number): number {
   const { from } = tryOf(scene, step);
   return from === undefined ? step + 1 : scene.script.findIndex(({ id }) => id === from);
 }
 
-/** A try that continues from its step appends each move. One that replays keeps only handles not at their start values. */
+/** Adds a handle move. If the exercise rewinds (`from`), keeps only each handle's latest value, and drops start values. */
 export function withMove(
   tried: StepTry,
   moves: readonly HandleMove[],
@@ -38,7 +38,7 @@ export function withMove(
   });
 }
 
-/** Runs the lines for these moves in a lab that is at the fork point. Returns why a line was refused, or null. */
+/** Runs the console lines for these moves, starting at the fork point. Returns why a line was rejected, or null. */
 export async function playMoves(
   lab: SceneLab,
   tried: StepTry,
@@ -65,7 +65,7 @@ export async function playMoves(
         await set(name, found.value);
       }
       const answer = await lab.run(plainText(line, values));
-      // A timeout is a valid outcome: the student prevented the awaited event.
+      // A wait that times out is not an error: the student's move prevented the event from happening.
       if (!answer.ok && answer.kind !== 'timed-out') return answer.reason;
     }
   }
@@ -75,13 +75,13 @@ export async function playMoves(
 export interface TryResult {
   readonly run: FigureRun;
   readonly hash: string;
-  /** The reason that the cluster refused a line, which ends the run. */
+  /** Why the cluster rejected a console line and ended the run, or null if it did not. */
   readonly refused: string | null;
-  /** Whether the try's goal holds at the end of the run. */
+  /** Whether the exercise's goal holds at the end of the run. */
   readonly meetsGoal: boolean;
 }
 
-/** Prepends the records from before the fork to a try's run. */
+/** Prepends the journal records from before the fork point to the result of a `try` exercise. */
 export const withRecordsBefore = (
   before: readonly JournalRecord[],
   tried: TryResult,

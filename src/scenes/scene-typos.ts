@@ -83,7 +83,7 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** `readScene` has already rejected invalid expressions, so a text that does not parse here is a duration or empty. */
+  /** Checks a condition for unknown fields. Text that does not parse is a duration or empty, since `readScene` passed it. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#known.names, ...Object.fromEntries(own) };
@@ -100,7 +100,7 @@ function conditionsIn(line: string): string[] {
     const { tokens } = readWords(withBraces(line).text);
     return tokens.filter(({ type }) => type === 'braces').map(({ text }) => text);
   } catch {
-    // The console can parse such a line only after normalizing its quotes.
+    // Skip a line that cannot be tokenized as written, which happens if it uses curly quotes.
     return [];
   }
 }

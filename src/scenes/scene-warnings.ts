@@ -18,13 +18,13 @@ export interface SceneFinding {
   readonly path?: FieldPath;
 }
 
-/** `world` is the state at the end of the scene. Anything that may be intentional is only a note, not an error. */
+/** Returns the warnings for a scene that ended in `world`. Anything that may be intentional is a note, not an error. */
 export const warningsOf = (scene: Scene, world: World): SceneFinding[] => [
   ...waitsOnBegin(scene, world).map((says) => ({ ok: true, says })),
   ...rawReads(world).map((says) => ({ ok: false, says })),
 ];
 
-/** `begin` also has an operation number and ends immediately, so waiting for it is probably a miscount. */
+/** Warns about steps that wait for a `begin` operation. It ends immediately, so the author probably miscounted. */
 function waitsOnBegin({ script }: Scene, world: World): string[] {
   const waits = script.flatMap(({ until }) => [...(until ?? '').matchAll(/\bop\((\d+)\)\.ended/g)]);
   const numbers = new Set(waits.map(([, number]) => Number(number)));
@@ -38,7 +38,7 @@ function waitsOnBegin({ script }: Scene, world: World): string[] {
     );
 }
 
-/** Outside a transaction `get` asks for a raw key, which has no locks. */
+/** Warns about raw requests for a transactional key. Outside a transaction, `get` reads a separate raw key. */
 function rawReads(world: World): string[] {
   const versions = Object.values(world.transactions.versions).flat();
   return Object.values(world.clients)
@@ -46,7 +46,7 @@ function rawReads(world: World): string[] {
     .flatMap(({ client, request }) => {
       if (!isRaw(request) || !('key' in request)) return [];
       const { key } = request;
-      // A sample key was raw until `try` converted it.
+      // Skip sample keys, which really were raw until a `try` line converted them.
       if (world.samples.converted.includes(key)) return [];
       if (!versions.some((each) => each.key === key)) return [];
       return [

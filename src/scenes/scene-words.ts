@@ -10,7 +10,7 @@ import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
 import { WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
 
-/** Built-in scenes are translated by their ids. */
+/** The scene that a text belongs to. Its id is used to look up translations of built-in scenes. */
 type Owner = Pick<Scene, 'id'>;
 
 /** One of a scene's texts in the reader's language, with its placeholders and marks still in it. */
@@ -41,7 +41,7 @@ export type StepTexts = Pick<SceneStep, 'title' | 'say'>;
 
 const PLACEHOLDER = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
 
-/** The names that a text uses. */
+/** Returns the variable names in a text's `{{$name}}` placeholders. */
 export const boundNames = (text: string): string[] =>
   [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 
@@ -56,7 +56,7 @@ export function textProblem(text: string): string | null {
 /** The maximum length of one value in a sentence. */
 const LONGEST = 200;
 
-/** Only a known kind of highlight makes a mark, so that other brackets in a stored lesson stay text. */
+/** Matches a highlight link such as `[the entry](entry:7)`. Only known kinds match, so other brackets remain plain text. */
 const MARK =
   /\[([^[\]]+)\]\((pd\d?|(?:store|timer|log|client|region|link|entry|message|key|lock|txn|term|mark):[^()\s]+)\)/;
 
@@ -83,13 +83,13 @@ export const markedText = (text: string, bound: Readonly<Record<string, Value>>)
     ref: ref && plainText(ref, bound),
   }));
 
-/** Renders a text without its marks. */
+/** Renders a text as a plain string, filling in its placeholders and removing its highlight links. */
 export const renderSceneText = (text: string, bound: Readonly<Record<string, Value>>): string =>
   markedText(text, bound)
     .map((span) => span.text)
     .join('');
 
-/** Nodes and numbers are written as on the screen. */
+/** Fills in a text's placeholders, formatting node names and numbers as the UI does. */
 const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
   text.replace(PLACEHOLDER, (_, name: string) => {
     const words = formatValue(bound[name] ?? null);
@@ -114,5 +114,5 @@ function formatValue(value: Value): string {
   return t('an object');
 }
 
-/** Small numbers, such as ids, have no thousands separators. */
+/** Formats a number with thousands separators, unless it is below 10,000 and so may be an id. */
 const shortOf = (value: number): string => (Math.abs(value) < 10_000 ? `${value}` : commas(value));

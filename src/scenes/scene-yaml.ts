@@ -19,7 +19,7 @@ import {
   type YamlRead,
 } from './yaml-text.ts';
 
-/** Ten times the longest built-in scene. Some inputs are slow to parse, and parsing blocks the page. */
+/** The size limit for a scene file, ten times the longest built-in one. Parsing can be slow, and it blocks the page. */
 export const SCENE_LENGTH_MAX = 60_000;
 
 export type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
@@ -36,7 +36,7 @@ export function readSceneText(text: string): SceneTextRead {
   try {
     return readRepaired(normalizeLines(text), readDocument);
   } catch (error) {
-    // The parser overflowed the stack.
+    // A `RangeError` means that deep nesting overflowed the parser's stack.
     if (error instanceof RangeError) return refuse(tooDeepWords());
     throw error;
   }

@@ -50,7 +50,7 @@ export class ScriptChecker {
     return other;
   }
 
-  /** `more` holds extra functions that only some expressions may call. */
+  /** Returns an expression's parse error, or null. `more` holds extra functions that are allowed only here. */
   expression(text: string, more: Vocabulary['functions'] = {}): string | null {
     const { names, functions } = this.vocabulary;
     const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
@@ -64,7 +64,7 @@ export class ScriptChecker {
     return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
   }
 
-  /** `mayWait` allows lines that advance time, as in a solution; a step must use `until`. `mayTry` allows `try` lines. */
+  /** Returns a console line's error, or null. `mayWait` allows lines that advance time, and `mayTry` allows `try` lines. */
   line(text: string, mayWait = false, mayTry = false): string | null {
     let inside: string | null = null;
     const read = readAhead(text, this.nodes, (expression) => {

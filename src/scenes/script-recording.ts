@@ -10,7 +10,7 @@ import { t } from '../language/translate.ts';
 /** The limit on a script's virtual time. The page shows nothing while a script runs, so long ones belong in the CLI. */
 export const SCRIPT_TIME_MAX = 600_000_000;
 
-/** `notes` has a warning for each line that may not mean what it seems to. */
+/** Runs a script and returns its recording, with `notes` that warn about lines that may not do what the author meant. */
 export async function recordingOfScript(
   text: string,
 ): Promise<Read<{ readonly recording: string; readonly notes: readonly string[] }>> {

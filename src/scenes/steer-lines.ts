@@ -1,5 +1,5 @@
-// Turns a scene’s `steer` into console lines. This is a separate file so that a scene can be played without loading the
-// code that validates it.
+// Converts a scene's `steer` settings (fixed timeouts, latencies, held or dropped messages) into console lines. It is a
+// separate file so that a lesson can be played without loading the validation code.
 
 import type { Scene } from './scene-format.ts';
 

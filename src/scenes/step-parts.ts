@@ -8,7 +8,7 @@ import type { RunAnswer, UnmetKind, UntilAnswer } from '../lab/verbs/answers.ts'
 import { t } from '../language/translate.ts';
 import type { Micros } from '../tikv/ids.ts';
 
-/** The lab operations that a scene needs. */
+/** The cluster operations needed to play a scene (a lesson or challenge). */
 export interface SceneLab {
   run(line: string): MaybePromise<RunAnswer>;
   runSetup(line: string, isOpening: boolean): MaybePromise<RunAnswer>;
@@ -17,7 +17,7 @@ export interface SceneLab {
   pass(micros: Micros): MaybePromise<void>;
   evaluate(expression: string): MaybePromise<Evaluation>;
   bind(name: string, value: Value): MaybePromise<void>;
-  /** Milliseconds of virtual time. */
+  /** Returns the current virtual time in milliseconds. */
   now(): MaybePromise<number>;
 }
 
@@ -39,7 +39,7 @@ export const lineProblem = (
   { reason, from }: RunAnswer & { ok: false },
 ): StepProblem => ({ place, text, reason: atCharacter(reason, from), values: [] });
 
-/** `until` is a duration or a condition. */
+/** Waits for `until`, which is a duration or a condition. Returns a problem if the condition is not met in time. */
 export async function waitFor(
   lab: SceneLab,
   until: string | null,

@@ -1,5 +1,5 @@
-// Plays the handle moves of a step's `try` exercise on separate in-memory clusters. The scene is played up to the fork
-// only once, and each try continues from a checkpoint there.
+// Plays a step's `try` exercise, in which the student moves controls called handles, on separate in-memory clusters. The
+// lesson is played up to the fork point only once, and each attempt continues from a checkpoint there.
 
 import { forkPoint } from '../lab/in-memory/fork.ts';
 import type { ClusterLab } from '../lab/lab.ts';
@@ -11,15 +11,15 @@ import type { Scene } from './scene-format.ts';
 import { forkOf, playMoves, tryOf, type HandleMove, type TryResult } from './scene-try.ts';
 
 export interface TryPlayer {
-  /** The records up to the fork, which all tries share. */
+  /** The journal records up to the fork point, which all attempts share. */
   readonly before: readonly JournalRecord[];
-  /** The returned run contains only the records since the fork. */
+  /** Plays these moves from the fork point. The returned run contains only the records after that point. */
   play(
     moves: readonly HandleMove[],
   ): Promise<{ readonly lab: ClusterLab; readonly tried: TryResult }>;
 }
 
-/** Runs include only the records that `keeps` accepts. */
+/** Plays the lesson up to the exercise's fork point. Only the journal records that `keeps` accepts are retained. */
 export async function startTry(
   scene: Scene,
   step: number,

@@ -1,4 +1,4 @@
-// Checks that the parts, marks and handles named by a scene (a lesson or challenge) exist in its pictures.
+// Checks that every diagram part, highlight and draggable handle that a lesson names exists in the view that it shows.
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
@@ -33,7 +33,7 @@ export function figureProblem(scene: Scene): Problem {
         }),
       );
     return (
-      // An action is shown in the picture of the step before it.
+      // Check an action's click target against the previous step's picture, which is on screen when the student clicks.
       markProblem(pictureOf(scene, scene.script[i - 1]), step.action?.on ?? null, [
         ...path,
         'action',
@@ -125,7 +125,7 @@ function tryProblem(scene: Scene, index: number, { from, handles }: StepTry): Pr
   const picture = pictureOf(scene, script[index]);
   const figure = figureIn(picture);
   const known = knownHandles(picture);
-  // A handle with no position in the picture needs a slider, and only figures have sliders.
+  // A handle without `on` is drawn as a slider, which only figures (teaching diagrams) support.
   if (figure === null && (known.length === 0 || handles.some(({ on }) => on === undefined))) {
     const figures = series(FIGURE_NAMES);
     return {

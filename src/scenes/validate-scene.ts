@@ -87,7 +87,8 @@ const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line)
 
 function setupProblem(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;
-  // The referee counts the script's lines to find where the attempt begins, so each line must be one command.
+  // A challenge finds where the student's attempt begins by counting script lines, so each must issue exactly one
+  // command.
   const hasUnseen =
     setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
   if (challenge !== null && hasUnseen)
@@ -325,7 +326,7 @@ function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
 
 function nodesIn({ cluster, setup = [], script }: Scene): string[] {
   const lines = [...setup, ...script.flatMap((step) => [...(step.setup ?? []), ...step.do])];
-  // A `try` line starts the clients that it needs.
+  // Allow every client name if there is a `try` line, because it starts any clients that it needs.
   const clients = lines.some(isTry) ? CLIENTS_MAX : cluster.clients;
   const settings = withPds(cluster.config, cluster.pds);
   return [...nodesOfCluster({ ...cluster, clients, settings }), ...lines.flatMap(nodesJoinedBy)];

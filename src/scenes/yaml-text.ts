@@ -72,8 +72,8 @@ const curlyQuotesWords = (): string =>
 const REPAIRS_MAX = 12;
 
 /**
- * A valid text is never changed. An invalid one may have been through a word processor, so it is retried with ordinary
- * spaces and straight quotes: everywhere if it has no straight quotes, otherwise in each rejected line.
+ * Parses a text and, if that fails, retries with word-processor damage undone. Spaces are normalized, and curly quotes
+ * are straightened everywhere if the text has no straight ones, or otherwise only in the failing lines.
  */
 export function readRepaired<T>(
   saved: string,
@@ -94,7 +94,7 @@ export function readRepaired<T>(
     const straight = straightened(typed);
     const column = typed.search(/(?<=[:,[{-]\s*)[‘‚“„]/) + 1;
     if (straight === typed) break;
-    // In a text that also has straight quotes, curly ones around a sentence may be intentional.
+    // Do not guess after a syntax error outside a command or condition, since curly quotes in prose may be intentional.
     const isUnclear =
       read.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
     if (column > 0 && (isUnclear || round >= REPAIRS_MAX))
@@ -186,7 +186,7 @@ export function refuseAt(place: Place, message: string, withPath = message): Yam
   return { ...refuse(placedWords(place, withPath)), mistake: { line: place.line, message } };
 }
 
-/** Refuses a text of which YAML has dropped a part. */
+/** Turns a warning that YAML truncated a value into an error. */
 export function unlessCut<T>(read: YamlRead<T>): Read<T> {
   const [cut] = read.cuts ?? [];
   return cut === undefined

@@ -1,4 +1,4 @@
-// A schedule's run, saved as a lesson, has the schedule's own table: its names, expressions and timestamps.
+// Tests that saving a schedule's run as a lesson preserves its table, including names, expressions and timestamps.
 
 import { assert, expect, test } from 'vitest';
 import { MODES, type Mode } from '../sim/mark.ts';
@@ -16,9 +16,9 @@ const TEXTS = [
 ];
 
 const CASES: readonly (readonly [Mode, string])[] = [
-  // `b2` issues a plain `begin`, which says nothing about locking reads.
+  // `b2` issues a plain `begin`, from which the locking-reads mode cannot be inferred.
   ['lock-reads', 'ann=100 bob=5 b2 r2(ann) r1(bob) w1(bob=bob*2) r1(ann) c2 c1'],
-  // Both writes add to what was read, and not to each other.
+  // Both writes add to the value that was read, so the second does not build on the first.
   ['pessimistic', "x=1 y='é b' r1(x) w1(x=x+1) w1(x=x+1) r3(y) w3(x=y+'!') c1 c3"],
   ['none', 'x=1 b1 c1 r2(x) w2(x=0 if x==2) c2'],
   ...everyNth(

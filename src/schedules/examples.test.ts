@@ -1,4 +1,4 @@
-// The examples as they open, and a few runs that random schedules rarely reach.
+// Tests the built-in example schedules, and a few cases that random schedules rarely reach.
 
 import { expect, test } from 'vitest';
 import { versionsOfKey } from '../projections/topics/transactions/key-lookup.ts';

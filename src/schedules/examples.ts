@@ -7,13 +7,13 @@ import type { Mode } from '../sim/mark.ts';
 export interface ScheduleExample {
   readonly id: string;
   readonly text: string;
-  /** The mode that best demonstrates the example, in which menus open it. */
+  /** The isolation mode that the example opens in, chosen to demonstrate it best. */
   readonly mode: Mode;
   readonly title: () => string;
   readonly story: () => string;
   /** Describes what T1 and T2 do. */
   readonly roles: () => readonly string[];
-  /** Interprets a run's reads in terms of the story. */
+  /** Says what the values read in a run mean in the example's story, such as the total that an audit found. */
   readonly finding?: (read: readonly ReadPair[]) => string | null;
   readonly afterword: () => string;
   /** Extra search terms for the example. */

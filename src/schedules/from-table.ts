@@ -31,22 +31,22 @@ export interface ExtractedSchedule {
   readonly mode: Mode;
   /** Explains which transaction got which number, and what the schedule could not preserve. */
   readonly note: string;
-  /** The number of the newest transaction whose client died in its commit, or null. */
+  /** The number of the latest transaction whose client died while committing, or null if there is none. */
   readonly died: number | null;
 }
 
-/** `n` is the journal record at which the step was issued. */
+/** A schedule step with `n`, the number of the journal record at which it was issued. */
 type TimedStep = ScheduleStep & { readonly n: number };
 
 const stepsOf = ({ attempts }: WorkUnit): TxnStep[] => attempts.flatMap(({ steps }) => steps);
 
-/** Standalone and historical reads are excluded. */
+/** Returns the transactions that can go into a schedule, leaving out setup, standalone reads and historical reads. */
 const candidatesOf = (world: World): WorkUnit[] =>
   unitsOf(world).filter(
     (unit) => !unit.isSetup && newestOverlap([unit]).length > 0 && stepsOf(unit).length > 0,
   );
 
-/** A transfer that starts over is still one program, so only its first attempt counts. */
+/** Returns the latest overlapping transactions, or else the last two. A retried bank transfer counts only once. */
 function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
   const ops = all.map((unit) => stepsOf(unit)[0]?.op);
   const firsts = all.filter((_, place) => ops.indexOf(ops[place]) === place);
@@ -57,7 +57,7 @@ function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
 const diedInCommit = ({ attempts }: WorkUnit): boolean =>
   attempts.some(({ end, steps }) => end === 'died' && steps.at(-1)?.does === 'commit');
 
-/** One more transaction may have run since the crash, because a reader has to clean up after it. */
+/** Returns the transactions around a crashed commit, allowing for one later reader that cleaned up its locks. */
 function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
   return [all, all.slice(0, -1)].map(newestOf).find((units) => units.some(diedInCommit)) ?? [];
 }
@@ -65,7 +65,7 @@ function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
 export const hasCrashedCommit = (world: World): boolean =>
   aroundCrash(candidatesOf(world)).length > 0;
 
-/** With `crashes`, uses the transactions around the commit during which a client just crashed. */
+/** Builds a schedule from the latest transactions or, with `crashes`, from those around a client's crash during commit. */
 export function scheduleFromTable(
   world: World,
   { crashes }: { readonly crashes?: true } = {},
@@ -129,7 +129,7 @@ function programOf(
       : [],
   );
   if (move !== undefined) return [...transferOf(unit, move, txn, n), { n, txn, does: 'commit' }];
-  // A failure is specific to this order. In another order, the transaction may reach its commit.
+  // End with a rollback only if the user chose it. A transaction that failed here may commit in another order.
   const isChosen = ending?.does === 'rollback' && steps.every(({ failure }) => failure === null);
   const beganEarly = all
     .flatMap(stepsOf)
@@ -162,7 +162,7 @@ function statementsOf(step: TxnStep, txn: number, bases: Map<Bytes, Base>): Time
   });
 }
 
-/** A write whose lock was refused never sent its value, so the schedule chooses one. */
+/** Returns the expression for a write's value, or undefined if it failed to get its lock and never sent one. */
 function valueOf(
   { value, expression = '' }: TxnStep,
   key: Bytes,
@@ -171,8 +171,8 @@ function valueOf(
   const base = bases.get(key);
   bases.delete(key);
   if (base !== undefined && RELATIVE_VALUE.test(expression))
-    // The table adds to the transaction's own last write, and a schedule's run to its last read. Such a run may also note
-    // a computed `-5` that adds nothing, so only a sum that gives the written value counts.
+    // Try both meanings of a relative write like `+10`: added to the last write (manual steps) or to the last read
+    // (schedules). Accept only one that gives the written value, since `-5` may also be a plain computed value.
     for (const added of [base.added + Number(expression), Number(expression)]) {
       const sum = sumOf(key, { ...base, added });
       if (sum === null || (value && computeValue(sum, new Map([[key, base.read]])) !== value))
@@ -183,14 +183,14 @@ function valueOf(
   return typeof value === 'string' ? literalOf(value) : undefined;
 }
 
-/** Returns null if an expression cannot name the key. The table treats a missing key as 0. */
+/** Returns an expression such as `ann+10`, treating a missing key as 0. Null if the key is not a valid identifier. */
 function sumOf(key: Bytes, { read, added }: Base): string | null {
   const name = printKey(key);
   if (!/^[\p{L}_]/u.test(name) || name === 'if' || name === COUNT) return null;
   return `${read === null ? `(${name}??0)` : name}${added < 0 ? '' : '+'}${added}`;
 }
 
-/** A transfer's steps are derived from its request, even those it has not reached yet. */
+/** Derives all the steps of a bank transfer from its request, including those that have not run yet. */
 function transferOf(
   unit: WorkUnit,
   { from, to, amount }: MoveRequest,

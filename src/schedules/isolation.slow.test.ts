@@ -1,4 +1,4 @@
-// The anomalies of Martin Kleppmann's Hermitage, and every order of the examples.
+// Tests the anomalies from Martin Kleppmann's Hermitage suite, and every interleaving of the example schedules.
 
 import { describe, expect, test } from 'vitest';
 import { MODES, type Mode } from '../sim/mark.ts';

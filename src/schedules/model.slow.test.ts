@@ -1,5 +1,5 @@
-// Random schedules in every mode, against a model of locks and versions.
-// For more, run `LOOM_SCHEDULES=1000 LOOM_SEED=7 npm run unit -- schedules/model`.
+// Tests random schedules in every mode against a reference model of locks and versions. For more, run
+// `LOOM_SCHEDULES=1000 LOOM_SEED=7 npm run unit -- schedules/model`.
 
 import { inspect } from 'node:util';
 import fc from 'fast-check';
@@ -35,7 +35,7 @@ test.each([
         try {
           const plan = planOf(schedule, mode);
           for (const each of await checkRun(plan)) seen[each] = (seen[each] ?? 0) + 1;
-          // Frames cost several runs, so every other schedule gets them, in one mode.
+          // Checking the frames takes several runs, so do it only for every other schedule, in one mode.
           if (place % (2 * MODES.length) === 2 * turn) await checkFrames(plan);
         } catch (thrown) {
           problems.push(`${mode}: ${printSchedule(schedule)}\n${inspect(thrown)}`);
@@ -46,7 +46,7 @@ test.each([
   60_000 + COUNT * 3000,
 );
 
-// Each of these steps takes a little time, so together they cover more than one whole stay in a store's queue.
+// The numbers of filler steps to insert. Each takes a little time, so the range spans more than one lock wait timeout.
 const PAUSES = sampled([0, 9, 18, 27], [...Array(31).keys()]);
 
 test.each(PAUSES)(

@@ -1,5 +1,5 @@
-// Distributes a schedule's orders or crashes across worker threads. Jobs are short, so canceling frees the threads
-// quickly without restarting them, and a job for the picture never waits long.
+// Spreads a transaction schedule's interleavings or crashes across worker threads. Jobs are kept short, so that canceling
+// frees the threads quickly without restarting them, and a job that draws the selected run never waits long.
 
 import type { ScheduleThreads } from './jobs.ts';
 import { victimsOf, type CrashPoint, type CrashResult, type CrashVictim } from './runs/crashes.ts';
@@ -12,7 +12,7 @@ interface ManyOptions {
   readonly signal?: { readonly aborted: boolean } | undefined;
 }
 
-/** This many steps take about a tenth of a second. */
+/** The batch size, chosen so that a job takes about a tenth of a second. */
 const STEPS_PER_JOB = 60;
 
 async function workThrough<Job, Result>(
@@ -29,7 +29,7 @@ async function workThrough<Job, Result>(
       if (!isAborted()) onResult(job, result);
     }
   };
-  // After an error, the other threads get no further jobs.
+  // If a job fails, clear the queue so that the other threads stop too.
   await Promise.all(Array.from({ length: threads.size }, keepBusy)).finally(() =>
     waiting.splice(0),
   );
@@ -42,7 +42,8 @@ export function runEveryOrder(
   options: ManyOptions & { readonly onResult: (order: string, result: OrderResult) => void },
 ): Promise<void> {
   const fitting = Math.ceil(STEPS_PER_JOB / plan.schedule.steps.length);
-  // A warm thread finishes two jobs faster than another thread can prepare its cluster.
+  // If there are at most two jobs' worth of orders, run them as one, which is faster than having a second thread set up
+  // its own cluster.
   const size = orders.length <= 2 * fitting ? 2 * fitting : fitting;
   const jobs = Array.from({ length: Math.ceil(orders.length / size) }, (_, job) =>
     orders.slice(job * size, (job + 1) * size),
@@ -55,7 +56,7 @@ export function runEveryOrder(
   );
 }
 
-/** A row for each victim, and a column for each point. A square is missing until its run is done. */
+/** Crash results, with a row per node to kill and a column per crash point. A cell is undefined until its run finishes. */
 export interface CrashGrid {
   readonly txn: number;
   readonly points: readonly CrashPoint[];

@@ -1,4 +1,4 @@
-// A schedule's link gives back what was typed, and a damaged one is refused.
+// Tests that a schedule survives a round trip through its link, and that a corrupted link is rejected.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

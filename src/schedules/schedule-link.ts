@@ -28,7 +28,7 @@ export function planFrom(written: Read<WrittenPlan>): Read<{ readonly plan: RunP
 export const scheduleFragment = ({ text, mode, edition, without }: WrittenPlan): string =>
   `${SCHEDULE_MARK}${writeBody(JSON.stringify({ schedule: text, mode, edition, without }))}`;
 
-/** Never throws on invalid input. Use `planFrom` to parse the schedule text. */
+/** Decodes a schedule link, returning an error instead of throwing. Use `planFrom` to parse the schedule text in it. */
 export function readScheduleLink(fragment: string): Read<WrittenPlan> {
   const body = readBody(fragment.slice(SCHEDULE_MARK.length).trim(), 'schedule');
   if (!body.ok) return body;

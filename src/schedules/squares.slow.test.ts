@@ -1,5 +1,5 @@
-// The squares of every crash and of every order: what they say, and that opening one shows the same.
-// For more, run `LOOM_SCHEDULES=200 LOOM_SEED=7 npm run unit -- schedules/squares`.
+// Tests the grid of results for every crash point and interleaving: what each square says, and that opening it shows the
+// same. For more, run `LOOM_SCHEDULES=200 LOOM_SEED=7 npm run unit -- schedules/squares`.
 
 import { inspect } from 'node:util';
 import fc from 'fast-check';
@@ -21,7 +21,7 @@ import { findCrashPoints, playCrash, victimsOf } from './runs/crashes.ts';
 import type { OrderResult } from './runs/play-orders.ts';
 
 const COUNT = scheduleCount(10, 100);
-/** Of each random schedule's crashes, a seeded sample of this size runs. */
+/** How many crash points to sample from each random schedule. */
 const SQUARES = sampled(6, Infinity);
 const TIMEOUT = 60_000 + COUNT * sampled(3000, 15_000);
 const TRANSFER = 'ann=100 bob=100 r1(ann) r1(bob) w1(ann=ann-30) w1(bob=bob+30) c1';
@@ -57,7 +57,7 @@ test(
     const seen: Record<string, number> = {};
     const problems: string[] = [];
     let done = 0;
-    // A schedule counts only if it has something to interrupt.
+    // Sample extra schedules, because those without any crash point are skipped.
     for (const [seed, schedule] of fc.sample(smallSchedules, COUNT * 4).entries()) {
       const plan = planOf(schedule, MODES[done % MODES.length]!);
       const txn = busiestWriter(schedule);

@@ -35,14 +35,15 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
       target: 'node20',
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),
-        // gRPC loads its .proto parser only for channelz and load reports, which the playground does not serve.
+        // Leave out the .proto parser too. gRPC loads it only for channelz and load reports, which the playground does
+        // not serve.
         external: [/^playwright(?:\/|$)/, 'vite', '@grpc/proto-loader'],
         output: {
           entryFileNames: '[name].mjs',
           chunkFileNames: 'chunk-[hash].mjs',
           format: 'es',
           codeSplitting: { groups: [ENGINE] },
-          // The declarations carry the documentation, so the package need not ship it twice.
+          // Strip JSDoc from the bundle, because the type declarations already contain it.
           comments: { jsdoc: false },
           ...(isPackage && { minify: SHORT_LOCALS }),
         },

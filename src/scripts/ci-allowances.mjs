@@ -7,9 +7,9 @@
  * @typedef {Record<string, number>} Allowances The seconds that each part, or group of parts, may cost.
  */
 
-/** The tests in these parts vary too much to average, so each tagged file or test has its own row. */
+/** The CI parts whose tests vary too much in cost to average, so the cost table lists each tagged file or test separately. */
 const ITEMIZED = new Set(['slow/unit', 'slow/pages']);
-/** The minimum number of rows needed to distinguish a slower machine from slower tests. */
+/** The minimum number of measurements needed to tell a slower machine from slower tests. */
 const ROWS_TO_CALIBRATE = 10;
 
 /** @param {number[]} numbers @returns {number} */
@@ -49,7 +49,8 @@ export function checkAllowances(ran, table, allowances) {
   for (const [row, [tests]] of Object.entries(ran)) {
     const group = Object.keys(allowances).find((name) => isIn(row, name));
     const known = table[row];
-    // A part without an allowance is not in the default run, and ran only because it was named.
+    // Skip parts without a time budget. They are not in the default run, and ran only because they were requested by
+    // name.
     if (group === undefined) continue;
     if (known === undefined)
       problems.push(`${row} has no measured cost. Run .ci/run --measure ${partOf(row)}`);

@@ -17,7 +17,7 @@ const problemsOf = (ran: Costs) =>
 test('the allowances add up to less than 25 minutes', () => {
   const allowances = readJson(join(root, '.ci/allowances.json'));
   const { package: packaging, conformance, schedules, incidents, trace, ...alone } = allowances;
-  // These five parts run in two lanes, side by side.
+  // These five CI parts run in two parallel lanes, so only the longer lane counts.
   const longerLane = Math.max(packaging + conformance + schedules, incidents + trace);
   expect(Object.values<number>(alone).reduce((a, b) => a + b, longerLane)).toBeLessThan(25 * 60);
 });

@@ -1,5 +1,5 @@
-// Prints the summary at the end of `.ci/run`: the slowest test files, each part's result, the allowances, and the total.
-// The arguments are the run's results folder, and `check`, `measure` or `none` for the allowances.
+// Prints the summary at the end of `.ci/run`: the slowest test files, each part's result, the time budgets and the total.
+// The arguments are the results folder and what to do with the budgets: `check`, `measure` or `none`.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkAllowances, remeasured, costRowsOf } from './ci-allowances.mjs';
@@ -49,7 +49,7 @@ function outcome(status, line) {
 function reportAllowances() {
   /** @type {import('./ci-allowances.mjs').Costs} */
   const ran = {};
-  // A part that failed may have ended early or waited for a timeout, so its time says nothing about its cost.
+  // Ignore the times of failed parts, which may have ended early or waited for a timeout.
   for (const { name, seconds, times, tally } of parts)
     if (hasRun(tally) && tally.failed === 0)
       Object.assign(ran, costRowsOf(name, [tally.passed, seconds], times));

@@ -12,11 +12,11 @@ export const contentPolicy = (html, own) =>
     "default-src 'none'",
     `script-src ${own} ${inlineScriptHashes(html).join(' ')}`,
     `worker-src ${own}`,
-    // Components set widths and positions in `style` attributes.
+    // Allow inline styles, because components set widths and positions in `style` attributes.
     `style-src ${own} 'unsafe-inline'`,
     "font-src 'self' data:",
     "img-src 'self' data: blob:",
-    // Exporting a picture fetches its fonts, which are data URLs in the single-file build.
+    // Allow `data:` because image export fetches the fonts, which are data URLs in the single-file build.
     "connect-src 'self' data:",
   ].join('; ');
 

@@ -21,7 +21,7 @@ function apt(...args) {
 
 /** @param {string[]} packages @returns {Promise<void>} */
 export async function installPackages(packages) {
-  // The package lists may be usable even if one source does not respond.
+  // Continue even if the update fails, because the package lists may be usable when only one source is down.
   await apt('update');
   await apt('install', '-y', '--no-install-recommends', ...packages);
 }

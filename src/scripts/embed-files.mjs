@@ -32,7 +32,8 @@ export const embedFiles = (build) => ({
     };
     mkdirSync(join(dir, 'embed'), { recursive: true });
     writeFileSync(join(dir, 'embed.html'), withoutFirstScreen(textOf('index.html')));
-    // The table of steps shares its scripts with the workbench, whose other styles no embed needs.
+    // Scan the steps view's source files instead of its chunk, which also holds workbench code whose styles no embed
+    // needs.
     const steps = Object.values(bundle)
       .flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []))
       .filter((id) => /views[\\/]steps[\\/].*\.tsx$/.test(id));
@@ -55,7 +56,7 @@ export const embedFiles = (build) => ({
 
 /** Parses the scenes at build time, so that an embed does not need the parser. */
 async function builtInScenes() {
-  // Node loads the engine faster than Vite's module runner does.
+  // Register the native TypeScript loader, because Node loads the engine faster than Vite's module runner does.
   await importSource('scripts/strip-types.mjs');
   /** @type {typeof import('../lessons/read-built-in.ts')} */
   const { readBuiltIn } = await importSource('lessons/read-built-in.ts');

@@ -23,7 +23,8 @@ export const withoutFirstScreen = (html) =>
 export const firstScreen = () => ({
   name: 'first-screen',
   apply: (config, { command }) => command === 'build' && !config.build?.ssr,
-  // Each other language has its screen in a small file, which also names the catalog so that the page can preload it.
+  // Emit the prerendered first screen for each other language as a small file, which also names the message catalog to
+  // preload.
   async generateBundle(_, bundle) {
     for (const code of languageCodes()) {
       const words = await readCatalog(code);
@@ -87,7 +88,7 @@ function divideStyles(css, code) {
   const first = stylesFor(css, code);
   whole.walkAtRules('font-face', (face) => void face.remove());
   first.walkRules('[data-theme=dark]', (rule) => {
-    // The system's theme applies until a script has set one.
+    // Follow the system's color scheme until a script sets the theme.
     const inDark = atRule({ name: 'media', params: '(prefers-color-scheme:dark)' });
     rule.after(inDark.append(rule.clone({ selector: ':root:not([data-theme])' })));
   });
@@ -127,14 +128,14 @@ export function withImports(bundle, isRoot) {
 
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
-  // A class name appears as a whole word inside a string, unlike a property of the same name.
+  // Collect possible class names: whole words inside string literals. This excludes properties of the same name.
   const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
   // Some class names are built from a prefix, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {
     const choices = /^:is\(([^()]*)\)/.exec(selector)?.[1]?.split(',');
     if (choices?.some(canMatch) === false) return false;
-    // Otherwise, classes inside `:not()` or `:is()` are not required.
+    // Ignore classes inside parentheses, as in `:not()` or `:is()`, because the selector can match without them.
     const needed = selector.replace(/\(.*\)/, '').match(/(?<=\.)[a-z][\w-]*/g) ?? [];
     return needed.every((name) => words.has(name) || stems.some((stem) => name.startsWith(stem)));
   };

@@ -54,7 +54,7 @@ export const languages = () => ({
   name: 'languages',
   resolveId: {
     filter: { id: /^virtual:(?:languages|.*\.language\.js)$/ },
-    // A chunk is named after the last part of its module's path.
+    // Make the language code the last path segment of the id, because the bundler names the chunk after that segment.
     handler: (id) => (id === LIST ? `\0${id}` : `\0${id.replace(':', ':languages/')}`),
   },
   load: {

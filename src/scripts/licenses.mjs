@@ -1,5 +1,5 @@
-// Writes the text of `licenses.txt`: Loom's own license, and the notice of everything that a bundle contains. Every form of
-// Loom carries this one file, so it refers to no other.
+// Generates `licenses.txt`: Loom's own license and the notices for all bundled code. It is self-contained, because every
+// distribution of Loom ships this one file.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './project.mjs';

@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Other hidden files count, because someone may have put a file such as `.nojekyll` there on purpose. */
+/** Junk files left by editors and file managers. Other dotfiles are kept, because one such as `.nojekyll` may be intentional. */
 const STRAY = /^(?:\.DS_Store|Thumbs\.db|desktop\.ini|\.[_#].*|\..*\.sw[a-p]|#.*#|.*~)$/i;
 
 /** The names of a folder's files and folders, in the same order on every system. @param {string} folder @returns {string[]} */

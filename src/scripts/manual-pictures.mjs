@@ -1,5 +1,5 @@
-// Importing `NAME.webp?picture` gives the picture's size, and its path among the page's files. Vite's own `?url` has no size,
-// and is relative to the script, which in the single file is a blob without a folder.
+// A Vite plugin for `NAME.webp?picture` imports, which give an image's size and its path in the build. Vite's `?url` has
+// no size and is relative to the script, which is a blob URL in the single-file build.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 

@@ -25,11 +25,11 @@ const FOR_THE_BROWSER =
 /** Key names as `KeyboardEvent` reports them. */
 const KEY_NAME =
   /^(?:Enter|Escape|Home|End|Tab|Backspace|Delete|Space|Shift|Control|Ctrl|Alt|Meta|Mod)$/;
-/** The text of these calls is meant for developers: it reports a bug in Loom, or names a random stream. */
+/** Functions whose string arguments need no translation, because they are assertion messages or names of random streams. */
 const FOR_DEVELOPERS = ['assert', 'must', 'newRng'];
-/** In `lab`, these properties of a verb hold console lines. */
+/** Properties of the command definitions in `lab` that hold console syntax, which is not translated. */
 const CONSOLE_LINES = ['usage', 'example', 'before'];
-/** These calls take the name of an export, a selector or a media query. */
+/** Functions whose string arguments are code: an export name, a selector or a media query. */
 const TAKE_CODE = /^(?:lazily|deferred|matchMedia|querySelector(?:All)?|closest|matches)$/;
 const FUNCTIONS = ['ArrowFunctionExpression', 'FunctionExpression', 'FunctionDeclaration'];
 const WORD_BESIDE_A_SPACE = /\p{L}{2} | \p{L}{2}/u;
@@ -86,7 +86,7 @@ export function checkMessages(path, source, isConverted) {
     } else if (checksProse && !isExempt && isProse(node, isInUi)) {
       report(node, `This is not a message: ${textIn(node).trim().slice(0, 60)}`);
     }
-    // The second argument of `entry` prints a command's console line.
+    // Exempt the second argument of `entry`, which prints console syntax and is not translated.
     const line = isInLab && calleeName(node) === 'entry' ? node.arguments[1] : null;
     for (const child of inner) visit(child, { inFunction, isExempt: isExempt || child === line });
   }
@@ -138,7 +138,7 @@ const isNode = (value) => typeof value === 'object' && typeof value?.type === 's
 /** @param {Node} node @returns {Node[]} */
 function childrenOf(node) {
   if (node.type === 'TSLiteralType') return [];
-  // This runs for every node of every source, and `flat` is too slow for that.
+  // Use a plain loop, because this runs for every AST node and `flat` is too slow.
   const children = [];
   for (const value of Object.values(node))
     if (Array.isArray(value)) children.push(...value.filter(isNode));

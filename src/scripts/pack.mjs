@@ -22,7 +22,7 @@ async function buildLibrary() {
   await writeTypes();
 }
 
-/** `prepare` is the only script that npm runs to pack a git dependency, but it also follows each install in a checkout. */
+/** Detects a plain `npm install` in a checkout. It triggers `prepare` too, which is needed only when packing a git dependency. */
 function isPlainInstall() {
   const { npm_command: command = '', npm_config_local_prefix: project } = process.env;
   return (

@@ -33,15 +33,15 @@ export const isForEmbeds = (id) =>
 const FACTS = ['kit', 'logs', 'election', 'majority', 'timestamps', 'race', 'merge', 'freshness'];
 
 /**
- * The parts (chunks) of the bundle, each with a pattern for its root modules. A part also includes everything that its
- * roots import, unless an earlier part already has it. This keeps down the number of downloads that a click waits for.
+ * The chunks of the bundle, each with a pattern for its root modules. A chunk also includes everything that its roots
+ * import, unless an earlier chunk has it. This minimizes the downloads that a click has to wait for.
  */
 const PARTS = {
   boot: /\/ui\/app\/boot\.ts$/,
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
-  // Both `judges` and `soon` need these modules. With a separate part, neither has to wait for the other's download.
+  // Both the `judges` and `soon` chunks need these modules. A separate chunk keeps either from waiting for the other.
   'soon-reasons': /\/(?:failure-words|history-words|clients\/client-status)\.ts$/,
   judges: /\/deferred-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,

@@ -12,8 +12,8 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
 /**
- * Quick tests and tools run a lot of code only briefly, so optimizing it costs V8 more than it saves. A larger budget
- * makes V8 wait until code is really hot. Node 22 no longer has this option.
+ * V8 flags that delay optimization, which costs more than it saves in short-lived tests and tools. Node 22 no longer has
+ * this option.
  */
 export const OPTIMIZE_LATE = process.version.startsWith('v20.')
   ? ['--interrupt-budget=600000']
@@ -25,7 +25,7 @@ export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 /** Exits with a clear message if Node is too old for the tools. */
 export function ensureNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  // Node 23 can build and serve the page, although Vitest does not support it.
+  // Accept Node 23 too. Vitest does not support it, but it can build and serve the page.
   if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
   console.error(
     `Loom needs Node 20.19 or newer, or 22.12 or newer; this is ${process.versions.node}.`,
@@ -38,7 +38,7 @@ export async function ensureInstalled() {
   if (isInstalled()) return;
   console.log('Installing packages (npm ci) …');
   const npm = process.env['npm_execpath'];
-  // As part of `npm pack` or `npm install --global`, this would inherit their flags and run `prepare` again.
+  // Override the flags inherited from an enclosing `npm pack` or `npm install --global`, and do not run `prepare` again.
   const own = ['--include=dev', '--ignore-scripts', '--no-global', '--no-dry-run'];
   const args = ['ci', '--no-audit', '--no-fund', ...own];
   const code = npm?.endsWith('npm-cli.js')
@@ -55,7 +55,7 @@ function isInstalled() {
   const installed = readJson(installedPath).packages;
   const wanted = readJson(join(root, 'package-lock.json')).packages;
   return Object.entries(wanted).every(
-    // Optional packages are binaries for other platforms.
+    // Ignore optional packages, which are binaries for other platforms.
     ([path, meta]) => path === '' || meta.optional || installed[path]?.version === meta.version,
   );
 }

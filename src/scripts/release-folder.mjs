@@ -21,7 +21,7 @@ export function folderProblem(version, checkout = '.') {
   const folder = `${TESTDATA}/${version}`;
   /** @param {string[]} args */
   const git = (...args) => spawnSync('git', args, { cwd: checkout, encoding: 'utf8' });
-  // A clone may lack the tags or the history, so any one of these three counts as a release.
+  // Look for the release in the tags, the history and package.json, because a clone may lack the tags or the history.
   const tag = git('tag', '--list', `v${version}`);
   const commit = git('rev-list', '-1', '--full-history', 'HEAD', '--', folder);
   const manifest = git('show', 'HEAD:./package.json');

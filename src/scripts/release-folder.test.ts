@@ -1,4 +1,4 @@
-// A released folder of samples never changes. Each test has a Git repository of its own.
+// Tests that a released folder of samples is never overwritten. Each test uses its own Git repository.
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -33,7 +33,7 @@ function expectRefusal(version: string, reason: string | RegExp): void {
 
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'loom-release-'));
-  // Inside a Git hook, these variables would point the commands at the real repository.
+  // Unset the `GIT_*` variables, which inside a Git hook would point the commands at the real repository.
   for (const name of Object.keys(process.env))
     if (name.startsWith('GIT_')) vi.stubEnv(name, undefined);
   vi.stubEnv('GIT_CONFIG_GLOBAL', join(checkout, 'no-config'));

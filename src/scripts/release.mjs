@@ -37,5 +37,5 @@ console.log(`Set the version to ${version}. Review the changes, and then run:
   git tag v${version}
   git push origin HEAD v${version}`);
 
-// The page’s code, which wrote the samples, leaves message ports open that would keep Node running.
+// Exit explicitly, because the browser code that wrote the samples leaves message ports open.
 process.exit(0);

@@ -68,7 +68,7 @@ async function classicScript(entry) {
  * @param {import('vite').Rolldown.OutputBundle} bundle
  */
 function refuseCircles(bundle) {
-  // The single-file build imports its scripts from blobs, which cannot have circular imports.
+  // Check for circular imports, which the single-file build cannot support because it loads its scripts from blob URLs.
   /** @type {Set<string>} */
   const done = new Set();
   /** @param {string} name @param {string[]} way */

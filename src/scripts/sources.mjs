@@ -40,7 +40,7 @@ const CHECKPOINTED = [
   'src/browser/worker/judging.ts',
   'src/browser/worker/activity.ts',
 ];
-/** These modules assemble a checkpoint. Their other imports have no state in it. */
+/** The modules that assemble a checkpoint. Their imports are not followed, because they add no state to it. */
 const ASSEMBLING = [
   'src/lab/core/lab-core.ts',
   'src/browser/storage/checkpoints.ts',
@@ -59,7 +59,10 @@ export function engineSources() {
   return [...found, ...ASSEMBLING].toSorted();
 }
 
-/** The checkpoint version stamp. It covers only the engine, so changing the page, a lesson or the console forces no replay. */
+/**
+ * Returns the version stamp for checkpoints. It covers only the engine, so changes to the UI, lessons or console keep
+ * them valid.
+ */
 export const engineFingerprint = () => digestOf(engineSources());
 
 /** @param {string[]} paths @returns {string} */

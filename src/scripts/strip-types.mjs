@@ -17,10 +17,10 @@ if (isMainThread) {
   if (!noDeprecation) process.noDeprecation = false;
 }
 
-/** Playwright compiles these itself, so that it can report their line numbers. */
+/** Leave the page tests to Playwright's compiler, so that it can report their line numbers. */
 const PAGE_TESTS = new URL('../../e2e/', import.meta.url).href;
 
-/** Dozens of test processes load the same files, and only the first has to strip them. */
+/** A disk cache of type-stripped files, shared by the dozens of test processes that load the same sources. */
 const STRIPPED = join(
   cache,
   'stripped',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ensureTool } from './system-tools.mjs';
 
-/** A tool that is missing, and a path whose only program stands in for the installer. */
+/** Creates a missing tool, and a `PATH` that contains only a fake installer. */
 function missingTool(installer: string) {
   const folder = mkdtempSync(join(tmpdir(), 'loom-tools-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

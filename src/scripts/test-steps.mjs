@@ -18,13 +18,13 @@ const LINTED = ['src', 'e2e', 'vite.config.ts'];
 
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
-  // Each additional checker would recompute the shared types. The compiler may use 2 GiB, so it rarely collects garbage.
+  // Use one checker, because each would recompute the shared types. Allow 2 GiB of memory, so that GC runs rarely.
   types: check('typescript', ['-b', '--checkers', '1'], {
     program: 'tsc',
     env: { GOGC: '400', GOMEMLIMIT: '2GiB' },
   }),
   lint: check('oxlint', LINTED),
-  // These rules make the linter recompute all types, so they take much longer than the others.
+  // Type-aware lint rules are a separate step, because they recompute all types and are much slower than the rest.
   'lint with types': check('oxlint', ['--type-aware', ...LINTED]),
   format: check('oxfmt', ['--check']),
   'dead code': check('knip', ['--no-progress', '--no-config-hints']),
@@ -48,7 +48,8 @@ async function runUnitTests({ tier, args, print }) {
     tier === 'quick' ? 'dot' : 'default',
     join(root, 'src/scripts/unit-reporter.mjs'),
   ];
-  // A filter may match only page tests, so the whole run decides whether anything ran.
+  // Pass even if no unit test matches, because the filter may match only page tests. The overall run checks that
+  // something ran.
   const options = ['run', '--passWithNoTests', ...reporters.map((name) => `--reporter=${name}`)];
   const { status, report } = await withReport((file) =>
     runTool('vitest', [...options, ...args], { env: { LOOM_TIER: tier, LOOM_TALLY: file }, print }),
@@ -60,7 +61,7 @@ async function runUnitTests({ tier, args, print }) {
 /** @param {Order} order @returns {Promise<Tally>} */
 async function runPageTests(order) {
   if ((await ensureTool(TOOLS.chromium)) !== 'there') return sum({ failed: 1 });
-  // Only the tests that need the font fail without it.
+  // Continue even if the font cannot be installed, because only the tests that need it will fail.
   if (order.tier !== 'quick') await ensureTool(TOOLS.fonts);
   return runPlaywright(order, { LOOM_TIER: order.tier });
 }
@@ -95,7 +96,7 @@ function timesIn({ file, specs, suites = [] }) {
       .reduce((total, { duration }) => total + duration, 0);
     return { file: `e2e/${file}`, title, tests: tests.length, seconds: ms / 1000 };
   });
-  // Tests in different groups may have the same title.
+  // Prefix each title with its group, because tests in different groups may have the same title.
   const grouped = suites.flatMap((suite) =>
     timesIn(suite).map((time) => ({ ...time, title: `${suite.title} › ${time.title}` })),
   );
@@ -104,7 +105,7 @@ function timesIn({ file, specs, suites = [] }) {
 
 /** Gives a runner a file for its report, and reads that file. @param {(file: string) => Promise<number>} runner */
 async function withReport(runner) {
-  // Two runs in one checkout must not read each other's report.
+  // Use a unique file name, so that concurrent runs in one checkout do not read each other's report.
   const file = join(cache, `report-${randomUUID()}.json`);
   const status = await runner(file);
   const report = JSON.parse(readFileSync(file, 'utf8'));

@@ -1,5 +1,5 @@
-// Groups a run's commands into user actions. Lessons, demos and replays are all generated from this list, and the
-// workbench's story groups commands by the same marks.
+// Groups a run's commands into user actions (one per click or console line). Lessons, demos and replays are generated
+// from these groups, and the activity history in the UI groups commands the same way.
 
 import type { Micros } from '../tikv/ids.ts';
 import { isUserIssuable } from './command.ts';
@@ -11,7 +11,7 @@ export interface RunAction {
   /** The action's range of command indexes in the recording. `to` is exclusive. */
   readonly from: number;
   readonly to: number;
-  /** The commands with which Loom prepared the action. They may take time, and so begin before `at`. */
+  /** The setup commands that Loom ran automatically before the action. They may take time, and so start before `at`. */
   readonly setup: readonly TimedCommand[];
   /** The commands that the user requested. */
   readonly own: readonly TimedCommand[];
@@ -19,7 +19,7 @@ export interface RunAction {
   readonly at: Micros;
 }
 
-/** The opening, reloads, upgrades and the calls of outside programs belong to no action. */
+/** Returns the user's actions, leaving out the initial setup, page reloads, upgrades and calls from external programs. */
 export const actionsOf = (commands: readonly TimedCommand[]): RunAction[] =>
   commandGroupsOf(commands).filter(({ own }) => own.length > 0);
 

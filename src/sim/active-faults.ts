@@ -1,5 +1,5 @@
-// Computes the faults that are still active after a list of commands. They are reapplied when a cluster continues from
-// its disks, so that dropping its history does not also restart dead stores and repair links.
+// Computes the faults that are still active after a list of commands. They are reapplied when a cluster restarts from its
+// disks with a fresh history, so that dead stores stay dead and cut links stay cut.
 
 import type { NodeId } from '../tikv/ids.ts';
 import { issueCommand } from './carry-out-command.ts';
@@ -31,7 +31,7 @@ export async function activeFaultCommands({
     await issueCommand(sim, command.type === 'crash' ? { ...command, kept: null } : command);
     sim.journal.take();
   }
-  // Distance is not a fault: the next cluster has it in its configuration.
+  // Copy the zone latencies so that they are not seen as faults. The new cluster gets them from its configuration.
   healthy.network.geography = sim.network.geography;
   const nodes = [...sim.nodes.values()];
   const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));

@@ -1,5 +1,5 @@
-// Delivers commands to nodes between two simulation windows. The result is journaled only after each host has processed
-// the input or died.
+// Delivers commands to nodes between two windows (batches of simulated time). A command is journaled only after each
+// node's host has processed it or died.
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// The rules that can be switched off, and the names that people may use for them: `M03`, `mut:M03`, `raft/vote-log`.
+// Lists the engine rules that can be switched off, and resolves the names that users type: `M03`, `mut:M03`,
+// `raft/vote-log`.
 
 import { ALL_RULES } from '../tikv/node/all-rules.ts';
 import { switchesOf } from '../tikv/rules/switches.ts';

@@ -41,7 +41,7 @@ export async function issueCommand(
     if (!(error instanceof HostDied)) throw error;
     const recorded = sim.commands[index]?.command;
     const isRecorded = recorded !== undefined && 'missed' in recorded;
-    // The command never reached the node, so the recording holds only the crash.
+    // The host died before the command reached it, so replace the command in the recording with a crash.
     if (!isRecorded)
       await crashNode(sim, { type: 'crash', node: error.node, kept: error.kept }, index);
     return { ok: false, refusal: { kind: 'host-died', node: error.node, error: error.message } };

@@ -32,7 +32,7 @@ export function readClock(clock: NodeClock, at: Micros): Micros {
   return clock.shown;
 }
 
-/** The first virtual instant at which the clock shows `time` or more, not before `earliest`. */
+/** Returns the first virtual time, no earlier than `earliest`, at which the clock reads at least `time`. */
 export function instantOf(clock: NodeClock, time: Micros, earliest: Micros): Micros {
   const target = time - clock.base;
   if (clock.ppm === 0) return Math.max(earliest, clock.since + target);
@@ -42,7 +42,7 @@ export function instantOf(clock: NodeClock, time: Micros, earliest: Micros): Mic
   return Math.max(earliest, clock.since + passed);
 }
 
-/** From `at` on, the clock is `offset` away from virtual time and drifts by `ppm`. */
+/** Skews the clock: from `at` on, it is `offset` ahead of virtual time and drifts by `ppm` parts per million. */
 export function setClock(
   clock: NodeClock,
   at: Micros,

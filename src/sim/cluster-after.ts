@@ -1,5 +1,4 @@
-// Computes the cluster configuration that results from a list of commands, for a new history that continues from the same
-// disks.
+// Computes the cluster configuration after a list of commands, for restarting from the same disks with a fresh journal.
 
 import { covering } from '../base/bytes.ts';
 import { nodeRank, parseNodeId } from '../tikv/ids.ts';
@@ -10,7 +9,10 @@ import type { Command } from './command.ts';
 import { equalPlain } from '../base/plain.ts';
 import { firstGeography } from './simulation.ts';
 
-/** Only the commands are known here, so this assumes that PD accepted each store's labels. */
+/**
+ * Applies a command's effect on zones and latencies. PD's responses are not known here, so label changes are assumed to
+ * succeed.
+ */
 export function geographyAfter(geography: Geography, command: Command): Geography {
   if (command.type === 'distance') return withDistance(geography, command);
   if (command.type === 'join' || command.type === 'label')

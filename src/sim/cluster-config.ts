@@ -17,13 +17,13 @@ export const ALL_CLIENTS: readonly string[] = Array.from(
   (_, place) => `c${place + 1}`,
 );
 
-/** `pds 3` is short for the setting `pd.members`. One member is the default, which is never written out. */
+/** Adds the `pd.members` setting for `pds` PD members, unless that is the default of one. */
 export const withPds = <Settings extends SettingChanges>(
   settings: Settings,
   pds: number | undefined,
 ): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
 
-/** With a replica on every store, PD would have nothing to spread, and one of three zones could hold half of them. */
+/** The replica count with zones. With a replica on every store, PD would have nothing to place, and one zone could hold half. */
 export const ZONED_REPLICAS = 3;
 
 export const withZones = (settings: SettingChanges, zones: number): SettingChanges =>
@@ -32,27 +32,27 @@ export const withZones = (settings: SettingChanges, zones: number): SettingChang
     : { ...settings, 'network.zones': zones, 'replication.max-replicas': ZONED_REPLICAS };
 
 export interface ClusterConfig {
-  /** 1 to `STORES_AT_START`. */
+  /** The initial number of stores, from 1 to `STORES_AT_START`. */
   readonly stores: number;
-  /** 1 to `CLIENTS_MAX`. */
+  /** The number of clients, from 1 to `CLIENTS_MAX`. */
   readonly clients: number;
   readonly settings: SettingChanges;
-  /** The stores that joined during an earlier history whose disks this one reuses, sorted by number. */
+  /** The stores that joined in an earlier run whose disks this cluster reuses, sorted by number. */
   readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
-  /** The zones inherited from an earlier history. They override `network.zones`. */
+  /** The zones inherited from an earlier run on the same disks. They override `network.zones`. */
   readonly geography?: Geography;
-  /** The start time, 0 by default. A continued history starts where the earlier one ended, so clocks never go back. */
+  /** The start time, 0 by default. A cluster that reuses disks starts where the last run ended, so clocks never go back. */
   readonly begins?: Micros;
-  /** Covers the ranges that earlier histories passed to UnsafeDestroyRange. The disks may differ there. */
+  /** A range covering all keys that earlier runs passed to UnsafeDestroyRange. Replicas may legitimately differ there. */
   readonly destroyedKeys?: BytesRange;
   /** Rules broken on purpose from the start: mutations (`mut:M03`) or rules (`raft/vote-log`). */
   readonly broken?: readonly string[];
   /** Keys that hold account balances. An invariant check verifies that transactions never change their total. */
   readonly accounts?: readonly Bytes[];
   /**
-   * In a playground, the client that represents all outside programs, and the Unix time in milliseconds of virtual time
-   * 0, by which their timestamps are shifted. `firstReserved` is the first of the timestamps that PD issued at the end of
-   * the previous segment and that no store saw.
+   * Set in a playground (a cluster that real programs connect to). `client` represents those programs. `origin` is the
+   * Unix time in ms of virtual time 0, which shifts their timestamps. `firstReserved` is the first timestamp that PD
+   * issued at the end of the previous segment and that no store saw.
    */
   readonly program?: {
     readonly client: NodeId;

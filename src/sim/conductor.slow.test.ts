@@ -22,7 +22,7 @@ function options(seed: number, handling: NodeIoHandling = 'plain'): ConductorOpt
   return { seed, cluster, hosts: memoryHosts({ create: createToyNode, handling }) };
 }
 
-/** A random command. Many are refused, which is worth testing too. */
+/** Returns a random command. Many are invalid, which also exercises rejection. */
 function randomCommand(rng: Rng, sent: readonly RecordId[]): Command {
   const node = pick(rng, NODES);
   const b = pick(rng, NODES);
@@ -206,7 +206,10 @@ test.each(SEEDS)(
   },
 );
 
-/** Wraps hosts so that one node's host dies at its `nth` window, either before the window runs or after it is committed. */
+/**
+ * Wraps the hosts so that one node's host crashes at its `nth` window (a slice of simulated time), either before running
+ * it or after committing it.
+ */
 function crashingHosts(
   hosts: Hosts,
   death: { node: string; nth: number; committed: boolean },
@@ -274,7 +277,7 @@ interface Stillborn {
   readonly before: readonly Command[];
   readonly command: Command;
   readonly missed: readonly string[];
-  /** The caller is told that the command failed. A power cut has no caller. */
+  /** Whether the caller is told that the command succeeded. A power cut has no caller. */
   readonly ok: boolean;
 }
 

@@ -25,9 +25,9 @@ import { runInput, runWindow } from './window.ts';
 
 export interface ConductorOptions extends SimulationOptions<Command> {
   readonly base?: Recording['base'];
-  /** Called after every window and command, in journal order. */
+  /** Called with the new journal records, in order, after every window (batch of inputs) and every command. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
-  /** Called between windows, when all hosts are idle, so it may save the conductor. Time waits for its promise. */
+  /** Called between windows, when all nodes are idle and it is safe to save. The simulation waits for the returned promise. */
   readonly betweenWindows?: (conductor: Conductor) => Promise<void> | null;
 }
 
@@ -47,7 +47,7 @@ interface SavedConductor {
   readonly seed: number;
 }
 
-/** A node without its host. Every copy has the shape of a new node, which keeps the loops over nodes fast. */
+/** Copies a node without its host. Starting from a fresh node keeps one object shape, which keeps the hot loops fast. */
 const copyOf = (node: WorldNode): WorldNode =>
   Object.assign(newWorldNode(node.id), node, {
     host: null,
@@ -58,7 +58,7 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  /** The minimum edition for new history. A replay never upgrades by itself. */
+  /** The engine version to upgrade to before running anything new. It stays at the lowest during a replay, so none upgrades. */
   #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {
@@ -109,8 +109,8 @@ export class Conductor {
   }
 
   /**
-   * Switches from replaying to new history. A cluster of an earlier edition is upgraded just before its next command or
-   * input, so until then its hash still matches its recording.
+   * Switches from replaying to running live. An older engine version is upgraded only just before the next command or
+   * input, so that until then the hash still matches the recording.
    */
   goLive(edition: number): void {
     this.#liveEdition = edition;
@@ -126,10 +126,10 @@ export class Conductor {
   }
 
   /**
-   * Runs all inputs up to and including `to` (or the end of time), and sets the clock to that instant. With `stop`,
-   * inputs run one at a time; once it returns true, the clock stays at that input and this returns true.
-   * (determinism.md#shown-instant, #single-steps) With the grain `window`, `stop` is checked only after each window,
-   * which costs no speed. While `ignoresTicks` returns true, `stop` may be skipped after idle ticks.
+   * Runs all inputs up to and including `to`, and sets the clock to that time. If `stop` is given, it is checked after
+   * each input; once it returns true, the clock stays there and this returns true.
+   * (determinism.md#shown-instant, #single-steps) With `grain` set to `window`, `stop` is checked only after each window,
+   * which is faster. While `ignoresTicks` returns true, `stop` may be skipped after idle ticks.
    */
   async advance(
     to: Micros,
@@ -218,7 +218,7 @@ export class Conductor {
     };
   }
 
-  /** The disk generation of every node, which hosts use to name their databases. */
+  /** Returns each node's disk generation, which increases when the disk is wiped. Hosts use it to name their databases. */
   generations(): [NodeId, number][] {
     return [...this.#sim.nodes.values()].map((node) => [node.id, node.generation]);
   }
@@ -274,7 +274,7 @@ export class Conductor {
     } as unknown as Plain;
   }
 
-  /** Moves every node to wherever the hosts would start it now. Call it between windows. It does not affect the journal. */
+  /** Migrates every running node to a new host, such as another worker. Call it between windows. The journal is unaffected. */
   async moveNodes(): Promise<void> {
     const sim = this.#sim;
     const move = async (node: WorldNode): Promise<void> => {
@@ -284,7 +284,7 @@ export class Conductor {
         await node.host.stop();
         node.host = await sim.hosts.start(sim.bootOf(node), saved);
       } catch (error) {
-        // The host has died. That is handled as a crash on the node's next input.
+        // Ignore a dead host here. It is handled as a crash when the node gets its next input.
         if (!(error instanceof HostDied)) throw error;
       }
     };

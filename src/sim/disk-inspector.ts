@@ -36,7 +36,7 @@ export interface InspectorOptions {
   readonly onProgress?: () => Promise<void>;
 }
 
-/** The inspector keeps a few checkpoints of its own, so that stepping back needs only a short replay. */
+/** The number of records between the inspector's own checkpoints, which keep replays short when stepping backward. */
 const CHECKPOINT_EVERY = 4000;
 const CHECKPOINTS_MAX = 12;
 
@@ -62,7 +62,7 @@ class InspectedHosts implements Hosts {
   }
 }
 
-/** A lying disk's unflushed writes are older than all pending ones. The two queues never write the same row. */
+/** Returns the disk's unsynced operations, oldest first. The raft and kv queues share no rows, so their order is irrelevant. */
 const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
   [unflushed, ...Object.values(pending).map(({ writes, first }) => writes.slice(first))]
     .flat()
@@ -71,11 +71,11 @@ const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
 interface Copy {
   readonly conductor: Conductor;
   readonly hosts: InspectedHosts;
-  /** The last moment that was requested. */
+  /** The point in the recording that this copy was last replayed to. */
   readonly cut: Cut;
 }
 
-/** One inspector serves one history, whose recording may grow between two calls. */
+/** Inspects the disks of a single run. Its recording may grow between calls, but must not be replaced. */
 export class DiskInspector {
   readonly #options: InspectorOptions;
   #copy: Copy | null = null;
@@ -86,7 +86,7 @@ export class DiskInspector {
     this.#options = options;
   }
 
-  /** Without a cut, the moment is the recording's end. A node without a disk has two empty images. */
+  /** Returns a node's disk at `cut`, or at the end of the recording if `cut` is null. A missing disk is returned as empty. */
   inspect(recording: Recording, cut: Cut | null, node: NodeId): Promise<InspectedDisk> {
     const turn = this.#turn.then(async () => {
       const { disks, loops } = await this.#replay(recording, cut);
@@ -105,7 +105,7 @@ export class DiskInspector {
   async #replay(recording: Recording, past: Cut | null): Promise<InspectedHosts> {
     const cut = past ?? { at: recording.end?.at ?? 0, records: null };
     const { conductor, hosts } = await this.#copyBefore(recording, cut);
-    // A replay that throws leaves its copy at an unknown moment.
+    // Clear the cached copy first, because if the replay throws, its position is unknown.
     this.#copy = null;
     if (past === null) await replayOn(conductor, recording, this.#options);
     else await replayOnTo(conductor, recording, past, this.#options);
@@ -113,7 +113,7 @@ export class DiskInspector {
     return hosts;
   }
 
-  /** Reuses the current copy if it has not passed the cut and no checkpoint is closer. */
+  /** Returns a cluster to replay from: the cached copy, unless it is already past `cut` or a checkpoint is closer. */
   async #copyBefore(recording: Recording, cut: Cut): Promise<Omit<Copy, 'cut'>> {
     const point = [...this.#points, this.#options.pointBefore?.(cut.at) ?? []]
       .flat()

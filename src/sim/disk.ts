@@ -17,7 +17,7 @@ export const UNSYNCED_AFTER: Micros = 500_000;
 export interface PendingWrite {
   readonly write: DiskWrite;
   dueAt: Micros;
-  /** The cause of the node's `persisted` input. */
+  /** The journal record to name as the cause when the node is told that this write is persisted. */
   readonly cause: RecordId | null;
   /** Whether this is the real flush of a write that a lying disk has already reported as durable. */
   readonly flushed: boolean;
@@ -32,8 +32,7 @@ export type DiskFault =
   | { readonly type: 'slow'; readonly by: Micros }
   | { readonly type: 'stuck' }
   | { readonly type: 'lying' }
-  /** Little room, or none: its store takes fewer writes, or none (tikv/raftstore/disk-usage.ts). What is under way has been
-   * given its room. */
+  /** The store accepts fewer writes, or none (tikv/raftstore/disk-usage.ts). Writes already in progress still complete. */
   | { readonly type: 'almost-full' }
   | { readonly type: 'full' };
 
@@ -43,7 +42,7 @@ export function usageOn({ type }: DiskFault): DiskFullness {
   return type === 'almost-full' ? 'AlmostFull' : 'Normal';
 }
 
-/** Pending writes in order, starting at `first`. An index avoids `shift`, which would move half a second of writes each time. */
+/** A FIFO of pending writes, starting at index `first`. This avoids `shift`, which would move the whole array each time. */
 interface Queue {
   writes: PendingWrite[];
   first: number;
@@ -62,7 +61,7 @@ function takeHead(queue: Queue, expected: PendingWrite): void {
   if (queue.first >= DROP_THRESHOLD && 2 * queue.first >= queue.writes.length) dropComplete(queue);
 }
 
-/** This changes nothing that a node can see, and makes a saved disk much smaller. */
+/** Removes completed writes from the queue. This is invisible to the node, and makes a saved state much smaller. */
 export function dropComplete(queue: Queue): void {
   queue.writes = queue.writes.slice(queue.first);
   queue.first = 0;
@@ -99,7 +98,7 @@ export function newDisk(
 const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): Queue =>
   queue === 'raft' ? pending.raft : pending.kv;
 
-/** Queues a write at `at`. Every write draws one random number, so changing which writes sync does not shift later draws. */
+/** Queues a write at `at`. Even unsynced writes draw a random fsync time, so that changing `sync` does not shift later draws. */
 export function submit(
   disk: DiskState,
   write: DiskWrite,
@@ -154,7 +153,7 @@ export function completeWrite(disk: DiskState, pending: PendingWrite): readonly 
   return NONE;
 }
 
-/** Gives the disk this fault from `at` on. Stalled writes continue, each after an fsync. */
+/** Sets the disk's fault from `at` on. If the disk is no longer stuck, its stalled writes complete after one fsync. */
 export function faultDisk(disk: DiskState, at: Micros, fault: DiskFault): void {
   disk.fault = fault;
   const { raft, kv } = disk.pending;

@@ -4,7 +4,10 @@ import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import { rebase } from './rebase.ts';
 
-/** Whether a write succeeds beside a dead store and an almost full one, after these upgrades of edition 1. */
+/**
+ * Starts on engine version 1, applies these upgrades, and checks whether a write succeeds with one store dead and one
+ * almost full.
+ */
 async function commitsAfter(upgrades: readonly number[]): Promise<boolean> {
   const cluster = { stores: 3, clients: 1, settings: { 'raftstore.raft-heartbeat-ticks': 4 } };
   const conductor = await Conductor.start({ edition: 1, seed: 1, cluster, hosts: memoryHosts() });

@@ -1,7 +1,7 @@
-// Hashes an event for the journal's fingerprint. Nearly all records are Raft and client traffic, so their fields are
-// summed by name here, about twice as fast as the generic `ofPlain`. The two must agree, which every storm spot-checks.
-// Each fast path lists its fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum
-// too or, if it is rare, send the object through `ofPlain`.
+// Computes an event's contribution to the journal hash. The most common events have hand-written fast paths, about twice
+// as fast as the generic `ofPlain`. The two must agree, which the randomized tests spot-check. Each fast path lists its
+// fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum too or, if it is rare,
+// send the object through `ofPlain`.
 
 import type { AllFields } from '../base/all-fields.ts';
 import {
@@ -23,7 +23,7 @@ import { WORLD, type RecordId } from './record-id.ts';
 type LoomEvent = EventOf<unknown>;
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
-// The nested types are taken from the events, so that the lists also notice when an event starts to carry a wider type.
+// Derive the nested types from the events, so that the `AllFields` checks also fail if an event's field type is widened.
 type Sent = Of<'network/sent'>['message'];
 type Envelope = Extract<Sent, { readonly type: 'raft' }>;
 type Call = Extract<Sent, { readonly type: 'kv-request' | 'txn-request' }>;
@@ -61,7 +61,7 @@ const OF_WORLD = ofText(WORLD);
 
 const lastNode = { name: WORLD as string, summary: OF_WORLD };
 
-/** Caches the last node, because a delivery and all records of the following step name the same one. */
+/** Hashes a node name. The last result is cached, because consecutive records usually name the same node. */
 export const ofNode = (node: string): FieldHash => {
   if (node === WORLD) return OF_WORLD;
   if (node !== lastNode.name) {
@@ -71,7 +71,7 @@ export const ofNode = (node: string): FieldHash => {
   return lastNode.summary;
 };
 
-/** Caches the last id's hash, because a delivery and all records of the following step name the same one. */
+/** Caches the hash of the last record id, because consecutive records often have the same cause. */
 const last = { node: '', n: -1, ofId: 0 };
 
 export const ofId = ({ node, n }: AllFields<Id, 'node n'>): FieldHash => {
@@ -134,7 +134,7 @@ type Address = Pick<Envelope, 'regionId' | 'regionEpoch' | 'fromPeer' | 'toPeer'
 const SLOTS = 512;
 const addresses = Array.from({ length: SLOTS }, (): (Address & { sum: number }) | null => null);
 
-/** Sums the envelope's address fields. The sum is cached, as two peers use the same objects until the Region changes. */
+/** Hashes a Raft message's Region, epoch and peers. Cached by identity, as these objects are reused until the Region changes. */
 const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): number => {
   const slot = (fromPeer.id * 23 + toPeer.id) % SLOTS;
   const known = addresses[slot];

@@ -18,14 +18,14 @@ export interface SimRecord<C> {
   readonly id: RecordId;
   readonly cause: RecordId | null;
   readonly event: EventOf<C>;
-  /** Present only on a command's record. */
+  /** Metadata about how a command was issued. Present only on command records. */
   readonly mark?: Mark;
 }
 
 export type EventOf<C> =
   | TikvEvent
   | SimEvent
-  /** A command was given. `op` is the number of the client operation that it starts, if any. */
+  /** A command was issued. `op` is the number of the client operation that it starts, if any. */
   | { readonly type: 'command/given'; readonly command: C; readonly op: number | null };
 
 /** The timing and fault rates of one direction of a link. */
@@ -76,7 +76,7 @@ export type SimEvent =
   | { readonly type: 'node/destroyed'; readonly node: NodeId }
   /** A node was paused. Its inputs wait until it resumes. */
   | { readonly type: 'node/paused'; readonly node: NodeId }
-  /** A paused node runs again. */
+  /** A paused node resumed. */
   | { readonly type: 'node/resumed'; readonly node: NodeId }
   /** A node’s clock was given an offset, and a drift in parts per million. */
   | {

@@ -1,5 +1,5 @@
-// Tracks each node's zone and the latency between zones. The network and the fold (the state derived from the journal)
-// both use these functions, so moving a node needs no event per link.
+// Tracks each node's zone and the latency between zones. The network and the state derived from the journal both use
+// these functions, so moving a node to another zone does not need an event for each link.
 
 import { equalPlain } from '../base/plain.ts';
 import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
@@ -14,9 +14,9 @@ export interface LinkTiming {
 /** The timing between two zones in both directions, or within a zone if `a` and `b` are the same. */
 export interface ZoneDistance {
   readonly a: string;
-  /** Null stands for the nodes that are in no zone. */
+  /** The other zone, or null for nodes that have no zone. */
   readonly b: string | null;
-  /** Null falls back to the cluster's settings. */
+  /** The latency between the zones, or null to use the cluster's default. */
   readonly timing: LinkTiming | null;
 }
 
@@ -62,13 +62,13 @@ export const withLabels = (
     ? geography
     : { ...geography, labels: { ...geography.labels, [node]: labels } };
 
-/** Places a store by its labels in PD. PD learns of a new store before its labels, so an empty list changes nothing. */
+/** Updates a store's zone from its labels in PD. An empty list is ignored, because PD registers a store before its labels. */
 export const withStore = (
   geography: Geography,
   { id, labels }: Pick<StoreInfo, 'id' | 'labels'>,
 ): Geography => (labels.length === 0 ? geography : withLabels(geography, storeNode(id), labels));
 
-/** The zones of a new cluster lie on a line, each this far from the first. */
+/** The default zones, which lie on a line, each with its latency from the first in microseconds. */
 const FIRST_ZONES = [
   ['west', 0],
   ['central', 20_000],

@@ -1,5 +1,6 @@
-// Defines the interface between the conductor and a host, where a node runs: its own worker with IndexedDB, the
-// conductor's worker, or Node.js. Every host runs sim/node-loop.ts over a disk and produces the same journal.
+// Defines the interface between the conductor (the simulation's driver) and a host, which runs a node: in its own worker
+// with IndexedDB, in the conductor's worker, or in Node.js. Every host runs sim/node-loop.ts and produces the same
+// journal.
 
 import type { Settings } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -15,7 +16,7 @@ import type { SimEvent } from './event.ts';
 import type { InputKey } from './input-key.ts';
 import type { RecordId } from './record-id.ts';
 
-/** The parameters for starting a node. `generation` counts its disks, and `destroy` starts a new one. */
+/** The parameters for starting a node. `generation` identifies its disk, and increases when the disk is destroyed. */
 export interface Boot {
   readonly node: NodeId;
   readonly seed: number;
@@ -36,7 +37,10 @@ export interface Boot {
   readonly nextRecord: number;
 }
 
-/** A message that reaches a node at `key` or, if `word` is set, a notice that its message to `from` was not delivered. */
+/**
+ * A message that reaches a node at `key`. If `word` is true, it is instead a notice that a message to `from` was
+ * undeliverable.
+ */
 export interface Arrival {
   readonly word: boolean;
   readonly key: InputKey;
@@ -46,7 +50,7 @@ export interface Arrival {
   readonly sent: RecordId;
 }
 
-/** The random streams of the node and of its disk start over from this seed. */
+/** Restarts the random number generators of the node and its disk from this seed. */
 export interface Reseed {
   readonly type: 'reseed';
   readonly seed: number;
@@ -54,9 +58,9 @@ export interface Reseed {
 
 /** A request from the conductor to a node's loop. Each gets one `RunResult`. */
 export type RunRequest =
-  /** The first step of an incarnation: reads the disk and boots. */
+  /** Starts the node from its disk. This is the first request after every start or restart. */
   | { readonly type: 'boot'; readonly cause: RecordId }
-  /** All inputs with key < `until`: these arrivals, own timers, own disk completions. */
+  /** Processes all inputs before `until`: these arrivals, plus the node's own timers and disk completions. */
   | {
       readonly type: 'window';
       readonly from: InputKey;
@@ -71,12 +75,12 @@ export type RunRequest =
     }
   | Reseed
   | { readonly type: 'pause' }
-  /** Everything that waited is taken in now, in its order: these arrivals, due timers, finished writes. */
+  /** Resumes a paused node, which processes its backlog in order: these arrivals, expired timers and completed writes. */
   | { readonly type: 'resume'; readonly key: InputKey; readonly arrivals: readonly Arrival[] }
   /** From `at` on, the clock has this offset from virtual time and this drift. */
   | { readonly type: 'skew'; readonly at: Micros; readonly offset: Micros; readonly ppm: number }
   | { readonly type: 'disk'; readonly at: Micros; readonly fault: DiskFault }
-  /** The whole state of the loop and its node, as plain data. */
+  /** Returns the complete state of the node and its loop as plain data. */
   | { readonly type: 'save' };
 
 /** The effects of one input. Inputs without effects are omitted. */
@@ -108,13 +112,13 @@ export interface RunResult {
   } | null;
   /** The number of the node's next record. */
   readonly nextRecord: number;
-  /** Only for `save`. */
+  /** The node's saved state. Set only in response to a `save` request. */
   readonly saved?: Plain;
   /** Only for `boot`: the hash of the disk image that the node read. */
   readonly digest?: string;
 }
 
-/** A host died unexpectedly or could not commit. `kept` says whether the window's write reached its disk. */
+/** Thrown if a host dies or cannot commit to its disk. `kept` is set if the last window's writes did reach the disk. */
 export class HostDied extends Error {
   override readonly name = 'HostDied';
   readonly node: NodeId;
@@ -135,7 +139,7 @@ export interface NodeHost {
   readonly idle?: {
     /** Returns the time before which all of the node's internal inputs are idle ticks. */
     until(): Micros;
-    /** The same as a window that ends at `end` and holds only idle ticks, at least one. */
+    /** Skips the idle ticks up to `end`, with the same result as running them. There must be at least one. */
     pass(end: Micros): RunResult;
   };
   /** Simulates a power loss, discarding everything that is not durable. */

@@ -8,7 +8,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { mergeResult } from './record-step.ts';
 import type { Simulation } from './simulation.ts';
 
-/** With longer ticks, some message or timer comes between nearly any two, so looking ahead only costs time. */
+/** The longest tick interval for which skipping pays off. With longer ticks, other inputs fall between almost any two. */
 const DENSE_TICK_MS = 5;
 /** A shorter interval has too few ticks to be worth skipping. */
 const SHORTEST_SKIP: Micros = 3000;
@@ -16,7 +16,10 @@ const SHORTEST_SKIP: Micros = 3000;
 export const hasDenseTicks = ({ settings }: Simulation): boolean =>
   settings['raftstore.raft-base-tick-interval'] <= DENSE_TICK_MS;
 
-/** `from` is the instant of the next input. Runs no input at `before` or later, and returns false if it ran none at all. */
+/**
+ * Skips idle ticks, starting at `from` (the time of the next input) and never reaching `before`. Returns false if it
+ * skipped none.
+ */
 export function passIdleTicks(sim: Simulation, from: Micros, before: Micros): boolean {
   const earliest = from + SHORTEST_SKIP;
   let end = Math.min(before, sim.network.nextKey()?.[0] ?? before);

@@ -7,7 +7,7 @@ import { isHeldBy, sameHold, type InFlightMessage, type HoldFilter } from './net
 import { sameId, type RecordId } from './record-id.ts';
 import type { Simulation } from './simulation.ts';
 
-/** The message in flight, held or not. Undefined if it has arrived, was lost or never existed. */
+/** Finds an in-flight or held message. Returns undefined if it has arrived, was lost or never existed. */
 export function findMessage(sim: Simulation, sent: RecordId): InFlightMessage | undefined {
   return (
     sim.network.inFlight().find((flight) => !flight.word && sameId(flight.sent, sent)) ??
@@ -23,7 +23,7 @@ function takeMessage(sim: Simulation, sent: RecordId): InFlightMessage[] {
   return [...held.map((each) => each.flight), ...flying];
 }
 
-/** Takes everything off one direction of a link, held or not. */
+/** Removes and returns all in-flight and held messages on one direction of a link. */
 export function takeFromLink(sim: Simulation, from: NodeId, to: NodeId): InFlightMessage[] {
   const on = (flight: InFlightMessage): boolean =>
     !flight.word && flight.from === from && flight.to === to;
@@ -82,7 +82,7 @@ function reschedule(
   sim.emit({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
 }
 
-/** Holds the message where it is. */
+/** Holds an in-flight message until it is released, remembering its remaining travel time. */
 export function holdMessage(sim: Simulation, sent: RecordId, cause: RecordId): void {
   for (const flight of takeMessage(sim, sent)) hold(sim, flight, cause);
 }

@@ -15,7 +15,7 @@ export function compareKeys(a: InputKey, b: InputKey): number {
   return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
 }
 
-/** Compares the times first, because they almost always differ. */
+/** Checks whether `a` comes before `b`, with a fast path for the common case that their times differ. */
 export const isBefore = (a: InputKey, b: InputKey): boolean =>
   a[0] === b[0] ? compareKeys(a, b) < 0 : a[0] < b[0];
 
@@ -29,5 +29,5 @@ export const inputKeyOf = (at: Micros, kind: KindRank, node: NodeId, n: number):
 /** A key that comes before every input of this instant. */
 export const startOf = (at: Micros): InputKey => [at, -1, 0, 0];
 
-/** The key directly after `key`; no other fits between them. */
+/** Returns the smallest key that is greater than `key`. */
 export const justAfter = (key: InputKey): InputKey => [key[0], key[1], key[2], key[3] + 1];

@@ -45,12 +45,12 @@ export class Journal<C> {
     this.#batch = pushed(this.#batch, record);
   }
 
-  /** The record is hashed already, so its mark stays out of the hash. */
+  /** Attaches metadata to the latest record. The record is already hashed, so the metadata does not affect the hash. */
   markNewest(mark: Mark): void {
     this.#batch = this.#batch.with(-1, { ...must(this.#batch.at(-1), 'a record to mark'), mark });
   }
 
-  /** The records since the last call. */
+  /** Returns and clears the records that were appended since the last call. */
   take(): readonly SimRecord<C>[] {
     const batch = this.#batch;
     this.#batch = NONE;

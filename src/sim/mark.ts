@@ -1,9 +1,9 @@
-// Defines marks, the metadata that a recording keeps about a command: which action it belongs to, and whether Loom issued
-// it. Marks never reach a node and are not part of the journal's hash.
+// Defines marks: metadata that a recording keeps about a command, such as which user action it belongs to and whether
+// Loom issued it automatically. Marks never reach a node and are not part of the journal's hash.
 
 /**
- * A `sample` writes one of the page's sample raw keys, and `convert` makes those keys transactional. `setup` is any other
- * hidden command with which Loom prepares an action.
+ * Why Loom issued a command: `sample` writes a sample raw key, `convert` makes those keys transactional, and `setup` is
+ * any other hidden preparation for a user's action.
  */
 export const ROLES = ['sample', 'convert', 'setup'] as const;
 
@@ -44,7 +44,7 @@ export interface Mark {
   /** Set if the command belongs to the same action as the previous one. */
   readonly continues?: true;
   readonly role?: (typeof ROLES)[number];
-  /** Set if the command populated a new cluster or the bank before the user saw it. Undo leaves it alone. */
+  /** Set if the command filled a new cluster with initial data before the user saw it. Undo does not remove such commands. */
   readonly isOpening?: true;
   readonly step?: StepMark;
 }
@@ -57,11 +57,11 @@ export interface Marked {
 export const isSetup = ({ mark }: Marked): boolean =>
   mark?.role === 'convert' || mark?.role === 'setup';
 
-/** Whether Loom issued the command as setup or as part of the opening. The narration omits such commands. */
+/** Checks whether Loom issued the command as hidden setup or initial data. Status texts do not mention such commands. */
 export const isUnseen = (marked: Marked): boolean =>
   isSetup(marked) || marked.mark?.isOpening === true;
 
-/** Whether the run began on the first screen, which writes the sample keys. */
+/** Checks whether the run was started from the home screen, which writes the sample keys first. */
 export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
   first?.mark?.isOpening === true && first.mark.role === 'sample';
 

@@ -55,7 +55,7 @@ class Log {
   }
 }
 
-/** One object store. It is written constantly but read only at boot, so it is sorted only then. */
+/** The equivalent of one IndexedDB object store. It is sorted only when read at boot, because writes are far more frequent. */
 class Table {
   readonly #named = new Map<string, Plain>();
   readonly #numbered = new Map<number, Plain>();
@@ -102,11 +102,11 @@ class Table {
   }
 }
 
-/** Most rows hold byte strings, which are immutable and need no copy. */
+/** Copies a row so that the caller cannot mutate the disk. Rows that hold a string are immutable and are not copied. */
 const unshared = (row: Row): Row => (typeof row[1] === 'string' ? row : clonePlain(row));
 
 export class MemoryDisk implements DiskBackend {
-  /** A table is made at its first write, because most nodes use only a few. */
+  /** Tables are created on first write, because most nodes use only a few of them. */
   readonly #tables = new Map<DiskStore, Table>();
 
   constructor(image: DiskImage = {}) {

@@ -1,5 +1,5 @@
-// Runs all nodes in this thread over disks in memory, for tests, storms, the command line and replays. Two variants
-// exist only to test determinism: one clones everything that enters or leaves a node, and one freezes it.
+// Runs all nodes in this thread with in-memory disks, for tests, the command line and replays. Two variants exist only to
+// test determinism: one clones everything that enters or leaves a node, and one freezes it.
 // (determinism.md#immutable-outputs)
 
 import { clonePlain, deepFreeze, type Plain } from '../base/plain.ts';

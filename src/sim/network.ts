@@ -15,7 +15,10 @@ import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
 import { linkTiming, type Geography, type LinkTiming } from './geography.ts';
 
-/** The minimum latency, which lets the simulation run windows of this length in parallel. (determinism.md#minimum-latency) */
+/**
+ * The minimum link latency. Nodes can run this far ahead in parallel without missing a message.
+ * (determinism.md#minimum-latency)
+ */
 export const LATENCY_MIN: Micros = 1000;
 /** The limit on all messages in flight. Exceeding it indicates a bug or a runaway message loop. */
 const IN_FLIGHT_MAX = 100_000;
@@ -24,7 +27,7 @@ export type LinkProperties = { -readonly [Name in keyof LinkQuality]: LinkQualit
 
 export interface NetworkLink extends LinkProperties {
   cut: boolean;
-  /** Whether the link has a custom timing, which overrides the distance between its zones. */
+  /** Whether the link's latency was set explicitly, which overrides the latency between its zones. */
   hasOwnTiming: boolean;
   /** The latest arrival time so far, which keeps the link's messages in order. */
   lastArrival: Micros;
@@ -32,15 +35,15 @@ export interface NetworkLink extends LinkProperties {
 }
 
 /**
- * A message on its way to `to`, which will be lost if `reason` is set. With `word`, it is a failure notice for the sender
- * and is not journaled.
+ * A message on its way to `to`, which will be lost if `reason` is set. If `word` is true, it is instead a send-failure
+ * notice, which is not journaled.
  */
 export interface InFlightMessage extends Arrival {
   /** The time part of `key`. */
   readonly at: Micros;
   readonly to: NodeId;
   readonly reason: LossReason | null;
-  /** The sender's incarnation. A failure notice is not delivered to a later one. */
+  /** The sender's boot count. A failure notice is dropped if the sender has restarted since. */
   readonly incarnation: number;
 }
 
@@ -77,7 +80,7 @@ export interface HeldMessage {
 /** The links that lead to one node. */
 interface Receiver {
   readonly rank: number;
-  /** The number of messages so far. */
+  /** The number of messages scheduled for this node so far, used to order simultaneous arrivals. */
   count: number;
   /** Keyed by sender. */
   readonly links: Map<NodeId, NetworkLink>;
@@ -116,7 +119,7 @@ const copyOf = (link: NetworkLink): NetworkLink => ({
 export class Network {
   #seed: number;
   readonly #receivers = new Map<NodeId, Receiver>();
-  /** Cached, and reset to null whenever a link may have changed. */
+  /** Caches the smallest link latency. Reset to null whenever a link may have changed. */
   #lookahead: Micros | null = null;
   #flights = new Heap(byKey);
   holds: HoldFilter[] = [];
@@ -133,7 +136,7 @@ export class Network {
     return this.#geography;
   }
 
-  /** Messages in flight keep their arrival times. */
+  /** Sets the zones and updates the links' latencies. Messages already in flight keep their arrival times. */
   set geography(geography: Geography) {
     if (geography === this.#geography) return;
     this.#geography = geography;
@@ -147,7 +150,7 @@ export class Network {
     return linkTiming(this.#geography, from, to) ?? this.#timing;
   }
 
-  /** Returns the link. Make any changes to it immediately, before `lookahead` is cached again. */
+  /** Returns a link for modification, and clears the `lookahead` cache. Modify it before `lookahead` is read again. */
   link(from: NodeId, to: NodeId): NetworkLink {
     this.#lookahead = null;
     return this.#link(from, to);
@@ -188,7 +191,8 @@ export class Network {
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#timing.latency - this.#timing.jitter;
-    // A link is created by its first message, and a store can move within a window, so unused distances count too.
+    // Include all zone latencies, even unused ones, because links are created lazily and a store can change zones
+    // mid-window.
     for (const { timing } of this.#geography.distances)
       if (timing !== null) least = Math.min(least, timing.latency - timing.jitter);
     for (const { links } of this.#receivers.values())
@@ -196,7 +200,10 @@ export class Network {
     return (this.#lookahead = least);
   }
 
-  /** Sends a message and returns its delivery, as far as that is known now. Always draws six random numbers. */
+  /**
+   * Sends a message and returns when it will arrive or be lost. Always draws six random numbers, so faults do not shift
+   * later draws.
+   */
   send(outgoing: OutgoingMessage): Delivery {
     const { from, to, at } = outgoing;
     const receiver = this.#receiver(to);

@@ -13,9 +13,8 @@ import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from '
 import { withLabels } from './geography.ts';
 
 /**
- * Nodes whose hosts died before processing the command. This appears only in recordings. If a command goes to several
- * nodes, each death follows as a separate command. If the host died while starting a node, that node counts as never
- * started.
+ * The nodes whose hosts died before processing a command. This appears only in recordings. If the command went to several
+ * nodes, each death follows as a separate command. A node whose host died while booting counts as never started.
  */
 export type MissedNodes = readonly NodeId[];
 
@@ -24,7 +23,7 @@ export interface MissableCommand extends AnyCommand {
   readonly missed?: MissedNodes;
 }
 
-/** A node's worker died on its own, or its disk refused a commit. The simulation records this command itself. */
+/** A command that the simulation records by itself when a node's worker dies unexpectedly or cannot write to its disk. */
 export interface NodeCrash {
   readonly type: 'crash';
   readonly node: NodeId;
@@ -36,7 +35,7 @@ type KillReason = Extract<SimEvent, { type: 'node/killed' }>['why'];
 /** Starts a new incarnation of the node from its disk. */
 export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId): Promise<void> {
   const { labels, distances } = sim.network.geography;
-  // A store reports its labels to PD at each start. If zones have distances, its original labels would move it back.
+  // Refresh the labels first. A store reports them to PD at boot, so stale ones would move it back to its old zone.
   if (distances.length > 0) node.labels = labels[node.id] ?? [];
   node.incarnation += 1;
   node.host = await sim.hosts.start(sim.bootOf(node));
@@ -127,7 +126,7 @@ export async function killNode(
   sim.emit({ type: 'node/killed', node: node.id, why: death.why }, death.cause);
 }
 
-/** Handles a host that died in the window starting at `from` as a power loss just before it, recorded like any command. */
+/** Handles a host that died during a window by recording a power loss just before `from`, the window's first input. */
 export async function crash(sim: Simulation, from: InputKey, death: HostDied): Promise<void> {
   sim.now = Math.max(sim.now, from[0]);
   await crashNode(sim, { type: 'crash', node: death.node, kept: death.kept });
@@ -147,8 +146,8 @@ export async function crashNode(
 }
 
 /**
- * Runs the node alone up to `until`, only for its disk writes. Its messages and records are discarded.
- * (determinism.md#power-cuts)
+ * Replays a node's inputs up to `until`, to reproduce the disk writes that survived its crash. Its messages and records
+ * are discarded. (determinism.md#power-cuts)
  */
 export async function runKept(sim: Simulation, node: WorldNode, until: InputKey): Promise<void> {
   if (node.host === null) return;

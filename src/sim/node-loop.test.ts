@@ -4,8 +4,8 @@ import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';
 
 /**
- * The script lists the timers that a store sets at boot and at each timer, as `name@instant`. Returns the timers that
- * fired, in the same form.
+ * Runs a fake store that sets the timers in `script`, keyed by `boot` or by a fired timer's `name@instant`. Returns the
+ * timers that fired, in that form.
  */
 async function fired(script: Readonly<Record<string, readonly TimerRequest[]>>): Promise<string[]> {
   const seen: string[] = [];

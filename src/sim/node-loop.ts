@@ -109,7 +109,7 @@ export class NodeLoop {
   #state: LoopState;
   #run = newRun();
   #end: RunResult['end'] = null;
-  /** A lower bound on when the next timer or disk completion is due. Earlier messages can skip the check for them. */
+  /** A lower bound on when the next timer or disk completion is due, so that earlier messages can skip checking for them. */
   #ownAt: Micros = 0;
   /** The timer that fired as the node's most recent input, or null if that input was not a timer. */
   #justFired: Timer | null = null;

@@ -12,7 +12,7 @@ import { Packer, Unpacker, type Packed } from './packing.ts';
 
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
-/** A Raft message or envelope without optional fields. Those that have any are detected by counting their fields. */
+/** A Raft message or envelope with only its required fields. Optional fields are detected at run time by counting keys. */
 type Usual<T> = Pick<T, RequiredField<T>>;
 type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }>;
 type Message = Envelope['message'];
@@ -233,7 +233,7 @@ const NO_CAUSE = -1;
 const SAME_CAUSE = -2;
 const WORDS_PER_RECORD = 14;
 
-/** The records must be consecutive in the journal. */
+/** Packs journal records for transfer to another thread. The records must be consecutive. */
 export function packRecords(records: readonly JournalRecord[]): Packed {
   const out = new Packer(records.length * WORDS_PER_RECORD);
   out.int(records[0]?.n ?? 0).int(records.length);

@@ -1,5 +1,5 @@
-// Packs plain data for another thread: integers as they are, and everything else in one string. Values are read in the
-// order in which they were written.
+// Serializes plain data for another thread: integers go into a typed array, and everything else into one JSON string.
+// Values must be read in the order in which they were written.
 
 import { NONE, pushed } from '../base/lists.ts';
 import { interned } from '../base/memoize.ts';
@@ -10,7 +10,7 @@ export interface Packed {
   readonly parts: string;
 }
 
-/** Marks that the next two words are the halves of an integer too large for one. */
+/** A sentinel meaning that the next two words hold the high and low halves of a large integer. */
 const LARGE = -(2 ** 30);
 const HALF = 2 ** 32;
 

@@ -1,7 +1,7 @@
-// Rebases a recording: issues its commands again at their recorded times, optionally with one edit. A replay requires
-// each command to follow the input that it was recorded after. A rebase does not, so it still works when the history
-// diverges because of an edit, another seed, or an engine from before editions. The oldest recordings have no hash, so
-// Loom can only check that each command follows the same input as before, and rebases them if one does not.
+// Rebases a recording: issues its commands again at their recorded times, optionally with one edit. Unlike a replay, a
+// rebase does not require each command to follow the same input as before, so it still works after an edit, with another
+// seed, or on a changed engine. The oldest recordings have no hash, so they are rebased whenever a command follows a
+// different input.
 
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -15,8 +15,8 @@ import { planOf, type Recording, type TimedCommand } from './recording.ts';
 import { runBefore, type ReplayOptions } from './replay.ts';
 
 /**
- * One change to a recording. `index` is zero-based. A moved or added command goes after the others at its instant.
- * Removing a command removes its whole action, and moving one moves the action without its setup.
+ * One change to a recording. `index` is zero-based. A moved or added command goes after any others at the same time.
+ * Removing a command removes its whole user action, and moving one moves that action without its setup.
  */
 export type RecordingEdit =
   | { readonly type: 'remove'; readonly index: number }
@@ -33,11 +33,11 @@ export interface DroppedCommand {
 }
 
 export interface RebaseResult {
-  /** The accepted commands, anchored to the inputs of the new history. It replays to `hash`. */
+  /** The new recording, with only the accepted commands. Replaying it produces `hash`. */
   readonly recording: Recording;
   readonly hash: string;
   readonly dropped: readonly DroppedCommand[];
-  /** Whether every command, and the end, followed the same input as in the original. */
+  /** True if every command, and the end of the recording, followed the same input as in the original. */
   readonly fits: boolean;
   /** The cluster at the end of the new history. */
   readonly conductor: Conductor;
@@ -97,13 +97,13 @@ export async function rebaseOn(
 }
 
 /**
- * Returns the key before which all inputs must run. The anchor (`after`) only decides among inputs at the command's own
- * instant. In the original history, no input lies between the anchor and that instant, so this is exact.
+ * Returns the input key to run up to before issuing a command. `after` matters only for ordering the command among inputs
+ * at the same instant.
  */
 export const keyAt = ({ at, after }: HistoryPosition): InputKey =>
   after?.[0] === at ? justAfter(after) : startOf(at);
 
-/** Moves the clock to a position whose inputs have run. Returns true if the last input was its anchor, or it has none. */
+/** Moves the clock to `at`, once all earlier inputs have run. Returns whether the last input was the expected one (`after`). */
 export function arriveAt(conductor: Conductor, { at, after }: HistoryPosition): boolean {
   conductor.moveTo(at);
   const last = conductor.stand.after;
@@ -141,7 +141,7 @@ function inserted(
   return [...before, ...added, ...commands.slice(before.length)];
 }
 
-/** Clears `kept`, because what a disk kept of the last window before a crash is valid only at that window's time. */
+/** Clears a crash's `kept` (how far each disk got), which is no longer valid once the crash is moved to another time. */
 export function withoutKeys(command: Command): Command {
   if (command.type === 'power-cut') return { ...command, kept: [] };
   return command.type === 'crash' ? { ...command, kept: null } : command;

@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../tikv/ids.ts';
 
-/** The pseudo-node for the conductor's own records: commands, network events and node lifecycle. */
+/** The node name used for records that the simulator itself writes: commands, network events and node lifecycle. */
 export const WORLD = 'world';
 
 export interface RecordId {

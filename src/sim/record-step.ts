@@ -14,7 +14,7 @@ import { withStore } from './geography.ts';
 /** The maximum number of arrivals queued for a paused node. Any more are lost. (determinism.md#pauses) */
 const WAITING_MAX = 10_000;
 
-/** Merges a single node's result from a request between windows. */
+/** Merges one node's result into the journal, for requests such as boots and commands that run outside a window. */
 export function mergeResult(sim: Simulation, node: WorldNode, result: RunResult): void {
   node.next = result.next;
   node.nextRecord = result.nextRecord;
@@ -48,7 +48,7 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   }
 }
 
-/** Commands for PD go to its leader, and its labels say where the stores are, so the simulation follows both. */
+/** Tracks PD's leader and the stores' zones, which the simulation needs to route PD commands and set link latencies. */
 function followPd(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
   for (const event of events) {
     const { type } = event;
@@ -84,12 +84,12 @@ export function takeDown(node: WorldNode, status: SimNodeStatus): void {
   node.waiting = [];
 }
 
-/** A message arrives, or reaches the point at which it is lost. */
+/** Processes an in-flight message that is now due, by delivering it or recording its loss. */
 export function mergeFlight(sim: Simulation, flight: InFlightMessage): void {
   sim.ranTo(flight.key);
   const at = flight.key[0];
   if (flight.reason !== null) return lose(sim, flight, { at, reason: flight.reason });
-  // A recording may begin with disks that name a store which is not in its cluster.
+  // The receiver may not exist, because a recording's initial disks can refer to a store that is not in its cluster.
   const node = sim.nodes.get(flight.to);
   if (node === undefined) return lose(sim, flight, { at, reason: 'receiver-down' });
   if (flight.word) {

@@ -18,12 +18,12 @@ export const RECORDING_FORMAT = 'loom-recording/1';
 
 export interface Recording {
   readonly format: typeof RECORDING_FORMAT;
-  /** The engine edition at the start (tikv/editions.ts). It is not in the journal. */
+  /** The engine version at the start of the run (tikv/editions.ts). It is not part of the journal. */
   readonly edition: number;
   /** A whole number from 0 to 2^32 − 1. */
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** The initial disks, for when the history before them cannot be replayed. */
+  /** The initial disk contents, for a run that continues from earlier data whose history cannot be replayed. */
   readonly base?: readonly (readonly [NodeId, DiskImage])[];
   readonly commands: readonly TimedCommand[];
   /** The end of the recording, up to which the hash is taken. Null for an empty session. */

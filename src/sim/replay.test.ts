@@ -1,4 +1,4 @@
-// Replaying to a past moment gives the recording up to that moment, and nothing that followed.
+// Tests that replaying to a past moment includes everything up to that moment, and nothing after it.
 
 import { describe, expect, test } from 'vitest';
 import { Conductor } from './conductor.ts';
@@ -15,7 +15,7 @@ const put = (value: string): Command => ({
   request: { type: 'put', key: 'a', value },
 });
 
-/** Records a run with faults and writes. Some share an instant, and some fall between the inputs of one instant. */
+/** Records a run with faults and writes. Some share an instant, and some fall between two events at the same instant. */
 async function recordRun(): Promise<{ recording: Recording; records: JournalRecord[] }> {
   const records: JournalRecord[] = [];
   const conductor = await Conductor.start({
@@ -62,7 +62,7 @@ describe('a recording is run again up to a past moment', async () => {
       const next = records[then.records];
       expect(then.now).toBe(at);
       expect(last?.at).toBe(at);
-      // The replay includes nothing beyond the input that produced the record.
+      // The replay stops at the end of the simulation step that produced the record.
       for (const { at: also } of records.slice(count, then.records)) expect(also).toBe(at);
       if (next !== undefined) expect(next.at).toBeGreaterThanOrEqual(at);
     }

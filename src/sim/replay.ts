@@ -1,4 +1,5 @@
-// Replays a recording. The same seed and cluster, with each command after the same input, produce the same journal.
+// Replays a recorded run. Given the same seed and cluster, issuing each command after the same simulator input (such as a
+// message, timer or finished disk write) reproduces the same journal.
 
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
@@ -30,7 +31,7 @@ export type ReplayMismatch =
   | { readonly kind: 'differs-before-end' | 'history-differs' }
   | { readonly kind: 'engine-failed'; readonly error: string };
 
-/** The recording was made by another engine, or changed by hand. */
+/** Thrown when a recording does not replay, because it came from another engine version or was edited by hand. */
 export class ReplayRefused extends Error {
   override readonly name = 'ReplayRefused';
   readonly misfit: ReplayMismatch;
@@ -118,7 +119,7 @@ async function reissue(
     });
 }
 
-/** A past moment of a recording: everything up to the instant, or up to so many records of its journal. */
+/** A point in a recording, given as a virtual time and optionally a number of journal records. */
 export interface Cut {
   readonly at: Micros;
   /** The journal's length at that moment, or null for all records up to `at`. The last record is at or before `at`. */

@@ -111,7 +111,7 @@ function noteDeath(window: Window, error: unknown): void {
   window.died = pushed(window.died, error);
 }
 
-/** Messages and each node's steps are already in key order. A message comes before the step that receives it. */
+/** Merges the window's messages and node steps, each already sorted by key. A message precedes the step that receives it. */
 function merge(sim: Simulation, { flights, until, answers }: Window): void {
   for (const { node, result } of answers) {
     node.next = result.next;

@@ -1,5 +1,5 @@
-// Lessons take only the engine's ordinary paths, so their golden hashes miss a change to a rare one. Loom 1.0.0 recorded
-// these storms as links, each with its hash. Never regenerate them: a change that breaks one needs a new edition.
+// Replays randomized fault runs that Loom 1.0.0 recorded, and checks their hashes. They cover rare engine paths that the
+// lessons' golden hashes miss. Never regenerate them: a change that breaks one needs a new edition (engine version).
 
 // @ci
 import { readFileSync } from 'node:fs';

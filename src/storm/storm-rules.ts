@@ -90,7 +90,7 @@ const SHOWN_BY_SCRIPTS = [
   'raft/read-index-by-peer',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
-  // No storm has yet shown the harm of these two, but sim/judges/safe-ts.test.ts does.
+  // No randomized test has yet failed without these two rules, but sim/judges/safe-ts.test.ts shows why they are needed.
   'resolved-ts/freeze-source',
   'resolved-ts/forget-lost-indexes',
   'txn/max-ts-synced',
@@ -182,7 +182,7 @@ const STAGED_LOSS_FOR: Readonly<Partial<Record<string, StagedLoss>>> = {
 
 const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd/await-readers'];
 
-/** Picks the kind of storm for a rule. Rules added in the engine's edition 3 or later default to `lost-majority`. */
+/** Picks the kind of fault test for a rule. Rules added in engine version 3 or later default to `lost-majority`. */
 export function profileFor(rule: string): StormProfile | 'swarm' | 'lost-majority' | 'readers' {
   if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';

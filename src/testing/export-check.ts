@@ -59,7 +59,7 @@ const [script, mermaid, trace, journal] = ['run.loom', 'run.mmd', 'run.json', 'r
   (name) => join(folder, name),
 ) as [string, string, string, string];
 
-/** While it parses, Mermaid keeps each entity between two markers of its own. */
+/** Decodes the placeholders that Mermaid substitutes for character entities while parsing. */
 const decoded = (text: string): string =>
   text.replace(/ﬂ°°(\d+)¶ß/g, (_, code) => String.fromCodePoint(Number(code)));
 

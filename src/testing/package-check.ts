@@ -65,7 +65,7 @@ async function inPage(address: string, code: string): Promise<string> {
 
 /** Starts a `loom serve` line, and runs code in the page that it serves. */
 async function served(line: string, code = ''): Promise<string> {
-  // npx starts the server as a child, so the whole process group has to end.
+  // Give the server its own process group, so that the child that npx spawns can be killed with it.
   const server = spawn(line, { cwd: folder, env, shell: true, detached: true });
   try {
     let said = '';
@@ -101,7 +101,7 @@ async function runExample({ language, attributes, code, line }: Example): Promis
     printed = await served('npx loom serve --port 0', code);
   else {
     writeFileSync(inFolder(file), code);
-    // The other files are for the commands that follow them.
+    // Run only JavaScript and TypeScript examples. Other files are just inputs for later commands.
     if (runner === undefined && language === 'js') printed = sh(`node ${file}`);
     if (runner === undefined && language === 'ts')
       printed = sh(`${tsc(7)} --module nodenext ${file} && node ${file.replace(/ts$/, 'js')}`);
@@ -116,7 +116,7 @@ async function runPage(page: string): Promise<void> {
 const tsc = (version: 5 | 7): string =>
   `node "${join(version === 7 ? root : inFolder('typescript-5'), 'node_modules/typescript/bin/tsc')}"`;
 
-/** Checks with both ways to resolve modules, and without `skipLibCheck`. */
+/** Type-checks the files under both module resolution modes, without `skipLibCheck`. */
 async function checkTypes(files: string, types: string): Promise<void> {
   const strict = `--noEmit --strict --allowJs --checkJs --target es2022 ${types}`;
   for (const version of sampled<(5 | 7)[]>([7], [5, 7]))
@@ -126,7 +126,7 @@ async function checkTypes(files: string, types: string): Promise<void> {
       );
 }
 
-/** npm clones the last commit, and builds the package there. */
+/** Installs Loom from a git URL, which makes npm clone the last commit and build the package itself. */
 function installFromGit(): void {
   mkdirSync(inFolder('from-git'));
   sh(
@@ -134,7 +134,7 @@ function installFromGit(): void {
   );
 }
 
-/** Checks the first things that a user does with the package installed in `place`. */
+/** Checks a user's first steps with the package installed in `place`. */
 async function checkEntryPoints(source: string, place: string): Promise<void> {
   const loom = `cd ${place} && npx loom`;
   await check(`the page, from ${source}`, () => served(`${loom} serve --port 0`));
@@ -151,7 +151,7 @@ async function checkEntryPoints(source: string, place: string): Promise<void> {
   );
 }
 
-/** Returns the packages that a folder bundles, after checking that each has its notice. */
+/** Returns the packages bundled into a folder, after checking that each has a license notice. */
 function packagesIn(bundle: string): string[] {
   const notices = read(`${INSTALLED}/${bundle}/licenses.txt`);
   const bill: { components: { name: string }[] } = JSON.parse(
@@ -162,7 +162,7 @@ function packagesIn(bundle: string): string[] {
   return names;
 }
 
-/** `manual/links.test.ts` checks the anchors, in the checkout. */
+/** Checks the relative links in the installed manual. Anchors are checked separately, by `manual/links.test.ts`. */
 function checkLinks(): void {
   const pages = filesUnder(inFolder(INSTALLED)).filter((path) => path.endsWith('.md'));
   const dead = pages.flatMap((page) => {
@@ -186,13 +186,13 @@ function checkContents(): void {
   assert(!node.includes('react') && !node.includes('vite'), node.join(', '));
 }
 
-/** The Python program of playground.md. */
+/** Runs the Python example from playground.md against the installed package. */
 async function checkPlayground(): Promise<void> {
   sh('python3 -m venv python && python/bin/pip install --quiet tikv-client==0.0.4');
   const loom = [inFolder('node_modules/.bin/loom')];
   await withPlayground(loom, { cwd: folder }, (address, readyAfterMs) => {
     const program = exampleFile('first.py').replace(MANUAL_ADDRESS, address);
-    // This client can abort while Python shuts down.
+    // Exit immediately, because the TiKV client can crash during Python's normal shutdown.
     writeFileSync(inFolder('first.py'), `${program}import os; os._exit(0)\n`);
     assert.match(sh('python/bin/python first.py'), /ann has 70/);
     console.log(`playground: ready after ${Math.round(readyAfterMs)} ms`);
@@ -262,7 +262,7 @@ try {
 
   if (isWholeMatrix) await checkDemos();
 
-  // npm builds the same package once more for this.
+  // Test a git install only in the full run, because npm has to build the package again for it.
   if (isWholeMatrix) {
     await check('a git URL installs', installFromGit);
     await checkEntryPoints('a git URL', 'from-git');

@@ -14,7 +14,7 @@ import { compareFields, readProtos } from './playground/field-numbers.ts';
 import { goClientModule } from './playground/go-client.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
-/** The version that client-go's main branch uses. The release in the manual has an older one, which lacks some calls. */
+/** The kvproto version on client-go's main branch. The release in the manual uses an older one, which lacks some calls. */
 const KVPROTO = 'github.com/pingcap/kvproto@v0.0.0-20260724054804-059694ae4472';
 const ETCD = 'go.etcd.io/etcd/api/v3@v3.5.10';
 
@@ -23,7 +23,7 @@ const go = (...args: string[]): string => execFileSync('go', args, { cwd, encodi
 const folderOf = (module: string): string => JSON.parse(go('mod', 'download', '-json', module)).Dir;
 const loom = [process.execPath, join(root, 'src/scripts/run-entry.mjs'), 'src/cli/loom.ts'];
 
-/** Replays a recording, and returns each step of its programs' gets. A follower is identified by its store's name. */
+/** Replays a recording, and lists the steps of each get from an external program. Followers are identified by store name. */
 function readSteps(recording: string): string[] {
   const args = [...loom.slice(1), 'run', recording, '--quiet', '--trace', 'journal'];
   execFileSync(process.execPath, args, { cwd });

@@ -1,5 +1,5 @@
-// Runs an external test tour of TiKV's Python client once. A scan that misses keys counts as a known failure if the
-// recording shows the client's own bug. Any other failure fails the check. `.ci/run` runs this.
+// Runs an external test suite for TiKV's Python client, as part of `.ci/run`. A scan that misses keys is a known failure
+// if the recording shows that the client's own bug caused it. Any other failure fails the check.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
 import { ignoredScanError } from './playground/dropped-scan.ts';
 
-/** The tour's line for a scan with a wrong result, and the keys that only this scan reads. */
+/** The suite's output line for an incorrect scan, and the key range that only this scan reads. */
 const WRONG_SCAN = /^FAIL raw_scan_across_regions AssertionError\b/m;
 const SCANNED = { from: 'py:scan', to: 'py:scao' };
 
@@ -40,7 +40,7 @@ async function isKnownFault(folder: string): Promise<boolean> {
 
 await runProgram('python-check RUNNER [SEED]', async ([runner = '', seed = '1']) => {
   const folder = mkdtempSync(join(tmpdir(), 'loom-python-'));
-  // The runner starts each playground in a shell of its own, whose process id names the recording.
+  // Name each recording after the shell's process id, which is unique because each playground gets its own shell.
   const PLAYGROUND = `npm run -s lab -- playground --seed ${seed} --save "${folder}/$$.json"`;
   const { stdout, status } = spawnSync(process.execPath, [runner, 'python'], {
     env: { ...process.env, PLAYGROUND },

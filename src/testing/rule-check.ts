@@ -1,5 +1,5 @@
-// Judges all the answers in fixtures/rule-answers.ts, or those that the arguments name. Each reproduction must replay to
-// its hash from a file, and show the wrong answer that it blames.
+// Grades the sample answers to the rule exercises (fixtures/rule-answers.ts), or only those named in the arguments. Each
+// counterexample must replay from a file to the same hash, and show the wrong decision that it reports.
 
 import { readFileSync } from 'node:fs';
 import { must } from '../base/assert.ts';
@@ -25,7 +25,10 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
     : replayProblem(reproduction.recording, reproduction.hash);
 }
 
-/** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */
+/**
+ * Checks the example exercise in rules.md. Only randomized fault testing refutes its wrong answer, so this covers the
+ * shrinker too.
+ */
 async function checkManual(): Promise<SceneFinding[]> {
   const [, yaml = ''] =
     /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
@@ -33,7 +36,10 @@ async function checkManual(): Promise<SceneFinding[]> {
   return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
 
-/** Unsafe answers are refuted quickly, so all are checked. For each other verdict, only an exercise's first such answer is. */
+/**
+ * Selects the answers to check: all unsafe ones, which are refuted quickly, and each exercise's first answer for every
+ * other verdict.
+ */
 const isSampled = (row: RuleAnswerRow): boolean =>
   isWholeMatrix ||
   row.kind === 'unsafe' ||

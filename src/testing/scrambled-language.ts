@@ -5,7 +5,7 @@ import { parse, TYPE, type MessageFormatElement } from '@formatjs/icu-messagefor
 import { CONTEXT } from '../base/phrase.ts';
 import { ENGLISH, setLanguage, type Language } from '../language/translate.ts';
 
-/** Each character moves to the block of Chinese characters, so different messages stay different. */
+/** Shifts each character into the CJK block, so that distinct messages remain distinct. */
 export const scramble = (text: string): string =>
   text.replace(/[^]/g, (char) => String.fromCharCode(0x4e00 + (char.charCodeAt(0) % 0x5000)));
 
@@ -19,7 +19,7 @@ function scrambled(elements: MessageFormatElement[]): MessageFormatElement[] {
   return elements;
 }
 
-/** A lesson's expressions, code and the targets of its marks are not prose. */
+/** Matches the parts of lesson text that must not be scrambled: expressions, code and link targets. */
 const NOT_PROSE = /(\{\{.*?\}\}|`[^`]*`|\]\((?:\{\{.*?\}\}|[^)])*\))/;
 
 const scrambleText = (text: string): string =>
@@ -36,7 +36,7 @@ export const SCRAMBLED: Language = {
   translateText: (_, english) => scrambleText(english),
 };
 
-/** Test files share their modules, so the language is restored even if `run` throws. */
+/** Runs `run` in the pseudo-language. English is restored even if it throws, because test files share their modules. */
 export async function inScrambled<Result>(run: () => Result | Promise<Result>): Promise<Result> {
   setLanguage(SCRAMBLED);
   try {

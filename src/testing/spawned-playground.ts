@@ -1,4 +1,4 @@
-// Runs a program of the manual against a playground in a process of its own, as a test suite would.
+// Runs an example program from the manual against a playground in a separate process, as a user's test suite would.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -16,7 +16,7 @@ export const exampleFile = (name: string): string =>
 
 export const MANUAL_ADDRESS = '127.0.0.1:2379';
 
-/** The first argument is the command line that runs `loom`. Fails unless the playground exits with 0, and returns its output. */
+/** Starts a playground with the given `loom` command line, runs `work`, and returns the output. Fails unless it exits with 0. */
 export async function withPlayground(
   [command = '', ...loom]: readonly string[],
   { cwd, flags = [] }: { readonly cwd: string; readonly flags?: readonly string[] },

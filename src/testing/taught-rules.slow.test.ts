@@ -39,12 +39,12 @@ const rulesOfScene = ({ cluster, script, challenge }: Scene): string[] => [
   ...(challenge?.rules ?? []).flatMap(({ rule }) => rulesSwitchedBy(rule)),
 ];
 
-/** A rule that is switched off ignores its predicate, so these runs leave every rule on. */
+/** Runs the lines except those that disable a rule, because a disabled rule would ignore its negated predicate. */
 async function runLines(lab: ClusterLab, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (rulesSwitchedIn([line]).length === 0) await lab.run(line);
 }
 
-/** With every rule on, a story's harm never happens, so this keeps playing after a wait times out. */
+/** Plays a scene with every rule on. It continues after timeouts, because a lesson may wait for a bug that now never happens. */
 async function playWithAllRules(scene: Scene): Promise<Recording> {
   const { lab } = await playScene(
     { ...scene, cluster: { ...scene.cluster, mutations: [] }, challenge: null },
@@ -68,8 +68,8 @@ async function playScenario({ stores, settings = {}, script }: RuleScenario): Pr
 }
 
 /**
- * Challenges name this rule only as a part of M06. In them, the leader's disk always finishes before a follower answers,
- * so it takes a leader without followers to show the difference.
+ * A run that exercises `leader-counts-persisted`. In the challenges, the leader's disk always finishes before a follower
+ * responds, so only a leader without followers shows the rule's effect.
  */
 const LONE_LEADER: Run = {
   teaches: ['raft/leader-counts-persisted'],
@@ -100,13 +100,13 @@ const behaviorOf = ({ at, id, event }: JournalRecord): string =>
     ONLY_REPORTED.has(field) ? undefined : value,
   );
 
-/** Ends a replay early. */
+/** Thrown to end a replay early. */
 class Stopped extends Error {}
 
 /**
- * Reissues a run's commands at their recorded times, because a script that waits for a reported fact would itself change
- * the behavior. It stops once `goesOn` returns false, or at a crash, which may come from a mere assertion. Returns
- * whether it reached the end.
+ * Replays a run's commands at their recorded times. Rerunning the script would not do, because its waits could change the
+ * behavior. Stops when `goesOn` returns false, or on a crash, which may be just an assertion. Returns whether it reached
+ * the end.
  */
 async function replay(
   { seed, cluster, commands, end }: Recording,
@@ -133,7 +133,7 @@ async function replay(
   }
 }
 
-/** A negated rule may loop without writing a record, so the number of its calls is limited too. */
+/** Also cap the calls of a negated rule, because it may loop without writing any record. */
 const CALLS_MAX = 200_000;
 
 async function isChangedByNegating(rule: Rule<never>, run: Run): Promise<boolean> {

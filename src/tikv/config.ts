@@ -134,7 +134,7 @@ export type Settings = {
 /** The settings that differ from Loom's defaults. A recording stores only these. */
 export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
-/** Overrides for the page's clusters: PD merges Regions that have shrunk to a fifth of the size that a split produces. */
+/** Overrides for clusters in the app, so that PD merges Regions that have shrunk to a fifth of the size that a split produces. */
 export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
 
 const DEFAULTS = Object.fromEntries(

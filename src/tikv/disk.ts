@@ -21,7 +21,7 @@ export const DISK_STORES = [
 ] as const;
 export type DiskStore = (typeof DISK_STORES)[number];
 
-/** Bytes in the column families, a name in `meta`, a Region's id elsewhere, [Region, index] in `raft_log`. */
+/** A key on disk: bytes in the column families, a name in `meta`, [Region id, index] in `raft_log`, and a Region id elsewhere. */
 export type DiskKey = string | number | readonly [number, number];
 
 export type DiskOp =
@@ -32,7 +32,7 @@ export type DiskOp =
       readonly value: Plain;
     }
   | { readonly type: 'delete'; readonly store: DiskStore; readonly key: DiskKey }
-  /** `from` ≤ key < `to`; null: no end. */
+  /** Deletes `from` ≤ key < `to`. A null `to` means no upper bound. */
   | {
       readonly type: 'delete-range';
       readonly store: DiskStore;

@@ -5,5 +5,5 @@
 /** The engine without any corrections. */
 export const FIRST_EDITION = 1;
 
-/** The edition of the built-in scenes, of new clusters, and of scripts that do not name one. */
+/** The engine version used by the built-in scenes, by new clusters, and by scripts that do not specify one. */
 export const NEWEST_EDITION: number = 6;

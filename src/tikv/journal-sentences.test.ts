@@ -1,5 +1,6 @@
-// The engine's refusals and reasons look like prose, but they travel in events and messages, so the journal's hash covers them.
-// Rewording one changes the hash of every stored history that contains it. Word them for the screen in `projections` instead.
+// Pins the engine's error and reason strings. They look like prose, but they are part of events and messages, so
+// rewording one changes the hash of every stored history that contains it. Change the displayed wording in `projections`
+// instead.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'vite';
@@ -22,7 +23,7 @@ interface Syntax {
   readonly quasis?: readonly { readonly value: { readonly cooked: string } }[];
 }
 
-/** Every string below `node`, with `{}` in place of what a template fills in. */
+/** Lists every string under an AST node, with `{}` in place of template expressions. */
 function stringsIn(node: unknown): string[] {
   if (typeof node !== 'object' || node === null) return [];
   const { type, value, callee, quasis } = node as Syntax;
@@ -32,7 +33,10 @@ function stringsIn(node: unknown): string[] {
   return [...own, ...Object.values(node).flatMap(stringsIn)];
 }
 
-/** The items of `list` that `other` lacks. Each copy counts, because one of several equal sentences may have been reworded. */
+/**
+ * Returns the multiset difference of two lists. Duplicates count, because only one of several equal strings may have been
+ * reworded.
+ */
 function without(list: readonly string[], other: readonly string[]): string[] {
   const left = [...list];
   for (const item of other) if (left.includes(item)) left.splice(left.indexOf(item), 1);

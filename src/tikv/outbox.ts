@@ -1,4 +1,5 @@
-// Collects the output of a node's parts during one step. The parts see a `Sink`, and the node takes the result.
+// Collects the events, messages, disk writes and timers that a node produces during one step. The node's components write
+// to a `Sink`, and the node takes the result when the step ends.
 
 import { NONE, pushed } from '../base/lists.ts';
 import type { Micros, NodeId } from './ids.ts';
@@ -11,7 +12,7 @@ export interface Sink<M, E> {
   emit(event: E): void;
 
   send(to: NodeId, message: M): void;
-  /** Returns the write's number, which `persisted` will name unless `sync` is false. */
+  /** Queues a disk write and returns its number. Unless `sync` is false, a `persisted` input later reports that number. */
   write(queue: DiskQueue, sync: Sync, ops: readonly DiskOp[]): number;
   /** Sets the named timer, replacing any earlier one. A null time cancels it. */
   timer(name: string, at: Micros | null): void;
@@ -46,7 +47,7 @@ export class Outbox<M, E> implements Sink<M, E> {
     this.#output.events = pushed(this.#output.events, event);
   }
 
-  /** The outbox takes ownership of the array. */
+  /** Emits several events. The outbox takes ownership of the array, so the caller must not reuse it. */
   emitAll(events: readonly E[]): void {
     if (this.#output.events.length === 0) this.#output.events = events;
     else for (let i = 0; i < events.length; i++) this.emit(events[i]!);

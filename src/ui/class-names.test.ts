@@ -1,4 +1,5 @@
-// Class names are global, so two style sheets that define the same one style each other's elements.
+// Checks that no two style sheets define the same class. Class names are global, so they would style each other's
+// elements.
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -29,7 +30,7 @@ function definitionsIn(css: string): Definition[] {
   return found;
 }
 
-/** A class has its rules in one sheet. Only a sheet in the same folder may adjust it. */
+/** Lists the classes that are defined in more than one sheet, or adjusted by a sheet in another folder. */
 function collisions(sheets: Readonly<Record<string, string>>): string[] {
   const all = Object.entries(sheets).flatMap(([path, css]) =>
     definitionsIn(css).map((definition) => ({ ...definition, path })),

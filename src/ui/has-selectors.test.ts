@@ -1,6 +1,6 @@
-// When the contents of a `:has()` anchor change, Chromium restyles its descendants that could be the target of any rule with
-// `:has()`. One rule that targets `*`, `div` or `span`, even on another screen, thus restyles most of the picture at each step.
-// An anchor around the whole page restyles every possible target whenever any node is added.
+// Guards against slow `:has()` selectors. When the contents of a `:has()` anchor change, Chromium restyles every
+// descendant that any `:has()` rule could target. So one rule that targets `*`, `div` or `span`, even on another screen,
+// restyles most of the picture at each step, and an anchor around the whole page does so whenever any node is added.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Style sheets take their font sizes from the tokens, and change their layout only at the shared breakpoints.
+// Tests that style sheets take their font sizes from the tokens and change layout only at the shared breakpoints.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { parse } from 'postcss';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../scripts/listing.mjs';
 
-/** In pixels, as the manual's architecture.md lists them. */
+/** The breakpoints in pixels, as listed in the manual's architecture.md. */
 const BREAKPOINTS: Readonly<Record<string, readonly number[]>> = {
   width: [600, 900, 1240, 1400],
   height: [420, 600, 720, 800, 900],
@@ -18,18 +18,18 @@ const TOKENS = new Set(read('tokens.css').match(/--(size|text)-[\w-]+(?=:)/g));
 
 const variablesIn = (value: string): string[] => value.match(/--[\w-]+/g) ?? [];
 
-/** Leaves out the line height and the family, and the weight where it is written. */
+/** Extracts the size from a `font` value by removing the weight, line height and family. */
 const sizeIn = (font: string): string => font.replace(/^\d00 | \/ .*| var\(--font-\w+\)/gs, '');
 
 function isOnScale(size: string): boolean {
   const names = variablesIn(size);
   if (names.some((name) => /^--(size|text)-/.test(name) && !TOKENS.has(name))) return false;
-  // Type may follow its room, as long as a token limits it.
+  // A font size may scale with the available space, as long as a token limits it.
   if (/^(min|max|clamp)\(/.test(size)) return names.some((name) => TOKENS.has(name));
   return /^(inherit|1em|var\(--[\w-]+(, (1em|var\(--[\w-]+\)))?\))$/.test(size);
 }
 
-/** A font size may come through a variable, so the values of such variables count too. */
+/** A font size may be set through a variable, so those variables' values are checked too. */
 function straySizes(css: string): string[] {
   const sheet = parse(css);
   const properties = new Set(['font', 'font-size']);

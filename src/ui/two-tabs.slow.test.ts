@@ -1,4 +1,5 @@
-// Two tabs share localStorage as browsers with several processes do: each reads its own copy, and writes travel with a delay.
+// Tests two tabs that share localStorage as in a multi-process browser: each reads its own copy, and writes propagate
+// with a delay.
 
 // @ci
 import fc from 'fast-check';
@@ -85,7 +86,7 @@ class Tab {
     const write = this.incoming.shift();
     if (write === undefined) return;
     if (write.from === this) return void this.unconfirmed.shift();
-    // The tab's own later write to that key will win.
+    // Ignore the incoming write if this tab has a later, unconfirmed write to the same key.
     if (this.unconfirmed.some(({ key }) => key === write.key)) return;
     this.apply(write);
     this.hear(write.key);

@@ -1,6 +1,7 @@
-// Decides where a cluster's nodes run. While the user watches, each has its own worker, as each TiKV server has its own
-// machine. At high speed or under a heavy load, messages between threads would be most of the work, so the nodes and
-// their disks move into this thread. The switch happens between two windows and leaves no trace in the journal.
+// Decides which threads a cluster's nodes run in. Normally each node has its own worker, just as each TiKV server has its
+// own machine. At high speed or under heavy load, messaging between threads would dominate, so the nodes and their disks
+// move into this thread. The move happens between windows (slices of virtual time) and leaves no trace in the event
+// journal.
 
 import { yieldThread } from '../protocol/yield-thread.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -9,7 +10,10 @@ import type { BrowserHosts } from './hosts.ts';
 
 /** The interval between checks of the engine's load. */
 const CHECK_MS = 300;
-/** The share of wall-clock time spent simulating. From BUSY up, nodes move into this thread; below CALM, they may move back. */
+/**
+ * Thresholds for the share of wall-clock time spent simulating. Nodes move into this thread at BUSY or above, and may
+ * return to their workers below CALM.
+ */
 const BUSY = 0.6;
 const CALM = 0.3;
 /** The nodes move back to their workers after this many consecutive checks with low load. */
@@ -20,9 +24,9 @@ const TURN_MS = 30;
 export interface HostPlacementOptions {
   readonly hosts: BrowserHosts;
   readonly log: DiskLog;
-  /** False if the browser refused to open the log, in which case every node stays in its own worker. */
+  /** Whether nodes may move into this thread. False if the browser refused to open the disk log. */
   readonly mayGather: boolean;
-  /** False if workers are unavailable. */
+  /** Whether nodes may move back to their own workers. False if workers are unavailable. */
   readonly mayPart: boolean;
   readonly isHeavy: () => boolean;
   readonly wallMs: () => number;
@@ -41,7 +45,7 @@ export class HostPlacement {
   /** Whether the workers are starting or ready. */
   #workers: 'none' | 'starting' | 'up' = 'none';
   #turnMs: number;
-  /** The log write that was in flight when this turn began. */
+  /** The disk log write that was in flight when this thread last resumed after yielding. */
   #behind: Promise<void> | null = null;
 
   constructor(options: HostPlacementOptions) {
@@ -64,7 +68,7 @@ export class HostPlacement {
     this.#sinceMs = now;
   }
 
-  /** Called between two windows. Returns a promise to wait for, or null if the simulation can continue immediately. */
+  /** Rechecks the load between simulation steps. Returns a promise to await, or null to continue immediately. */
   note(conductor: Conductor): Promise<void> | null {
     const { hosts, wallMs } = this.#options;
     const now = wallMs();
@@ -108,12 +112,12 @@ export class HostPlacement {
     await conductor.moveNodes();
   }
 
-  /** Yields to other tasks, after waiting for the previous turn's writes to reach the log. */
+  /** Yields to other tasks, after waiting for the writes made before the previous yield to reach the disk log. */
   async #giveWay(now: number): Promise<void> {
     const { log, wallMs } = this.#options;
     await this.#behind;
     await yieldThread();
-    // A frame stores its writes when it ends, so a short frame needs no extra flush in the middle.
+    // Writes are flushed at the end of each frame, so force an extra flush only during a long frame.
     this.#behind = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
     this.#turnMs = wallMs();
   }

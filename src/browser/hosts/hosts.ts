@@ -31,13 +31,13 @@ import { connect, type Caller, type Port } from '../protocol/rpc.ts';
 import { DamagedData, reasonOf } from '../protocol/open-database.ts';
 import { awaitStartup } from '../protocol/worker-startup.ts';
 
-/** The calls that a node's worker answers (node.worker.ts). */
+/** The RPC methods that a node's worker serves (node.worker.ts). */
 export interface NodeCalls {
   /** Resolves once the worker has started. */
   greet(): void;
   start(boot: Boot, place: DiskLocation, saved?: Plain): void;
   run(request: RunRequest): NodeAnswer;
-  /** The worker holds this lock until it ends. */
+  /** Acquires the named Web Lock and holds it until the worker terminates. */
   hold(name: string): void;
   held(): ReadonlySet<string>;
 }
@@ -59,12 +59,12 @@ export interface HostsOptions {
   readonly era: (node: NodeId) => number;
   /** True while the cluster is being opened. If a node cannot start then, opening fails; it does not count as a crash. */
   readonly opening: () => boolean;
-  /** A node died unexpectedly. The conductor also learns of this, as a HostDied, on its next request. */
+  /** Called when a node dies unexpectedly. The simulation's conductor also gets a `HostDied` on its next request. */
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
 }
 
 export interface BrowserHosts extends Hosts {
-  /** If set, nodes started from now on run together in this thread and share this log. If null, each commits its own windows. */
+  /** If set, nodes started from now on run in this thread and share this log. If null, each node commits its own writes. */
   log: DiskLog | null;
   /** Starts workers for this many nodes in advance, so that the nodes can start without delay. */
   prepare(count: number): Promise<void>;
@@ -76,7 +76,7 @@ export interface BrowserHosts extends Hosts {
   stop(): Promise<void>;
 }
 
-/** A node could not be started while its cluster was being opened. */
+/** Thrown when a node fails to start while its cluster is being opened. */
 export class CannotStart extends Error {
   override readonly name = 'CannotStart';
 }
@@ -165,7 +165,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
   return hosts;
 }
 
-/** Returns a worker that has answered, or null if the browser refuses it, cannot fetch its script, or never starts it. */
+/** Starts a worker and waits for it to respond. Returns null if the browser blocks it or its script never runs. */
 export async function startThread(spawn: () => NodeThread): Promise<NodeThread | null> {
   try {
     const thread = spawn();
@@ -280,8 +280,8 @@ class WorkerHost implements RunningNode {
       this.#thread.terminate();
       throw error;
     }
-    // Queue behind the worker's lock, unless it is not visible here: there may be no locks, or two sets
-    // (worker-locks.ts).
+    // Detect the worker's death by queuing for its lock. Skip this if the lock is not visible from this thread, either
+    // because Web Locks are unavailable or because the worker uses a different set (worker-locks.ts).
     if (!(await this.#place.options.locks.held()).has(this.#place.name)) return;
     this.#ended = this.#place.options.locks.hold(this.#place.name);
     void this.#ended.then(() => this.#die('Its thread ended without an error message.'));

@@ -10,7 +10,7 @@ import { IdbDisk } from '../storage/idb-disk.ts';
 import type { Locks, Release } from '../storage/locks.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 
-/** A run's result. A failure means that the disk rejected the window's commit or the loop has a bug, and the node is dead. */
+/** The outcome of a run request. On failure (a rejected disk commit or a bug in the node's loop), the node is dead. */
 export type NodeAnswer =
   | { readonly ok: true; readonly result: RunResult; readonly isDiskLost: boolean }
   | { readonly ok: false; readonly reason: string; readonly storageFull: boolean };
@@ -48,7 +48,7 @@ export class IdbNode {
         saved === undefined ? new NodeLoop(boot, disk) : NodeLoop.resumeFrom(boot, disk, saved);
       return new IdbNode(release, disk, loop);
     } catch (error) {
-      // A database that stays open can never be deleted.
+      // Close the connection, because an open connection would block deletion of the database.
       disk?.close();
       release();
       throw error;
@@ -63,7 +63,7 @@ export class IdbNode {
     }
   }
 
-  /** Acts like a power loss. No writes are in flight between windows. */
+  /** Stops the node as a power loss would. This happens between simulation steps, so no writes are in flight. */
   stop(): void {
     this.#disk.close();
     this.#release();
@@ -79,8 +79,8 @@ export async function openDisk({ name, era, exists }: DiskLocation): Promise<Idb
 }
 
 /**
- * How far a node that died inside a window got: the window's end if its write is on disk, otherwise null. Waits until
- * the dead node's transaction has finished.
+ * Finds out whether a crashed node committed the window (batch of inputs) that it was running. Waits for its last
+ * transaction to finish, then returns the window's end if the write reached the disk, or null otherwise.
  */
 export async function committedUpTo(
   place: DiskLocation,

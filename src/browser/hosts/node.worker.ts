@@ -1,4 +1,4 @@
-// The entry point of a node's worker, which answers the conductor's thread.
+// The entry point of the worker that runs one node. It serves calls from the conductor, which drives the simulation.
 // Untranslated file: why a node’s thread ended is a detail for a bug report.
 
 import type { Plain } from '../../base/plain.ts';
@@ -14,7 +14,7 @@ const table: RpcHandlers<NodeCalls> = {
   greet: () => undefined,
   hold: async (name) => void (await browserLocks().hold(name)),
   held: () => browserLocks().held(),
-  /** Resolves once the node holds its disk. */
+  /** Resolves once the node has locked and opened its disk. */
   async start(boot: Boot, place: DiskLocation, saved?: Plain): Promise<void> {
     node = await IdbNode.start(boot, { ...place, locks: browserLocks() }, saved);
   },

@@ -5,7 +5,7 @@ import { connect, type Caller } from '../protocol/rpc.ts';
 import { CLAIM_TIMEOUT_MS, type Locks, type Release } from '../storage/locks.ts';
 import { startThread, type NodeCalls, type NodeThread } from './hosts.ts';
 
-/** Falls back to `own`, this thread's locks, if no worker starts. */
+/** Creates locks that are acquired through a new worker. Falls back to this thread's `own` locks if no worker starts. */
 export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
   return {
     exclusive: true,
@@ -35,7 +35,10 @@ export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
   };
 }
 
-/** The caller's timeout limits the wait for another owner. If starting the worker used it up, a free lock gets a new timeout. */
+/**
+ * Renews an expired timeout if the lock is free. The timeout is meant to limit the wait for another owner, but a slow
+ * worker startup can use it up.
+ */
 const extendIfFree = (
   signal: AbortSignal | undefined,
   held: ReadonlySet<string>,

@@ -9,13 +9,13 @@ import { startJudges } from './judge-pool.ts';
 export interface ClassCheckState {
   /** The results so far, in submission order and without gaps. */
   readonly entries: readonly GradeEntry[];
-  /** Null if nothing is being checked. */
+  /** The grading progress, or null if nothing is being graded. */
   readonly progress: { readonly done: number; readonly of: number } | null;
   /** The questions, by lesson id. */
   readonly questions: ReadonlyMap<string, readonly PlayedQuestion[]>;
 }
 
-/** The gradebook is rebuilt for each batch of entries, so batches are infrequent. */
+/** The interval between result updates. It is long because each update rebuilds the gradebook. */
 const BATCH_MS = 1500;
 
 export class ClassCheck {
@@ -58,7 +58,7 @@ export class ClassCheck {
     this.#pool.end();
   }
 
-  /** One lane takes submissions until none is left. The last lane to end finishes the check. */
+  /** Grades queued submissions until none are left. Several of these loops run at once, and the last one wraps up. */
   async #work(): Promise<void> {
     this.#lanes++;
     try {
@@ -87,7 +87,7 @@ export class ClassCheck {
     for (const task of [...used].flatMap(({ tasks }) => tasks))
       if (task.kind === 'lesson' && !questions.has(task.id))
         questions.set(task.id, await this.#marker.questions(task.scene).catch(() => []));
-    // More submissions may have come in the meantime.
+    // Grading may have restarted for new submissions while the questions were loading.
     if (this.#lanes > 0) return;
     this.#pool.rest();
     this.#reportEntries();

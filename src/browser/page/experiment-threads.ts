@@ -1,15 +1,16 @@
-// The worker pool for experiments and Odds, with one worker per core. It outlives a screen, so later runs start warm.
+// The worker pool for experiments and the Odds screen, with one worker per core. The pool persists across screens, so
+// later runs reuse warmed-up workers.
 
 import { ThreadPool } from '../../base/thread-pool.ts';
 import type { Jobs } from '../../experiments/jobs.ts';
 import { startReplays } from './replays.ts';
 
-/** Each worker holds its own copy of the engine. */
+/** Cap the number of workers, because each holds its own copy of the engine in memory. */
 let workersMax = 16;
 
 let pool: ThreadPool<Jobs> | undefined;
 
-/** Has no effect once the pool has been created. */
+/** Sets the maximum number of workers. Has no effect once the pool has been created. */
 export function limitExperimentThreads(most: number): void {
   workersMax = most;
 }

@@ -4,7 +4,7 @@ import type { FrameStep } from '../protocol/pace.ts';
 
 const settings = { speed: 250_000, autoPace: false };
 
-/** A clock over a fake engine that responds only when the test says so. */
+/** Creates a frame clock with a fake engine that responds only when the test tells it to. */
 function setUp() {
   const asked: (FrameStep | 'max')[] = [];
   let answer: () => void = () => undefined;

@@ -25,10 +25,10 @@ export interface ClockSettings {
 export class FrameClock {
   readonly #pump: (stretch: FrameStep | 'max') => Promise<void>;
   #pace = STOPPED_PACE;
-  /** The time that frames requested while the engine was busy. */
+  /** Virtual time that animation frames asked for while the engine was busy. */
   #due = NOTHING;
   #lag: Lag = NO_LAG;
-  /** Frames differ in length, so the engine's progress is compared with the previous frame's request. */
+  /** The virtual time that the previous frame asked for. Lag is measured against it, because frames vary in length. */
   #asked: Micros = 0;
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
@@ -47,7 +47,7 @@ export class FrameClock {
     await this.#pumping;
   }
 
-  /** Stops time, and forgets any time that was still owed. */
+  /** Stops the clock and discards any backlog of virtual time. */
   stand(): void {
     this.#pace = STOPPED_PACE;
     this.#due = NOTHING;

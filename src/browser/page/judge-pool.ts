@@ -11,9 +11,9 @@ const WORKERS_MAX = 4;
 
 interface JudgePool {
   readonly judges: TaskJudges;
-  /** The number of concurrent calls worth making. Each gets a thread. */
+  /** The recommended number of concurrent calls. Each call gets its own thread. */
   readonly size: number;
-  /** Ends the threads that have no work. Later calls start new ones. */
+  /** Terminates the idle threads. Later calls start new ones. */
   readonly rest: () => void;
   readonly end: () => void;
 }

@@ -13,7 +13,7 @@ export class PageJournal {
   #records: JournalRecord[] = [];
   #reached: Micros = 0;
 
-  /** The instant that the engine has reached. */
+  /** The virtual time that the engine has reached. */
   get reached(): Micros {
     return this.#reached;
   }
@@ -30,7 +30,7 @@ export class PageJournal {
     for (const listener of this.#listeners) listener.reset(this.#world());
   }
 
-  /** Keeps the first `shared` records, if the new history continues directly after them. */
+  /** Rewinds to the cluster state `begin`. Keeps the first `shared` records if the new history continues from them. */
   rewind(begin: World, shared: number): void {
     const first = this.#records[0]?.n ?? Infinity;
     const goesOn = begin.records === shared && first < shared;
@@ -42,7 +42,7 @@ export class PageJournal {
       else listener.rewind(keepWorld(begin), shared);
   }
 
-  /** Each listener gets a copy of the world, because it modifies it. */
+  /** Returns a copy of the initial cluster state, because each listener mutates the state that it receives. */
   #world(): World | null {
     return this.#begin === null ? null : keepWorld(this.#begin);
   }

@@ -4,7 +4,7 @@ import type { Caller } from '../protocol/rpc.ts';
 import { newPageLab } from './page-lab.ts';
 import { PageSession } from './page-session.ts';
 
-/** A lab whose conductor answers each call with that call's name and arguments. */
+/** Creates a lab whose fake worker responds to each call with that call's name and arguments. */
 function echoingLab() {
   const call = new Proxy(
     {},

@@ -1,4 +1,4 @@
-// Implements `window.lab` (protocol/browser-lab.ts) over the page's session and its conductor.
+// Implements `window.lab`, the API through which scripts and tests drive the page's cluster (protocol/browser-lab.ts).
 // Untranslated file: only programs call `window.lab`, and a cluster’s name is stored.
 
 import { Program, textOrNull } from '../../lab/client/program.ts';
@@ -27,7 +27,7 @@ export function newPageLab(
     isStuck: () => isStuck(session.state()),
     sendsPartsSingly: true,
   });
-  // A read waits behind the program's earlier calls, unless those are waiting for storage space.
+  // Queue reads behind the script's earlier calls, unless those calls are blocked waiting for storage space.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
     session.unlessStorageRefuses(() => program.read(send), send);
   const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
@@ -42,7 +42,7 @@ export function newPageLab(
       ]),
     ) as Calls;
   const { now, state, events, hash } = call;
-  // The session's own `clusters` is a proxy that would accept any name.
+  // List the methods explicitly, because `session.clusters` is a proxy that accepts any method name.
   const { list, create, open, rename, remove, undoRemove, forgetDeleted } = call;
   const { startOver, undoStartOver, history, removeHistory, dump } = call;
   return {
@@ -87,7 +87,8 @@ export function newPageLab(
     }),
     histories: through<BrowserLab['histories']>('hold', {
       ...session.histories,
-      // The console refuses a line that is not a string, but a function would never reach its thread.
+      // Replace a non-string `line` with null for the console to reject, since a function could not be sent to the
+      // worker.
       actAt: (cut, act) =>
         session.histories.actAt(
           cut,

@@ -1,5 +1,6 @@
-// The page's side of a session: its frame clock, its copy of the conductor's state, and the calls that it forwards.
-// They are arrow functions rather than methods, because views pass them around unbound.
+// The page's side of a session with a cluster. It owns the frame clock, mirrors the state of the conductor (which drives
+// the simulation in another thread) and forwards calls to it. The methods are arrow functions, because views pass them
+// around unbound.
 
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { FrameClock } from './frame-clock.ts';
@@ -29,17 +30,17 @@ import type { Allowance } from '../../lab/commands/allowance.ts';
 
 type ClockState = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
-/** The virtual time after which the user's `until` gives up. */
+/** The timeout, in virtual time, for a user's `until` command. */
 const UNTIL_WITHIN = '60s';
 
-/** The number of records between reports to the conductor, which waits if the page is far behind (outbox.ts). */
+/** The page acknowledges records in batches of this size. The simulation waits if the page falls far behind (outbox.ts). */
 const REPORT_EVERY = 10_000;
 
-/** The page's own notices have negative ids. */
+/** Notices created by the page have negative ids, to distinguish them from the engine's notices. */
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
 export class PageSession implements Session {
-  /** In an exact demo, only the script moves time. */
+  /** True in a demo that must replay exactly, where time is advanced by the demo's script instead of the frame clock. */
   readonly isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
   readonly #caller: Caller<ConductorCalls>;
   readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
@@ -93,7 +94,7 @@ export class PageSession implements Session {
 
   /** Opens the page's cluster. This must be the first call. */
   open(request: OpenRequest): void {
-    // A link opens with time stopped at its moment.
+    // Pause when opening a shared link, so that the cluster stays at the linked point in time.
     if (request.link !== null) this.stop();
     this.#caller.call
       .begin(request)
@@ -128,7 +129,7 @@ export class PageSession implements Session {
       case 'state': {
         const known = this.#engine.violations.length;
         this.#engine = news.state;
-        // Violations in a recording that is being replayed have already been seen.
+        // Pause on a new invariant violation, but not while replaying a recording, whose violations are already known.
         const seen = news.state.phase.name !== 'running';
         if (news.state.violations.length > known && !seen && this.#expecting === 0) this.stop();
         return this.#changed();
@@ -147,7 +148,7 @@ export class PageSession implements Session {
         return this.#journal.take(batch, news.reached);
       }
       default:
-        // An answer to a call.
+        // Ignore RPC responses, which arrive on the same port.
         return;
     }
   }
@@ -189,14 +190,14 @@ export class PageSession implements Session {
   }
 
   /**
-   * If set, frames advance time only while a condition is pending, so time cannot overshoot if the page learns late that
-   * it was met.
+   * If `only` is true, frames advance time only while a wait condition is pending. This prevents overshooting when the
+   * page learns late that the condition was met.
    */
   onlyToGoal(only: boolean): void {
     this.#onlyToGoal = only;
   }
 
-  /** Stops time once the frame in progress has arrived. */
+  /** Pauses the simulation and waits for the in-flight frame request to finish. */
   readonly stand = (): Promise<void> => {
     this.stop();
     return this.unlessStorageRefuses(
@@ -228,7 +229,7 @@ export class PageSession implements Session {
     return this.#drawn;
   }
 
-  /** The demo kit uses this to advance time. */
+  /** Returns the RPC connection to the simulation thread, which the demo kit uses to advance time. */
   readonly conductor = (): Caller<ConductorCalls> => this.#caller;
   readonly state = (): SessionState => this.#state;
   readonly subscribe: Session['subscribe'] = (listener) => {
@@ -247,7 +248,7 @@ export class PageSession implements Session {
     if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
-    // A playground and the narrator each set their own speed.
+    // Report no lag while following a playground or during narration, because both set their own speed.
     const behind = this.#follows || this.#tempo !== null ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });
   };
@@ -297,7 +298,7 @@ export class PageSession implements Session {
   readonly skipRerun: Session['skipRerun'] = () =>
     void this.#caller.call.skipRerun().catch(this.#failed);
 
-  /** If this fails, the call that needs the code reports it. */
+  /** Ignore a failed preload. The error is reported later by the call that needs the code. */
   readonly loadRest: Session['loadRest'] = () =>
     void this.#caller.call.loadRest().catch(() => undefined);
 

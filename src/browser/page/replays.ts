@@ -15,7 +15,7 @@ import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls, RuleTestResult } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
-/** Runs scenes/from-run/scene-from-run.ts in a background thread. */
+/** Turns a recorded run into a lesson, in a background thread (scenes/from-run/scene-from-run.ts). */
 export const sceneOfRun = (
   recording: Recording,
   options: LessonOptions,
@@ -29,19 +29,22 @@ export const sceneOfRun = (
     signal,
   );
 
-/** Runs scenes/from-run/demo-from-run.ts in a background thread. */
+/** Turns a recorded run into a demo, in a background thread (scenes/from-run/demo-from-run.ts). */
 export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>
   inThread((call) => call.demoFromRun(file, build), signal);
 
-/** Runs scenes/draft-check.ts in a worker. Returns null without one, because an endless lesson would freeze the page. */
+/**
+ * Checks a draft lesson in a worker (scenes/draft-check.ts). Returns null if workers are unavailable, because an endless
+ * lesson would freeze the page.
+ */
 export const checkOfDraft = (scene: Scene, signal: AbortSignal) =>
   inThread(async (call, isWorker) => (isWorker ? call.checkDraft(scene) : null), signal);
 
-/** Runs scenes/questions/suggest-questions.ts for the steps that play within `ms` of real time. */
+/** Suggests questions for as many lesson steps as can be played in `ms` of real time (scenes/questions/suggest-questions.ts). */
 export const questionsFor = (scene: Scene, ms: number, signal: AbortSignal) =>
   inThread((call) => call.suggestQuestions(scene, ms), signal);
 
-/** Runs scenes/handout.ts for each lesson in turn, until the signal is aborted. */
+/** Builds a handout for each lesson in turn (scenes/handout.ts), until the signal is aborted. */
 export async function buildHandouts(
   scenes: readonly Scene[],
   {
@@ -80,7 +83,7 @@ async function inThread<Answer>(
   try {
     return await Promise.race([work(call, isWorker), aborted]);
   } finally {
-    // Without workers the work runs in the page's own thread, which `end` cannot stop.
+    // Stop the search explicitly, because without workers it runs in the page's thread, which `end` cannot terminate.
     call.stopReproduction().catch(() => undefined);
     end();
   }
@@ -123,7 +126,7 @@ export const searchReproduction = (
     signal,
   );
 
-/** Runs exercises/referee.ts in a background thread, and includes the reproduction's figures. */
+/** Tests a student's rule in a background thread (exercises/referee.ts). The result includes the reproduction's diagrams. */
 export const testRule = (
   exercise: Exercise,
   text: string,

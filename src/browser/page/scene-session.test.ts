@@ -13,7 +13,7 @@ import { labInstaller, newSceneSession } from './scene-session.ts';
 beforeEach(() => vi.stubGlobal('navigator', {}));
 afterEach(() => vi.unstubAllGlobals());
 
-/** Wraps a port so that the conductor's messages arrive only after some more frames have been requested. */
+/** Wraps a port so that the worker's messages arrive only after more frames have been requested. */
 function delayedPort(port: Port, late: (heard: () => void) => void): Port {
   return {
     postMessage: (message) => port.postMessage(message),
@@ -23,7 +23,7 @@ function delayedPort(port: Port, late: (heard: () => void) => void): Port {
   };
 }
 
-/** Connects a conductor's thread to a page. A frame is drawn whenever the page is idle. */
+/** Connects a page to a simulation whose messages arrive `framesLate` frames late. A frame is drawn whenever the page is idle. */
 async function pageWith(framesLate: number) {
   const { port1, port2 } = new MessageChannel();
   const queue: { heard: () => void; after: number }[] = [];

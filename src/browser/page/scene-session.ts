@@ -24,7 +24,10 @@ export interface SceneClock {
 
 export type SceneSession = ReturnType<typeof newSceneSession>;
 
-/** `close` ends the thread. `addressEdition` is the edition that the page's address names, if any. */
+/**
+ * Creates a lesson's or challenge's session. `close` ends its thread, and `addressEdition` is the engine version given in
+ * the URL, if any.
+ */
 export function newSceneSession(
   session: PageSession,
   { call }: Caller<ConductorCalls>,
@@ -37,7 +40,7 @@ export function newSceneSession(
       await call.hurry();
       return answer;
     }
-    // By the time the page learns that the goal was reached, it has already requested more frames.
+    // Prevent overshooting: by the time the page learns that the goal was reached, it has requested more frames.
     session.onlyToGoal(true);
     session.play();
     const stopExpecting = session.expectViolations();
@@ -69,7 +72,7 @@ export function newSceneSession(
       close();
       reportClosed();
     },
-    /** Jumps straight to the goal that frames are advancing toward. */
+    /** Fast-forwards to the condition that the scene is currently waiting for. */
     async hurry() {
       // Stop the clock first, so that no frame advances time past the goal.
       await session.stand();
@@ -79,9 +82,9 @@ export function newSceneSession(
     /** Replaces the current cluster with the scene's cluster in its initial state. */
     async begin(of: Scene): Promise<Done> {
       await session.stand();
-      // A challenge is graded, so the URL must not select an old edition with a bug that wins it.
+      // Ignore the URL's engine version for challenges. They are graded, and a bug in an old version could allow a win.
       const edition = (of.challenge === null ? addressEdition : undefined) ?? editionOf(of);
-      // The thread would otherwise upgrade the cluster before its first step.
+      // Pin the engine version, or the thread would upgrade the cluster before its first step.
       await call.chooseEdition(String(edition));
       return call.import(beginningOf(of, edition), 'beginning');
     },
@@ -90,9 +93,9 @@ export function newSceneSession(
       await session.stand();
       return call.import(run, 'end');
     },
-    /** Prevents any history of this cluster from branching off before the current moment. */
+    /** Prevents alternative histories from branching off before the current time. */
     fence: call.fence,
-    /** Stops time and returns the current position. */
+    /** Pauses the simulation and returns the current time and command count. */
     async standing(): Promise<SceneClock> {
       await session.stand();
       const given = await call.evaluate("count('command/given')");
@@ -103,8 +106,8 @@ export function newSceneSession(
 }
 
 /**
- * Returns a function that installs the scene's lab as `window.lab` and returns an undo function. Only programs are told
- * that the cluster is in memory, because the page would treat that as a storage failure and show a warning.
+ * Returns an installer that sets `window.lab` to the scene's API and returns an undo function. Only this API reports
+ * in-memory storage, because the page would treat that status as a storage failure and show a warning.
  */
 export function labInstaller(
   lab: BrowserLab,

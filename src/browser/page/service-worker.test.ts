@@ -40,7 +40,7 @@ async function send(type: string, fields = {}): Promise<Response | undefined> {
   return work;
 }
 
-/** The text that a tab gets, or undefined if the worker leaves the request to the browser. */
+/** Returns the response text for a tab's request, or undefined if the service worker leaves the request to the browser. */
 async function get(path: string, mode = 'cors', clientId = ''): Promise<string | undefined> {
   const request = { url: SCOPE + path, method: 'GET', mode };
   return (await send('fetch', { request, clientId }))?.text();

@@ -7,7 +7,7 @@ import type { LanguageMessage } from '../protocol/languages.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
-/** Other copies of Loom on the same server have caches of their own. */
+/** The prefix includes the scope, so that several copies of Loom on one server keep separate caches. */
 const CACHE_PREFIX = `loom ${scope} `;
 const CACHE = `${CACHE_PREFIX}${__BUILD_ID__}`;
 /** After this long without a response, a cached copy is used if there is one. */
@@ -53,7 +53,7 @@ async function filesOf(language: string | null): Promise<string[]> {
     .map((file) => `${scope}${file}`);
 }
 
-/** Some hosts send their error page with the status 200. */
+/** Checks that the response is really the requested file, because some hosts serve their error page with status 200. */
 const isFile = (name: string, { ok, headers }: Response): boolean =>
   ok && (name.endsWith('.html') || headers.get('content-type')?.includes('html') !== true);
 
@@ -76,7 +76,7 @@ async function cacheLanguage({ language }: LanguageMessage): Promise<void> {
 
 async function cacheAll(): Promise<void> {
   const files = await filesOf(null);
-  // Some hosts refuse the bare folder, and others redirect `index.html` to it.
+  // Try the directory URL first, then `index.html`. Some hosts reject the former, and others redirect the latter.
   let page = await fetch(scope, { cache: 'no-cache' });
   if (!page.ok) page = await fetch(`${scope}index.html`, { cache: 'no-cache' });
   if (!page.ok) throw new Error(`The page cannot be fetched (status ${page.status}).`);
@@ -86,15 +86,12 @@ async function cacheAll(): Promise<void> {
   await worker.skipWaiting();
 }
 
-/**
- * Called when a page reports its build. Deletes older caches only if it is this build and the only Loom tab, because no
- * tab needs them then.
- */
+/** Deletes older caches once no tab can need them, which is when the only open Loom tab reports that it runs this build. */
 async function pruneCaches(build: unknown): Promise<void> {
   await worker.clients.claim();
   const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
   if (build !== __BUILD_ID__ || tabs.filter(({ url }) => isPage(url)).length > 1) return;
-  // Caches are listed oldest first. A later one belongs to an update that is being installed.
+  // Delete only the caches listed before this build's. A later cache belongs to an update that is being installed.
   const names = await caches.keys();
   for (const name of names.slice(0, Math.max(0, names.indexOf(CACHE))))
     if (name.startsWith(CACHE_PREFIX)) await caches.delete(name);
@@ -110,7 +107,10 @@ async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
   return networkFirst(request, request.url);
 }
 
-/** The request is never aborted, because that would also cut off a body that is still arriving. */
+/**
+ * Fetches from the network, falling back to the cache on an error or timeout. The request is never aborted, because that
+ * would also cut off a body that is still arriving.
+ */
 async function networkFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
   const cached = await cache.match(name, ANY);

@@ -1,5 +1,5 @@
-// Opens the page's session. It starts the conductor's thread, asks it for the page's cluster, and replaces the thread
-// if it crashes.
+// Opens the page's session. It starts the thread of the conductor (which drives the simulation), asks it to open the
+// cluster, and replaces the thread if it crashes.
 
 import { t } from '../../language/translate.ts';
 import { PAGE_SETTINGS, SETTINGS, type SettingChanges } from '../../tikv/config.ts';
@@ -19,13 +19,13 @@ export interface OpenedSession {
   readonly session: Session;
   /** Sets `window.lab`, which signals to programs that the page is ready. */
   readonly showLab: () => void;
-  /** Ends the conductor for good, which frees its cluster. */
+  /** Shuts down the simulation thread permanently, which releases its cluster. */
   readonly end: () => void;
 }
 
 /**
- * Starts the conductor and opens the page's cluster. `search` is the page's query string, and `fragment` is what follows
- * `#`. With `filled`, a first cluster has a leader and some data.
+ * Starts the simulation thread and opens the page's cluster. `search` and `fragment` come from the page's URL. If
+ * `filled` is set, a newly created cluster starts with a leader and some data.
  */
 export async function openSession(
   search: string,
@@ -59,18 +59,18 @@ async function replaceEnded(
     const reason = await conductor.ended;
     if (signal.aborted) return;
     const { phase, cluster } = session.state();
-    const deferred =
+    const isRepeated =
       replacedMs !== null &&
       (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
     caller.disconnect(crashFallbacks(endedWords()), new Error(endedWords()));
-    // This is the new thread's first call, so all others wait behind it.
+    // Reopening must be the first call to the new thread, so that all other calls queue behind it.
     session.reopen({
       ...request,
       ...(cluster?.isTraffic
         ? { traffic: { seed: cluster.seed, last: cluster.id } }
         : { first: cluster ?? request.first }),
       cluster: cluster?.id ?? null,
-      stopped: deferred ? reason : null,
+      stopped: isRepeated ? reason : null,
     });
     conductor = await startConductor();
     replacedMs = performance.now();
@@ -107,7 +107,7 @@ function connectTo({ port }: ConductorThread): Connection {
   return { session, caller };
 }
 
-/** Starts a separate thread for a scene. `takeLab` installs the scene's `window.lab` and returns an undo function. */
+/** Starts a separate thread for a lesson or challenge. `takeLab` installs its `window.lab` and returns an undo function. */
 export async function openSceneSession(
   search: string,
 ): Promise<{ on: SceneSession; takeLab: () => () => void }> {
@@ -148,7 +148,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
       stores: Math.min(Math.max(integerParam('stores', 3), 1), 7),
       clients: Math.min(Math.max(integerParam('clients', zones), 1), 4),
       seed: integerParam('seed', rng()) % 2 ** 32,
-      // A link with a seed gives the same run as a script with that seed.
+      // Skip the page's default settings if the URL has a seed, so that the run matches a script with the same seed.
       settings: {
         ...withPds(
           withZones(query.has('seed') ? {} : PAGE_SETTINGS, zones),
@@ -163,7 +163,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   };
 }
 
-/** The parameters that name a setting. The conductor checks their values. */
+/** Extracts the query parameters that name a setting. Their values are validated later, by the simulation thread. */
 function settingsIn(query: URLSearchParams): SettingChanges {
   const valueOf = (text: string) =>
     text === 'true' || text === 'false' ? text === 'true' : Number(text || Number.NaN);
@@ -171,7 +171,10 @@ function settingsIn(query: URLSearchParams): SettingChanges {
   return Object.fromEntries(named.map(([name, text]) => [name, valueOf(text)]));
 }
 
-/** Reads the `playground` parameter, whose value is the secret, if any. The user's stored clusters are not touched. */
+/**
+ * Handles the `playground` parameter, whose value is the playground's access token, if it has one. The user's stored
+ * clusters are left untouched.
+ */
 function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' | 'memory'>> {
   const secret = query.get('playground');
   if (secret === null) return {};

@@ -1,5 +1,5 @@
-// Defines the type of `window.lab`: the lab's API plus the features that only a page has, such as a clock that runs by
-// itself.
+// Defines the type of `window.lab`, the API for scripting a cluster. It extends the common API with features that only a
+// page has, such as a free-running clock.
 
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -17,20 +17,20 @@ export interface BrowserLab extends PageLab {
   status(): SessionState;
   /** Removes a notice. */
   dismiss(notice: number): void;
-  /** The clusters of this browser. */
+  /** Manages the clusters stored in this browser. */
   readonly clusters: Clusters & {
-    /** If the cluster cannot be opened, continues with an empty one with the same configuration. The stored one is kept. */
+    /** Replaces a cluster that cannot be opened with an empty, identically configured one. The stored data is kept. */
     freshStart(): Promise<Done>;
   };
   /** The histories of the open cluster. */
   readonly histories: ClusterHistoryCalls;
   /** Lets time run. `speed` is virtual milliseconds per second. */
   play(speed?: number | 'max'): Promise<void>;
-  /** Stops time. From then on, nothing happens between awaited calls. */
+  /** Pauses the clock. From then on, the cluster changes only during awaited calls. */
   stop(): Promise<void>;
   /**
-   * Opens a new cluster at the start of a recording, and issues each command at its recorded time. Time stops at the
-   * recording's end. A command of your own starts a different history.
+   * Replays a recording in a new cluster, issuing each command at its recorded time, and pauses at the end. Issuing any
+   * other command starts a new history.
    */
   follow(recording: unknown): Promise<ImportAnswer>;
   /** Cancels all pending conditions. */

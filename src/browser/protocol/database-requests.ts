@@ -1,15 +1,15 @@
-// Opens, deletes and lists IndexedDB databases so that every request and transaction settles. Chromium leaves some of
-// them unanswered when it clears storage. (architecture.md#losing-the-databases)
+// Wraps opening, deleting and listing IndexedDB databases so that every request and transaction settles. Chromium leaves
+// some of them hanging when it clears storage. (architecture.md#losing-the-databases)
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 
 /** A wait is reported to the page after this many seconds. A large transaction can legitimately take a few. */
 const SLOW_REQUEST = 3;
 const SLOW_TRANSACTION = 10;
-/** V8 collects garbage after an allocation of this size. The memory is never touched. */
+/** Allocating this many bytes forces V8 to collect garbage. The memory is never used. */
 const COLLECTION_BYTES = 2 ** 27;
 
-/** The value of `waitingFor` when the wait is not for one database, but for the list of them or for a cluster's lock. */
+/** The value of `waitingFor` when waiting for the database list or a cluster's lock rather than for a single database. */
 export const WHOLE_STORAGE = 'loom/*';
 
 const overdue = new Map<Promise<unknown>, string>();
@@ -22,15 +22,15 @@ export function reportWaiting(listener: typeof onWaiting): void {
 }
 
 /**
- * If Chromium aborts an open request just before its upgrade, the thread gets no IndexedDB events until that request is
- * garbage-collected.
+ * Forces garbage collection to work around a Chromium bug: after an open request is aborted just before its upgrade, the
+ * thread gets no IndexedDB events until that request is collected.
  */
 function collectGarbage(): void {
   try {
-    // The minifier would remove a plain `new`.
+    // Use `Reflect.construct`, because the minifier would remove an unused `new` expression.
     Reflect.construct(ArrayBuffer, [COLLECTION_BYTES]);
   } catch {
-    // An allocation fails only after a collection.
+    // Ignore a failed allocation, because V8 collects garbage before giving up.
   }
 }
 
@@ -41,12 +41,12 @@ interface Wait {
   readonly repeat?: () => void;
 }
 
-/** A request that is dropped, or queues behind another tab's blocked request, gets no event, so only a timer can notice. */
+/** Watches a request with a timer, because no event fires if it is dropped or stuck behind another tab's request. */
 function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T> {
   const factory = globalThis.indexedDB;
   let seconds = 0;
   const timer = setInterval(() => {
-    // Tests replace the factory, and a request must not be repeated in another one.
+    // Stop retrying if a test has replaced `indexedDB`, so that the request does not leak into the new instance.
     if (globalThis.indexedDB !== factory) return clearInterval(timer);
     seconds += 1;
     if (wasOpeningAborted) collectGarbage();
@@ -65,7 +65,7 @@ function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T
 export const reportIfSlow = <T>(name: string, answer: Promise<T>): Promise<T> =>
   waitFor(answer, { name, slow: SLOW_TRANSACTION });
 
-/** Repeats a request until one is answered. A slow request cannot be told from a dropped one, so later answers go to `discard`. */
+/** Retries a request until it gets a response. A slow request looks like a dropped one, so extra responses go to `discard`. */
 function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => void): Promise<T> {
   let isAnswered = false;
   let repeat!: () => void;
@@ -85,7 +85,7 @@ function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => 
   return waitFor(answer, { name, slow: SLOW_REQUEST, repeat });
 }
 
-/** A transaction that is in flight when Chromium force-closes the connection gets neither `complete` nor `abort`. */
+/** Aborts in-flight transactions when Chromium force-closes the connection, since it fires neither `complete` nor `abort`. */
 function endTransactionsOnClose(database: IDBDatabase): void {
   const unfinished = new Set<IDBTransaction>();
   database.transaction = (...parameters) => {

@@ -1,12 +1,12 @@
-// Every `import()` of the built page goes through `importPart`, in every thread. If a download fails, the import waits for
-// Try again, so its caller needs no error handling and continues where it was. (architecture.md#when-a-part-fails)
-//
-// Each file is fetched first, and the import then finds it in the cache. A server that forbids caching sends it twice.
-// If only the second download fails, a browser that remembers failed imports still needs a reload.
+// Makes lazy imports retryable. In the built page, every `import()` in every thread goes through `importPart`. If a
+// download fails, the import waits until the user clicks “Try again”, so callers need no error handling.
+// (architecture.md#when-a-part-fails) Each file is fetched first and then imported from the cache, so a server that
+// forbids caching sends it twice. If only the second download fails, a browser that remembers failed imports still needs
+// a reload.
 
 import { beginWork } from './pending-work.ts';
 
-/** The message is the file's address. */
+/** Thrown when a file cannot be downloaded. The error message is the file's URL. */
 export class NotLoaded extends Error {}
 
 /** `failed` is sent for every failed download, even if nothing is waiting for it. */
@@ -37,7 +37,7 @@ export function onDownloads(listener: Listener): () => void {
 
 export const isStalled = (): boolean => waiting.size > 0;
 
-/** Counts as stalled until Try again calls `resume`, or until the returned function is called. */
+/** Marks downloads as stalled until “Try again” calls `resume`, or until the returned function is called. */
 export function stall(resume: () => void): () => void {
   waiting.add(resume);
   notify('stalled');
@@ -46,7 +46,7 @@ export function stall(resume: () => void): () => void {
   };
 }
 
-/** Resolves when `needed` settles or a download stalls, for callers that should not wait for Try again. */
+/** Resolves when `needed` settles or a download stalls, for callers that should not wait for the user to retry. */
 export const settledOrStalled = (needed: Promise<unknown>): Promise<void> =>
   new Promise((resolve) => {
     const end = (): void => {
@@ -64,7 +64,7 @@ export function retryDownloads(): void {
   for (const resume of resumes) resume();
 }
 
-/** The mode applies to the imports that `load` starts before its first `await`. */
+/** Runs `load` in the chosen mode, which applies only to imports that start before its first `await`. */
 function inMode<Result>(chosen: typeof mode, load: () => Result): Result {
   mode = chosen;
   try {
@@ -80,12 +80,12 @@ export const tryOnce = <Result>(load: () => Result): Result => inMode('once', lo
 /** Like `tryOnce`, for imports that nothing on the screen needs yet. They do not count as pending work. */
 export const inBackground = <Result>(load: () => Result): Result => inMode('background', load);
 
-/** Startup imports take the fastest path and cannot be retried. Until they are done, a reload loses nothing. */
+/** Runs startup imports by the fastest path, without retries. At this stage the user can simply reload the page. */
 export const atStartup = <Result>(load: () => Result): Result => inMode('startup', load);
 
 async function fetchFile(address: string): Promise<void> {
   try {
-    // The browser may have cached the error.
+    // Bypass the cache on a retry, because the browser may have cached the error response.
     const response = await fetch(address, { cache: failed.has(address) ? 'reload' : 'default' });
     await response.arrayBuffer();
     if (!isFile(response)) throw new NotLoaded(address);
@@ -96,11 +96,11 @@ async function fetchFile(address: string): Promise<void> {
   } finally {
     fetching.delete(address);
   }
-  // Imports that wait for this file need not wait for Try again.
+  // The file has now arrived, so resume the stalled imports without waiting for the user to retry.
   if (failed.delete(address)) retryDownloads();
 }
 
-/** Some hosts answer every unknown address with a page. */
+/** Checks that the response is not an HTML page, which some hosts serve for every unknown URL. */
 const isFile = ({ ok, headers }: Response): boolean =>
   ok && headers.get('content-type')?.includes('html') !== true;
 
@@ -130,7 +130,7 @@ export async function importPart<Module>(
   try {
     await download(addresses, fetchesFirst);
     const module = await load().catch(async (error: unknown) => {
-      // The error does not say whether the network has gone since the download.
+      // Download again to find out whether the network went down, because the import error does not say.
       await download(addresses, fetchesFirst);
       throw error;
     });

@@ -1,4 +1,4 @@
-// Loads a thread's UI language by its code, and keeps a conductor's worker in the same language as the page.
+// Loads the UI language in any thread, and keeps the simulation worker in the same language as the page.
 
 import { loaders, names } from 'virtual:languages';
 import { ENGLISH, onLanguageChange, setLanguage } from '../../language/translate.ts';
@@ -23,7 +23,7 @@ let requested = ENGLISH_CODE;
 
 export const languageCode = (): string => current;
 
-/** Rejects, and changes nothing, if the language cannot be loaded. Of calls that overlap, the last one wins. */
+/** Loads a language and switches to it, or rejects and changes nothing. If calls overlap, the last one wins. */
 export async function switchLanguage(code: string): Promise<void> {
   requested = code;
   const loaded = await tryOnce(() => loaders[code]?.());
@@ -48,7 +48,7 @@ export function receiveLanguage(page: Port): () => Promise<void> | null {
     const arrive = (): void => {
       if (arriving === loading) arriving = null;
     };
-    // An answer in the wrong language is better than none.
+    // Carry on even if the language fails to load, because a response in the wrong language is better than none.
     const loading: Promise<void> = switchLanguage(language).then(arrive, arrive);
     arriving = loading;
   });

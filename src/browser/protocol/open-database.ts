@@ -1,5 +1,5 @@
-// Opens Loom's IndexedDB databases and checks their format numbers. A missing database, a damaged one and one that a
-// newer Loom wrote are three different cases.
+// Opens Loom's IndexedDB databases and checks their format version. It distinguishes between a missing database, a
+// damaged one, and one written by a newer Loom.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -34,7 +34,7 @@ export async function unlessDamaged<T>(reading: Promise<T>): Promise<T | null> {
   }
 }
 
-/** The text of whatever was thrown. */
+/** Formats a thrown value as text. */
 export const reasonOf = (error: unknown): string =>
   error instanceof Error
     ? error.message === ''
@@ -50,7 +50,7 @@ export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'Q
 /** A connection has this long to finish its writes before it closes for an upgrade. */
 const GIVE_WAY_MS = 5000;
 
-/** Probes the connection, because the browser aborts its transactions before it reports that it has closed. */
+/** Checks for a closed connection with a test read, because the browser aborts transactions before firing `close`. */
 export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
   database.count('loom').then(
     () => false,
@@ -71,13 +71,13 @@ export async function openStored(
   try {
     return await openDatabase(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
-        // The open request fails along with this transaction, but its error is less specific.
+        // Keep the transaction's error, which is more specific than the one that the open request fails with.
         transaction.done.catch((error: unknown) => {
           refused = error;
         });
         if (create) return fill(database);
         absent = true;
-        // An aborted upgrade leaves no trace of the database.
+        // Abort the upgrade, so that opening a missing database does not create it.
         transaction.abort();
       },
       blocking(_version, wanted, { target }) {

@@ -9,15 +9,15 @@ export const LONGEST_FRAME_MS = 100;
 export const AUTO_FACTOR = 10;
 /** The minimum speed while the cluster is idle, at which an election timeout takes about two seconds. */
 const IDLE_SPEED: Micros = 600_000;
-/** One real second is 250 ms of virtual time. */
+/** The initial speed: 250 ms of virtual time per real second. */
 export const OPENING_SPEED: Micros = 250_000;
 export const REAL_SPEED: Micros = 1_000_000;
 
 /** The amount of virtual time to advance in one frame. */
 export interface FrameStep {
-  /** The amount to advance in any case. */
+  /** The minimum amount to advance. */
   readonly by: Micros;
-  /** How far to advance while nothing is happening, stopping as soon as something does. At least `by`. */
+  /** The amount to advance if the cluster stays idle. Any activity cuts this short. Never less than `by`. */
   readonly idleBy: Micros;
 }
 
@@ -33,7 +33,7 @@ export const STOPPED_PACE: PaceState = { wallMs: null, rest: 0 };
 export interface PaceSettings {
   readonly speed: Micros;
   readonly autoPace: boolean;
-  /** A deliberate idle delay before this frame, which is added to the cap on its length. */
+  /** How long the page deliberately slept before this frame. The cap on the frame's length is raised by this much. */
   readonly napMs?: number;
 }
 
@@ -56,7 +56,7 @@ export function paceFrame(
 const idleFor = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
-/** Merges two steps that the engine has not run yet. The result is capped at the longest frame. */
+/** Merges two steps that the engine has not run yet, capping the total at the maximum frame length. */
 export function addFrameSteps(
   a: FrameStep,
   b: FrameStep,
@@ -77,16 +77,16 @@ export interface Lag {
 }
 
 export const NO_LAG: Lag = { asked: 0, reached: 0 };
-/** Older frames count less, so the average covers about the last 60 of them. */
+/** The decay factor for a moving average over roughly the last 60 frames. */
 const DECAY = 59 / 60;
 
 export function noteLag(lag: Lag, asked: Micros, reached: Micros): Lag {
   const total = lag.asked * DECAY + asked;
-  // An engine can make up for a late answer, but it gets no credit in advance.
+  // Cap progress at the requested total, so that the engine can catch up but cannot build up credit.
   return { asked: total, reached: Math.min(lag.reached * DECAY + reached, total) };
 }
 
-/** The factor by which time runs slower than requested: 1 if the engine keeps up, otherwise rounded to a half. */
+/** Returns the factor by which the engine lags behind the requested speed, to the nearest 0.5, or 1 if it keeps up. */
 export function behindOf({ asked, reached }: Lag): number {
   if (asked === 0) return 1;
   const factor = asked / Math.max(reached, 1);

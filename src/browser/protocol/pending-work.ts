@@ -3,14 +3,14 @@
 
 const pending = new Set<{ readonly name: string }>();
 
-/** The work is pending until the returned function is called. Its name only tells a developer what the page is waiting for. */
+/** Registers pending work until the returned function is called. `name` is only for debugging. */
 export function beginWork(name: string): () => void {
   const work = { name };
   pending.add(work);
   return () => void pending.delete(work);
 }
 
-/** The work is pending until the promise is fulfilled or rejected. */
+/** Registers pending work until the promise settles. */
 export const asWork = <Result>(name: string, promise: Promise<Result>): Promise<Result> =>
   promise.finally(beginWork(name));
 

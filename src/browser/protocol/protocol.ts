@@ -1,5 +1,5 @@
-// Defines the messages between the page and the conductor's thread: calls with their replies, and notifications. Order is
-// preserved, so when a reply arrives, the page already has all the records that precede it.
+// Defines the calls, replies and notifications between the page and the thread of the conductor, which drives the
+// simulation. Order is preserved, so when a reply arrives, the page already has all earlier journal records.
 
 import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
@@ -76,36 +76,36 @@ export const isStorageRefusing = ({ notices }: EngineState): boolean =>
 export const isStuck = (state: EngineState): boolean =>
   state.waitingFor !== null || isStorageRefusing(state);
 
-/** The page has selected a cluster, but does not hold its lock. */
+/** Whether the page is locked out of the selected cluster, because it does not hold that cluster's lock. */
 export const isLockedOut = ({ name }: Phase): boolean => name === 'elsewhere' || name === 'waiting';
 
 export interface OpenRequest {
   /** The displayed reason for keeping the cluster only in memory, or null to use IndexedDB. */
   readonly memory: string | null;
-  /** The link to a moment from the page's URL fragment, if any. */
+  /** The shared link in the page's URL fragment, if any. It points to a specific time in a recorded run. */
   readonly link: string | null;
   /** Runs all nodes in the conductor's thread, or each in its own worker. If null, hosts/host-placement.ts decides. */
   readonly host: 'one' | 'workers' | null;
-  /** The URL's `edition` parameter, unparsed. */
+  /** The URL's `edition` parameter (the engine version), unparsed. */
   readonly edition?: string | null;
-  /** The cluster to make if there is none yet. */
+  /** The cluster to create if none exists yet. */
   readonly first: ClusterPlan;
   /** The cluster to open, or null for the one that was open last. */
   readonly cluster: string | null;
-  /** If the thread keeps crashing, the reason for not opening a cluster. Otherwise null. */
+  /** If set, no cluster is opened because the thread keeps crashing, and this is the crash reason. */
   readonly stopped: string | null;
   /** The URL of a playground's WebSocket. The playground's cluster is opened instead of the user's own. */
   readonly feed?: string;
-  /** If set, Traffic's cluster is opened instead of the user's own. */
+  /** If set, the Traffic view's cluster is opened instead of the user's own. */
   readonly traffic?: TrafficRequest | undefined;
 }
 
 export interface PumpAnswer {
-  /** The recording that was playing has ended, and time is stopped there. */
+  /** Whether the recording being played has ended, in which case time is paused at its end. */
   readonly ended: boolean;
 }
 
-/** Clusters have calls of the same names, so these get a prefix. */
+/** The history calls, prefixed with `histories.` so that their names do not clash with the cluster calls. */
 export type HistoryCalls = {
   readonly [Name in keyof ClusterHistoryCalls as `histories.${Name}`]: ClusterHistoryCalls[Name];
 };
@@ -117,20 +117,20 @@ export type HistoryCalls = {
 export interface ConductorCalls
   extends Omit<PageLab, 'version' | 'import' | 'client' | 'run'>, Clusters, HistoryCalls {
   /**
-   * The first call. Opens the last cluster, or creates the first one. `linked` means that the URL's link was opened,
-   * and time is stopped at its moment.
+   * Opens the last-used cluster or creates the first one, and must be called first. `linked` is true if the URL's shared
+   * link was opened, in which case time is paused at the linked point.
    */
   begin(request: OpenRequest): { readonly linked: boolean };
-  /** Sets the edition of a scene's thread, which gets no `begin`. Returns the edition that is now in use. */
+  /** Sets the engine version for a lesson's thread, where `begin` is never called. Returns the version now in use. */
   chooseEdition(text: string): number;
-  /** A link to this moment, or to a past one. */
+  /** Creates a shareable link to the current time, or to the given point in the past. */
   link(past: Cut | null): LinkMade;
-  /** Opens a separate cluster at the linked moment. */
+  /** Opens a shared link in a separate cluster, at the linked point in time. */
   openLink(link: string): Done;
   switchCluster(target: TrafficRequest | string | null): Done;
   /**
-   * Advances time for one frame: by a step, or for about as long as a frame lasts. With `onlyToGoal`, only if a condition
-   * is pending.
+   * Advances time for one frame, by the given step or, for `max`, as far as one frame's time allows. With `onlyToGoal`,
+   * time advances only while a wait condition is pending.
    */
   pump(stretch: FrameStep | 'max', onlyToGoal: boolean): PumpAnswer;
   /** Saves the current time immediately, because the page is being hidden or closed. */
@@ -141,22 +141,22 @@ export interface ConductorCalls
   skipRerun(): void;
   loadRest(): void;
   give(command: Command, mark?: Mark, allowance?: Allowance): IssueResult;
-  /** Starts a call of `window.lab`, and leaves it pending if it has to wait. */
+  /** Starts a `window.lab` call. If the call needs time to pass, it stays pending. */
   'program.start'(id: number, call: ProgramCall): ProgramProgress;
-  /** Moves time until a pending call has ended. */
+  /** Advances time until one of the pending `window.lab` calls completes. */
   'program.move'(): ProgramProgress;
   /** Like `until`, but frames advance time, so the user sees what happens along the way. Only one can be pending. */
   reach: PageLab['until'];
-  /** Jumps straight to the condition that `reach` is waiting for. */
+  /** Fast-forwards to the condition that `reach` is waiting for. */
   hurry(): void;
   evaluate(expression: string): Evaluation;
   /** Makes a value available to expressions under this name. */
   bind(name: string, value: Value): void;
   /** Cancels all pending conditions. */
   cancel(): void;
-  /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
+  /** Opens a recording as a new cluster, either at its end or, for watching it play, at its beginning. */
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
-  /** Prevents any history of this cluster from branching off before the current moment, at which a challenge begins. */
+  /** Prevents histories from branching off before the current time. Called when a challenge begins. */
   fence(): void;
   run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
   /** Runs one line of a scene's `setup`. */
@@ -225,10 +225,13 @@ export function crashFallbacks(reason: string) {
   } satisfies FallbackResults<ConductorCalls>;
 }
 
-/** Between threads, a batch is packed (packed-records.ts). */
+/** A notification from the simulation thread. Record batches are packed for transfer (packed-records.ts). */
 export type ConductorEvent<Batch = readonly JournalRecord[]> =
   | { readonly news: 'state'; readonly state: EngineState }
-  /** Another history begins: with its first record, or with this world and what came after it. `shared` is set if it belongs to the same cluster, and counts the records that it has in common with the last one. */
+  /**
+   * Switches to another history, starting from the cluster state `begin`, or from scratch if it is null. If the cluster
+   * is the same, `shared` counts the records that the old and new histories have in common.
+   */
   | { readonly news: 'reset'; readonly begin: World | null; readonly shared?: number }
   | {
       readonly news: 'records';

@@ -1,11 +1,11 @@
-// Defines `window.loomRemote`, through which the demo kit controls the screen. Programs use the kit, never this
-// interface.
+// Defines `window.loomRemote`, the internal API through which the demo kit controls the page. Demo scripts call the kit
+// and never use this API directly.
 
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { DemoView } from '../../projections/pictures/views/names.ts';
 
-/** In an iframe with this name, only a script advances time. A URL parameter would end up in shared links. */
+/** The iframe name that puts time under a demo script's sole control. A URL parameter would leak into shared links. */
 export const EXACT_FRAME = 'loom-exact';
 export const FRAMES_PER_SECOND = 30;
 
@@ -15,12 +15,12 @@ export interface RemoteSceneStatus {
   readonly steps: number;
   /** The scene is starting, or a step is being played. */
   readonly busy: boolean;
-  /** The screen shows a question, or what leads up to it. */
+  /** Whether the screen shows a question or the lead-in to one. */
   readonly asking: boolean;
   readonly failure: string | null;
 }
 
-/** `from` and `to` count the table's rows at which a step begins. */
+/** The effect of moving a step in a schedule. `from` and `to` count only the table rows that begin a step. */
 export interface StepMove {
   readonly from: number;
   readonly to: number;
@@ -33,13 +33,13 @@ export interface Remote {
   view(view: DemoView, keys: readonly string[]): Promise<string | null>;
   /** Switches large type on or off, and resolves once the page is drawn. */
   present(isOn: boolean): Promise<void>;
-  /** Null if neither a scene nor a schedule is open. */
+  /** Returns the progress of the open lesson or schedule, or null if neither is open. */
   scene(): RemoteSceneStatus | Promise<RemoteSceneStatus> | null;
-  /** Does what the Page Down key does in a presentation. */
+  /** Advances the presentation, like the Page Down key. */
   onward(): void;
-  /** Returns why the address could not be opened, or null. */
+  /** Returns the reason why the page's URL could not be opened, or null if it was. */
   refusal(): string | null;
-  /** Shows these words in large type, in place of Loom's own. */
+  /** Shows this headline in large type, in place of Loom's own text. */
   headline(words: string): void;
   evaluate(expression: string): Promise<Evaluation>;
   /** Highlights only these entities. Returns why one of them cannot be highlighted, or null. */
@@ -47,20 +47,20 @@ export interface Remote {
   /** Returns the CSS selector for clicking an entity that can be highlighted, or null. */
   selector(entity: string): Promise<string | null>;
 
-  /** Resolves with null once this schedule is drawn, or with the reason why it is refused. */
+  /** Opens a schedule. Resolves with null once it is rendered, or with the reason why it was rejected. */
   schedule(text: string, mode?: string): Promise<string | null>;
   /** Says what moving the open schedule's step would do, or why it cannot be moved. */
   planMove(step: string, side: 'before' | 'after', other: string): StepMove | string;
   /** The hash of the open schedule's run. */
   scheduleHash(): Promise<string>;
 
-  /** Prepares a page that has just opened for an exact demo. */
+  /** Prepares a newly opened page for a demo in which only the script advances time. */
   begin(): Promise<void>;
-  /** Sets the condition toward which time advances, with a limit in virtual time. A lesson's step sets its own. */
+  /** Sets the condition to advance time toward, with a timeout in virtual time. Lesson steps set their own condition. */
   aim(condition: string, within: number | string): void;
-  /** Moves time by one frame. Returns false if it is at its goal already. */
+  /** Advances time by one frame. Returns false if the target condition has already been reached. */
   advance(): Promise<boolean>;
-  /** Jumps straight to the goal. */
+  /** Fast-forwards to the target condition. */
   hurry(): Promise<void>;
   outcome(): Promise<UntilAnswer>;
   /** Resolves once the page has no pending work, and has drawn the result. */

@@ -34,7 +34,7 @@ import { nextTask, type RpcHandlers } from './rpc.ts';
 
 export interface RuleTestResult {
   readonly verdict: RuleVerdict;
-  /** The figures for the verdict's reproduction, if it has one. */
+  /** The diagrams that illustrate the failing run, if the test found one. */
   readonly pictures: readonly StepPicture[] | null;
 }
 
@@ -55,33 +55,33 @@ export interface ReplayCalls {
   suggestQuestions(scene: Scene, ms: number): StepSuggestions[];
   endingOf: typeof playToEnding;
   runTrial: typeof runTrial;
-  /** `Threads` gives this call its types. */
+  /** Runs one job of an experiment. The call is untyped here, because the thread pool supplies the types. */
   experimentJob(kind: string, job: unknown): unknown;
   /** Starts an attempt, to which later calls of `playTry` apply. */
   startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
   playTry(moves: readonly HandleMove[]): TryResult;
-  /** Runs storms with the rule switched off, starting from this seed. */
+  /** Searches for a violation by running randomized fault tests with the rule disabled, starting at seed `from`. */
   findReproduction(rule: string, from: number): ReproductionAnswer;
   reproductionProgress(): SearchProgress | null;
-  /** Ends a search for a reproduction, or the test of a rule. */
+  /** Cancels a running reproduction search or rule test. */
   stopReproduction(): void;
   testRule(exercise: Exercise, text: string): RuleTestResult;
   ruleProgress(): RefereeProgress | null;
-  /** A newer call makes one that is still running fail. */
+  /** Runs a “What if” comparison. A newer call cancels one that is still running. */
   whatIf(recording: Recording, change: WhatIfChange, perspective: Perspective): PlayableWhatIf;
   /** The completed fraction of the latest `whatIf`. */
   whatIfProgress(): number;
 }
 
-/** How long a comparison or a replay runs before it lets other calls in. */
+/** How long a comparison or replay may run before yielding to other calls. */
 const BUSY_MS = 40;
 
-/** Returns a function that yields only after a period of work, because each yield waits for a timer. */
+/** Returns a function that yields at most once per `BUSY_MS`, because each yield costs a timer delay. */
 export function throttledYield(): () => Promise<void> {
   let yieldedMs = performance.now();
   return async () => {
     if (performance.now() - yieldedMs < BUSY_MS) return;
-    // If there are no workers, this is the page's own thread, so long work pauses between its steps.
+    // Yield to the event loop. Without workers this is the page's own thread, which long jobs would otherwise freeze.
     await nextTask();
     yieldedMs = performance.now();
   };

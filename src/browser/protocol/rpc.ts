@@ -1,5 +1,6 @@
 // Typed RPC between two threads: one side serves a table of functions, and the other calls them and gets promises.
-// Arguments and results are plain data. A refusal is an ordinary result, and a thrown error is rethrown in the caller.
+// Arguments and results are plain data. Expected failures are ordinary results, and a thrown error is rethrown in the
+// caller.
 
 import { DamagedData } from './open-database.ts';
 import { settledOrStalled } from './downloads.ts';
@@ -84,7 +85,7 @@ export const nextTask = (): Promise<void> => new Promise((resolve) => void setTi
 /** The client side of a connection. */
 export interface Caller<Table> {
   readonly call: Calls<Table>;
-  /** Call this when the server was stopped on purpose. Its calls stay unanswered, but no longer count as pending work. */
+  /** Stops counting unanswered calls as pending work. Call this after stopping the server on purpose. */
   abandon(): void;
   /** Rejects all pending and future calls with this error, because the server is gone. */
   fail(error: Error): void;

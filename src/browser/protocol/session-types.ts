@@ -28,8 +28,9 @@ export type RerunKind = 'own' | 'opened' | 'trial';
 export type Phase =
   | { readonly name: 'starting' }
   /**
-   * A recording is run again in memory, `done` of `of` virtual microseconds: one's own after a reload, one that is
-   * being opened, or a copy on which an action is tried first. Records come meanwhile.
+   * A recording is being replayed in memory, and `done` of `of` virtual microseconds have run. `whose` is `own` after a
+   * reload, `opened` for a recording or history that is being opened, and `trial` for a copy used to try out an action.
+   * Records keep arriving meanwhile.
    */
   | {
       readonly name: 'rerunning';
@@ -38,16 +39,19 @@ export type Phase =
       readonly of: Micros;
     }
   | { readonly name: 'running' }
-  /** The cluster's lock has not come, and no tab has said that it owns it. It opens when the lock comes. `clusters` works. */
+  /** Waiting for the cluster's lock, which no other tab has claimed to own. The `clusters` API remains usable. */
   | { readonly name: 'waiting' }
-  /** Another tab has this cluster open. `clusters` works: another one can be opened or made. */
+  /** Another tab has this cluster open. The `clusters` API can still open or create a different one. */
   | { readonly name: 'elsewhere' }
-  /** A newer Loom wrote this database, or with `gaveWay` asked for it while this tab was open. `clusters` works. */
+  /** A newer Loom wrote this database or, if `gaveWay` is set, took it over from this tab. The `clusters` API still works. */
   | { readonly name: 'newer'; readonly where: string; readonly gaveWay?: true }
-  /** A bug in Loom, or no room to open the cluster. `clusters` works. */
+  /** The cluster failed because of a bug in Loom or a lack of storage space. The `clusters` API still works. */
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
-/** Why a cluster continues from its disks with a new history. With `other-build`, another version's history does not replay. */
+/**
+ * Why a cluster continues from its disks with a new history. `other-build` means that a history recorded by another
+ * version of Loom failed to replay.
+ */
 export type NewHistoryReason = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
 
 /** A one-time message for the user. It stays until `dismiss` is called. */
@@ -56,9 +60,9 @@ export type Notice = { readonly id: number } & (
   | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
   /** The browser refuses to store data, so time is stopped. The notice disappears once there is room. */
   | { readonly kind: 'nothing-stored'; readonly full: boolean; readonly reason: string }
-  /** Databases were taken away under this tab. `cluster` says what has become of the running one, if there was one. */
+  /** The browser or another tab deleted this tab's databases. `cluster` says what happened to the running cluster, if any. */
   | { readonly kind: 'storage-lost'; readonly cluster: 'storing' | 'stored' | 'memory' | 'none' }
-  /** All data is there, from the disks. Their history could not be run again, and a new one has begun. */
+  /** The data was recovered from the disks, but the history could not be replayed, so a new one has begun. */
   | {
       readonly kind: 'history-begins-anew';
       readonly why: NewHistoryReason;
@@ -74,22 +78,22 @@ export type Notice = { readonly id: number } & (
       readonly nodes: readonly NodeId[];
       readonly data: 'all' | 'some' | 'none';
     }
-  /** The disks of these nodes were gone or damaged, and were written again: from the history, or PD's from the stores. */
+  /** These nodes' disks were missing or damaged, and were rebuilt from the history or, for PD, from the stores. */
   | { readonly kind: 'disks-restored'; readonly nodes: readonly NodeId[] }
-  /** So many clusters were missing from the list. Their databases are there, and they are listed again. */
+  /** `count` clusters were missing from the cluster list, and have been added back from their databases. */
   | { readonly kind: 'clusters-found'; readonly count: number }
   | { readonly kind: 'tab-was-hidden' }
-  /** The thread that runs the cluster crashed. Another one took over; a cluster in memory started over. */
+  /** The simulation thread crashed and was replaced. An in-memory cluster restarts from the beginning. */
   | { readonly kind: 'thread-replaced'; readonly inMemory: boolean }
-  /** A link to a moment leads nowhere, with the reason and what can be done. Nothing else is touched. */
+  /** A shared link could not be opened, and nothing was changed. `reason` says why and what the user can do. */
   | { readonly kind: 'link-refused'; readonly reason: string }
-  /** A link or a recording led to another journal than its maker's. `cluster` keeps the original. */
+  /** Replaying a link or recording gave different events than its author saw. `cluster` keeps the original recording. */
   | {
       readonly kind: 'link-differs' | 'recording-differs';
       readonly divergence: Divergence;
       readonly cluster: string;
     }
-  /** The session database refuses to store the recording; a reload may lose what came since. */
+  /** The recording could not be saved to the session database, so a reload may lose recent changes. */
   | { readonly kind: 'recording-not-stored'; readonly reason: string }
 );
 
@@ -104,11 +108,11 @@ export interface ClusterInfo {
   readonly settings: SettingChanges;
   /** Whether the last "start over" can be undone. */
   readonly canUndo: boolean;
-  /** Set if Loom created the cluster for Traffic. It starts under load, and never opens in place of the user's own cluster. */
+  /** Set if the cluster belongs to the Traffic view. It starts under load, and never opens in place of the user's own. */
   readonly isTraffic?: true;
 }
 
-/** Which of Traffic's clusters to open. */
+/** Selects which of the Traffic view's clusters to open. */
 export interface TrafficRequest {
   /** Null if any seed will do. */
   readonly seed: number | null;
@@ -127,16 +131,16 @@ export interface PlaygroundConnection extends FeedStatus {
    * in-memory one.
    */
   readonly link: 'connecting' | 'following' | 'absent' | 'private' | 'ended' | 'differs';
-  /** Whether the connection is closed. What it delivered may still be replaying. */
+  /** Whether the connection is closed. Commands that it already delivered may still be replaying. */
   readonly isClosed: boolean;
   readonly mayCommand: boolean;
-  /** Whole seconds that the copy still has to replay. */
+  /** How far the local copy lags behind the playground, in whole seconds. */
   readonly behind: number;
-  /** How many times the playground has started a new history, and how many commands of the last one this tab missed. */
+  /** How many times the playground has restarted its history, and how many commands of the previous one this tab missed. */
   readonly rolledOver: { readonly count: number; readonly skipped: number } | null;
 }
 
-/** A shorter lag would be over before the user could read a message about it. */
+/** The smallest lag to report. A shorter one would be over before the user could read the message. */
 const BEHIND_SECONDS = 2;
 
 export const isCatchingUp = (following: PlaygroundConnection | null): boolean =>
@@ -162,7 +166,7 @@ export interface SessionState {
   readonly otherClusters: number;
   /** Whether part of the running history has not been stored yet. */
   readonly isBehindOnStoring: boolean;
-  /** The database for which the browser has kept this tab waiting for seconds, or `loom/*` for the storage as a whole. */
+  /** The database that this tab has been waiting on for several seconds, or `loom/*` for storage as a whole. */
   readonly waitingFor: string | null;
   readonly storage:
     | { readonly kind: 'indexeddb' }
@@ -181,17 +185,17 @@ export interface SessionState {
   readonly linking: LinkProgress | null;
   /** The progress, in rows, of writing a history's large disks. Time is stopped meanwhile. */
   readonly filling: { readonly done: number; readonly of: number } | null;
-  /** The invariant violations in this history, oldest first. Time stopped at each of them. */
+  /** The invariant violations in this history, oldest first. The simulation paused at each one. */
   readonly violations: readonly ProvenViolation[];
-  /** The edition of the engine that this history began with. */
+  /** The engine version that this history began with. */
   readonly edition: number;
-  /** The histories of the open cluster, with the live one. */
+  /** All histories (alternative timelines) of the open cluster, including the running one. */
   readonly histories: readonly History[];
   /** Null unless the page's URL names a playground. */
   readonly playground: PlaygroundConnection | null;
 }
 
-/** An invariant violation with the records that prove it, as far as they are still buffered. The violating record is first. */
+/** An invariant violation and the still-buffered records that prove it, starting with the violating record. */
 export interface ProvenViolation {
   readonly violation: Violation;
   readonly witnesses: readonly JournalRecord[];
@@ -200,21 +204,21 @@ export interface ProvenViolation {
 /** Receives records in journal order, starting with the oldest that the page has. */
 export interface RecordListener {
   /**
-   * Discards all state, because another cluster or history begins. Also called before the first batch. `begin` is the
-   * listener's own copy of the world before that batch, or null if nothing has happened yet.
+   * Tells the listener to discard its state, before the first batch and whenever the cluster or history changes. `begin`
+   * is a private copy of the cluster state before the next batch, or null if nothing has happened yet.
    */
   reset(begin: World | null): void;
   /**
-   * The cluster continues in another of its histories, which shares the first `shared` records with the previous one.
-   * `begin` is the world before the next batch. `kept` has already dropped the records that no longer apply. A listener
-   * without this method is reset instead.
+   * Called when the cluster switches to a history that shares its first `shared` records with the previous one. `begin`
+   * is the cluster state before the next batch. `kept` has already dropped the obsolete records. A listener without this
+   * method is reset instead.
    */
   rewind?(begin: World, shared: number): void;
   /** The next records, and the instant that the engine has now reached; `batch` may be empty. */
   records(batch: readonly JournalRecord[], reached: Micros): void;
 }
 
-/** A command was accepted, with the number of the operation if it started one, or refused with an explanation. */
+/** The result of issuing a command: the number of the operation that it started, if any, or why it was rejected. */
 export type IssueResult = Read<{ readonly op: number | null }>;
 
 export type Done = Read<unknown>;
@@ -252,12 +256,12 @@ export interface Acted {
   readonly switched: Switched | null;
 }
 
-/** The histories of the open cluster, by their numbers. A refusal changes nothing. */
+/** Manages the open cluster's histories (alternative timelines) by number. A rejected call changes nothing. */
 export interface ClusterHistoryCalls {
   list(): Promise<readonly History[]>;
-  /** Replays up to a past moment in advance, so that acting there is quick. It changes nothing. */
+  /** Replays up to a past point in advance, so that branching from there is fast. Has no visible effect. */
   prepare(cut: Cut): Promise<void>;
-  /** Starts a new history with this action. */
+  /** Starts a new history by running a command or console line at a point in the past. */
   actAt(cut: Cut, act: Act): Promise<Acted>;
   /** Starts a new history at a past moment. */
   backTo(cut: Cut): Promise<Read<Switched>>;
@@ -278,7 +282,7 @@ export interface ClusterHistoryCalls {
 /** The page keeps at least this many of the newest records. */
 export const RECORDS_KEPT = 200_000;
 
-/** The key of a cluster's `original` history. */
+/** The storage key of the recording that a cluster was originally opened from. */
 export const ORIGINAL = 'original';
 
 export interface Clusters {
@@ -305,7 +309,7 @@ export interface Clusters {
    * Restarts the open cluster from time zero, with the same seed and empty disks. This can be undone until the next call;
    * after that, the old history is one of the saved histories.
    */
-  /** With `filled`, the cluster has a leader and the sample keys again. */
+  /** If `filled` is set, the restarted cluster gets a leader and the sample keys. */
   startOver(filled?: true): Promise<Done>;
   /** Undoes the last `startOver`. */
   undoStartOver(): Promise<Done>;
@@ -319,11 +323,11 @@ export interface Clusters {
 
 export interface Session {
   /**
-   * Opens Traffic's cluster or, for null, the user's own, creating it if needed. A string is the id of any cluster. A
-   * cluster that was left this way, or for a new cluster, later resumes without a power cut.
+   * Opens a cluster by id, the Traffic view's cluster or, for null, the user's own, creating it if needed. A cluster left
+   * through this call, or by creating a new one, later resumes without a simulated power cut.
    */
   switchCluster(target: TrafficRequest | string | null): Promise<Done>;
-  /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
+  /** Whether animation frames advance time. Always false in a script-driven demo, even if the page appears to be playing. */
   readonly runsByItself: () => boolean;
   /** A counter that increases whenever a program acts or advances time through `window.lab`. Reads do not count. */
   readonly timesDriven: () => number;
@@ -332,7 +336,7 @@ export interface Session {
   readonly subscribe: (listener: () => void) => () => void;
   /** Sends the listener the buffered records (the newest 200,000), then each new batch. */
   onRecords(listener: RecordListener): () => void;
-  /** The newest records, in order and without gaps, for looking back. At least 200,000, if there were that many. */
+  /** Returns the buffered records, in order and without gaps. At least the newest 200,000 are kept. */
   kept(): readonly JournalRecord[];
 
   /**
@@ -340,7 +344,7 @@ export interface Session {
    * `napMs`, the page's deliberate idle delay.
    */
   frame(wallMs: number, napMs?: number): void;
-  /** The instant to draw. The engine has reached it, and the records are complete up to it. */
+  /** Returns the virtual time to render. The engine has reached it, and all records up to it have arrived. */
   shownAt(): Micros;
   /** Whether the engine is running at full speed, not frame by frame, to reach a distant moment or catch up with a playground. */
   rushes(): boolean;
@@ -349,11 +353,11 @@ export interface Session {
 
   play(): void;
   stop(): void;
-  /** Keeps violations from stopping time until the returned function is called. Scenes and challenges break rules on purpose. */
+  /** Keeps violations from pausing time until the returned function is called. Lessons and challenges cause them on purpose. */
   expectViolations(): () => void;
-  /** Stops, and then runs exactly one input. Resolves when that is drawn. False if no input will ever come. */
+  /** Pauses, runs exactly one simulation input, and resolves once it is rendered. Returns false if no inputs are left. */
   step(): Promise<boolean>;
-  /** Stops, then runs inputs until the expression is true, for at most 60 s of virtual time. */
+  /** Pauses playback, then simulates until the expression is true, for at most 60 s of virtual time. */
   until(expression: string): Promise<UntilAnswer>;
   /** Cancels all pending conditions. */
   cancel(): void;
@@ -363,9 +367,9 @@ export interface Session {
   setTempo(speed: Micros | null): void;
   dismiss(notice: number): void;
 
-  /** Issues a command. A refusal suggests only what the allowance permits, but the caller must check the command against it. */
+  /** Issues a command. `allowance` only limits what an error message may suggest, so the caller must enforce it. */
   give(command: Command, mark?: Mark, allowance?: Allowance): Promise<IssueResult>;
-  /** Runs a console line, as `window.lab.run` does. A line that exceeds the allowance is refused. */
+  /** Runs a console line, like `window.lab.run`, but rejects commands that `allowance` does not permit. */
   run(line: string, allowance?: Allowance): Promise<unknown>;
 
   /**
@@ -373,10 +377,10 @@ export interface Session {
    * that is being opened is discarded.
    */
   skipRerun(): void;
-  /** Lets the conductor's thread fetch the console's code now, so that the first line need not wait for it. */
+  /** Preloads the console's code in the simulation thread, so that the first command does not wait for it. */
   loadRest(): void;
 
-  /** What a replica has on its disk at a moment, synced or not. Null if no cluster runs. */
+  /** Returns a replica's disk contents at the given time, including unsynced writes, or null if no cluster is running. */
   inside(asked: ReplicaQuery, cut: Cut): Promise<ReplicaDisk | null>;
 
   readonly clusters: Clusters;
@@ -384,10 +388,10 @@ export interface Session {
   readonly playground: PlaygroundCalls;
   /** Returns a link to this or a past moment as a URL fragment, or the reason why none can be made. */
   link(past?: Cut | null): Promise<LinkMade>;
-  /** Opens a separate cluster at the linked moment, and stops there. A refusal is also shown as a notice. */
+  /** Opens a shared link in a separate cluster, paused at the linked time. A failure is also shown as a notice. */
   openLink(link: string): Promise<Done>;
   /** The recording as JSON text. */
   exportRecording(): Promise<string>;
-  /** Opens a new cluster that runs the recording. A refusal says what is wrong and where. */
+  /** Opens a new cluster that replays the recording. On failure, the result says what is wrong and where. */
   importRecording(json: string): Promise<Done>;
 }

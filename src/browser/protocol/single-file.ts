@@ -6,7 +6,7 @@ export type WorkerName = 'conductor' | 'node';
 export interface SingleFile {
   /** A file of the built page, by its path, such as `licenses.txt`. */
   read(path: string): Uint8Array<ArrayBuffer>;
-  /** An address from which this thread can import one of the build's scripts, by its name in `assets/`. */
+  /** Returns a URL from which this thread can import a bundled script, given its name in `assets/`. */
   moduleAddress(name: string): string;
   startWorker(name: WorkerName): Worker;
 }
@@ -15,5 +15,5 @@ export interface SingleFileScope {
   loomFile?: SingleFile;
 }
 
-/** Returns undefined if the page was served from a folder. */
+/** Returns the single-file build's API, or undefined in the regular multi-file build. */
 export const singleFile = (): SingleFile | undefined => (globalThis as SingleFileScope).loomFile;

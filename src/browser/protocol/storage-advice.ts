@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { EngineState } from './protocol.ts';
 
-/** False if a reload would lose something that only this tab has. */
+/** Checks that everything has been saved, so that a reload would lose nothing. */
 export const isAllStored = ({ storage, isBehindOnStoring, notices }: EngineState): boolean =>
   storage.kind === 'indexeddb' &&
   !isBehindOnStoring &&

@@ -1,5 +1,4 @@
-// Reports a worker's failed downloads to the page, and forwards the page's Try again to the imports waiting in the
-// worker.
+// Reports a worker's failed downloads to the page, and resumes the worker's imports when the user clicks “Try again”.
 
 import { onDownloads, retryDownloads, stall } from './downloads.ts';
 import type { Port } from './rpc.ts';
@@ -8,7 +7,7 @@ interface DownloadMessage {
   readonly downloads?: 'failed' | 'stalled' | 'resumed' | 'retry';
 }
 
-/** The worker's side. */
+/** Runs in the worker. Reports download problems to the page, and retries when asked. */
 export function reportDownloads(page: Port): void {
   onDownloads((downloads) => page.postMessage({ downloads } satisfies DownloadMessage));
   page.addEventListener('message', ({ data }) => {
@@ -16,7 +15,7 @@ export function reportDownloads(page: Port): void {
   });
 }
 
-/** The page's side. Call the returned function when the worker has ended. */
+/** Runs in the page and tracks a worker's stalled downloads. Call the returned function when the worker has ended. */
 export function watchDownloads(worker: Port): () => void {
   const retry = (): void => worker.postMessage({ downloads: 'retry' } satisfies DownloadMessage);
   let endStall: (() => void) | undefined;

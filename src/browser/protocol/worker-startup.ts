@@ -2,7 +2,7 @@
 // error. The caller then does the work in its own thread, with the same results. (architecture.md#waiting-for-the-browser)
 
 const TIMEOUT_SECONDS = 10;
-/** Nodes start one after another, so a browser that starts no workers must not cost each of them the full timeout. */
+/** The shorter timeout used after one has expired. Nodes start one by one, so the full timeouts would add up. */
 const NEXT_TIMEOUT_SECONDS = 2;
 
 interface StartingWorker {
@@ -20,7 +20,7 @@ export async function awaitStartup(
   let secondsLeft = hasLastTimedOut ? NEXT_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
   let timer: ReturnType<typeof setInterval> | undefined;
   const outcome = await new Promise<'started' | 'error' | 'timeout'>((resolve) => {
-    // Counting ticks excludes the time when this thread was busy or asleep and could not have received the message.
+    // Count ticks rather than elapsed time, so that periods when this thread was busy or asleep do not count.
     timer = setInterval(() => {
       secondsLeft -= 1;
       if (secondsLeft === 0) resolve('timeout');

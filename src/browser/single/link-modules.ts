@@ -1,14 +1,15 @@
-// Makes the build's scripts importable from blobs. A blob has no folder, so each relative import becomes another blob's address.
+// Makes the single-file build's scripts importable from blobs. A blob URL cannot resolve relative imports, so each one is
+// rewritten to another blob's URL.
 // Untranslated file: it writes code.
 
 /** The build writes its imports only in these forms. `scripts/single-file.mjs` ensures that they have no cycles. */
 const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;
 const DYNAMIC_IMPORT = /\bimport\(([`"])\.\/([\w.-]+\.js)\1\)/g;
-/** Vite's list of files to preload for a dynamic import. There is no network to wait for. */
+/** Matches Vite's preload list for a dynamic import, which is useless here because nothing is downloaded. */
 const PRELOADS = /\b__vite__mapDeps\(\[[\d,]*\]\)/g;
 const SOURCE_MAP = /\/\/# sourceMappingURL=\S+\s*$/;
 
-/** Returns a function that gives each script one address, so that a thread runs it only once. */
+/** Returns a function that maps each script to one stable URL, so that a thread runs the script only once. */
 export function moduleLinker(
   sourceOf: (name: string) => string,
   publish: (code: string) => string,
@@ -23,7 +24,7 @@ export function moduleLinker(
     sourceOf(name)
       .replace(SOURCE_MAP, `//# sourceURL=${name}`)
       .replaceAll(PRELOADS, '[]')
-      // A script that is imported later is also unpacked later.
+      // Resolve dynamic imports at run time, so that their scripts are unpacked only when needed.
       .replaceAll(DYNAMIC_IMPORT, 'import(loomFile.moduleAddress("$2"))')
       .replaceAll(STATIC_IMPORT, (_, word: string, next: string) => `${word}"${addressOf(next)}"`);
   return addressOf;

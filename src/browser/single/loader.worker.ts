@@ -16,7 +16,7 @@ async function start({ archive, entry }: WorkerStart): Promise<void> {
   for (const data of early) self.dispatchEvent(new MessageEvent('message', { data }));
 }
 
-// The parent thread is notified of errors, but not of rejected promises.
+// Pass failures to `reportError`, because the parent thread is notified of errors but not of rejected promises.
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<WorkerStart>) => void start(data).catch(reportError),

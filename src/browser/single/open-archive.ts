@@ -1,5 +1,5 @@
-// Lets a thread run the built page from the archive inside the single file. Each thread makes its own blobs, because under
-// `file:` Chromium does not let a worker import those of the page.
+// Opens the archive embedded in the single-file build, so that a thread can import the scripts in it. Each thread creates
+// its own blobs, because under `file:` Chromium does not let a worker import the page's blobs.
 
 import { strFromU8, unzipSync } from 'fflate';
 import type { SingleFile, SingleFileScope, WorkerName } from '../protocol/single-file.ts';
@@ -31,7 +31,7 @@ export function openArchive(archive: Uint8Array): SingleFile {
     read,
     moduleAddress: moduleLinker((name) => strFromU8(read(`assets/${name}`)), publish),
     startWorker(name) {
-      // A module worker does not start under `file:`. A classic one does, and can then import modules.
+      // Use a classic worker, because module workers do not start under `file:`. It can still import modules.
       loader ??= publish(read(workerScript('loader')));
       const worker = new Worker(loader);
       const entry = workerScript(name).replace('assets/', '');

@@ -30,7 +30,7 @@ const entry: ClusterEntry = {
   aside: null,
 };
 
-/** The checkpoint interval, which is far fewer records than the history has. */
+/** The checkpoint interval in records, chosen to be much shorter than the test's history. */
 const EVERY = 4000;
 
 const never = () => expect.fail('the history goes on');
@@ -70,7 +70,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   const batches = quick.news.flatMap((each) => (each.news === 'records' ? each.batch : []));
   expect(batches[0]?.n).toBe(checkpoint.records);
   expect(here.lab.world.records).toBeGreaterThan(records);
-  // Replaying the recording from its first record gives the same journal, world and judges.
+  // A full replay from the first record must give the same journal, cluster state and invariant checker state.
   const recording = here.lab.conductor.recording();
   const lab2 = new ClusterLab({ loom: '0', build: 'same' });
   const judging = new Judging(() => new InvariantMonitor());
@@ -83,12 +83,12 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   expect(here.lab.world).toEqual(lab2.world);
   expect(here.lab.journal.save()).toEqual(lab2.journal.save());
   expect(here.judging.save()).toEqual(judging.save());
-  // The stores start their peers once PD has answered, and the judges continue with the peers that they already knew.
+  // The stores start their peers once PD responds, and the restored invariant checkers must recognize those peers.
   expect(await runLine(here.lab, 'wait 3s')).toMatchObject({ ok: true });
   expect(here.judging.violations).toEqual([]);
   await quick.room.end();
 
-  // An update of anything else uses the checkpoint. An update of the engine replays the history, and loses none of it.
+  // After a Loom update, the checkpoint is reused unless the engine changed. If it did, the full history is replayed.
   for (const [engine, isCached] of [
     ['same', true],
     ['updated', false],
@@ -111,7 +111,7 @@ test('checkpoints with full queues match the disks, and no later work changes a 
     const { room, news } = testRunningCluster({ checkpointEvery: 1000 });
     if (isNew) await room.run((around) => startNew(home, freshPlan(busy), around));
     else await room.reopen(busy, home, { prepare: never, flip: never });
-    // A checkpoint that differed from the disks would be dropped for a replay from the start.
+    // Check that the checkpoint was used. One that disagreed with the disks would be discarded for a full replay.
     expect(news.findLast((each) => each.news === 'reset')?.begin === null).toBe(isNew);
     const { lab, savepoints } = must(room.running, 'a cluster');
     const point = savepoints.newest;

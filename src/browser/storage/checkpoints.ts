@@ -1,6 +1,6 @@
-// Checkpoints store the whole cluster from time to time, so that a reload replays only what came after and takes
-// seconds, however long the history is. They are a cache: one that is missing, unreadable or from another engine only
-// makes the reload slower.
+// Saves periodic checkpoints of the whole cluster, so that a reload replays only the rest of the history and takes
+// seconds. Checkpoints are a cache: if one is missing, unreadable or from another engine build, the reload is just
+// slower.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import type { Plain } from '../../base/plain.ts';
@@ -19,11 +19,11 @@ export interface JournalReaders<Saved = unknown> {
   load(saved: Saved): void;
 }
 
-/** A snapshot of the cluster between two windows. */
+/** A snapshot of the cluster, taken between simulation steps. */
 export interface Checkpoint {
   /** The fingerprint of the engine's sources. Only the same code can resume from this state. */
   readonly engine: string;
-  /** How many records, and how many commands of the recording, came before it. */
+  /** The number of journal records and of recorded commands before this checkpoint. */
   readonly records: number;
   readonly commands: number;
   readonly conductor: Plain;
@@ -31,16 +31,16 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/** The maximum number of records between checkpoints, except in a long wait. A reload replays them before the code warms up. */
+/** The maximum number of records between checkpoints, except during a long wait. A reload must replay these with cold code. */
 export const CHECKPOINT_EVERY = 50_000;
 /** While time passes slowly, checkpoints are up to this many times more frequent, but use at most this share of real time. */
 const SLOW_PACE_FACTOR = 25;
 const SHARE = 0.01;
 /** The delay before an extra checkpoint, so that a user who has just resumed from one does not wait for another. */
 const FIRST_AFTER_MS = 10_000;
-/** During a long wait, checkpoints are this many times farther apart. The end of the wait makes up for it. */
+/** Checkpoints are this many times farther apart during a long `wait`. The normal spacing applies again when it ends. */
 const LONG_WAIT_FACTOR = 4;
-/** If it is cheap, a reload starts this far back, so that the page has some recent history to show. */
+/** A reload starts at least this far back when that is cheap, so that the page has some recent history to show. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
 const MAX_STORED = 2;
@@ -69,7 +69,7 @@ export class CheckpointSchedule {
   /** The record count at the last checkpoint that was taken or attempted. */
   #last: number;
   readonly #timing: CheckpointTiming;
-  /** The time from which the last checkpoint's cost is a small enough share of the elapsed time. */
+  /** The earliest wall-clock time for an extra checkpoint, chosen to keep their cost within `SHARE` of real time. */
   #cheapAtMs: number;
 
   constructor(timing: CheckpointTiming) {
@@ -78,7 +78,7 @@ export class CheckpointSchedule {
     this.#cheapAtMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
   }
 
-  /** Calls `take` if one is due, and otherwise returns null. Call it between two windows. */
+  /** Calls `take` if a checkpoint is due, and otherwise returns null. Call this only between simulation steps. */
   note(
     conductor: Conductor,
     take: (conductor: Conductor) => Promise<void>,
@@ -119,18 +119,18 @@ export class Checkpoints {
     this.#schedule = new CheckpointSchedule(options);
   }
 
-  /** Takes a checkpoint if one is due, and otherwise returns null. Call it between two windows. */
+  /** Takes a checkpoint if one is due, and otherwise returns null. Call this only between simulation steps. */
   note(conductor: Conductor, rushes = false): Promise<void> | null {
     return this.#hasEnded ? null : this.#schedule.note(conductor, this.#try, rushes);
   }
 
-  /** Stops taking checkpoints, including one in progress. A lost disk lacks writes, and one awaiting an upgrade does not open. */
+  /** Stops checkpointing and aborts any attempt in progress, since a lost or upgrading disk cannot be read reliably. */
   end(): void {
     this.#hasEnded = true;
     this.#stopReading?.(null);
   }
 
-  /** Errors can be ignored: full storage or a node that just died is reported by the next write that fails. */
+  /** Takes a checkpoint and ignores errors. Full storage or a dead node is reported by the next regular write anyway. */
   readonly #try = (conductor: Conductor): Promise<void> =>
     this.#take(conductor).catch(() => undefined);
 
@@ -152,7 +152,7 @@ export class Checkpoints {
     });
     if (disks === null) return;
     const saved = await conductor.save();
-    // Store the clock first, so that a reload never ends earlier than a checkpoint that it finds.
+    // Store the clock first, so that no stored checkpoint is ever ahead of the stored clock.
     if (end !== null) await session.clock(entry.generation, end);
     const database = await open(entry, true);
     if (database === null) return;
@@ -195,7 +195,7 @@ export async function checkpointBefore(
     if (place === null) return null;
     const checkpoint = (await database.get(STORE, [...place])) as Checkpoint | undefined;
     if (checkpoint?.engine === engine) return checkpoint;
-    // Otherwise a stale checkpoint could later be chosen over a new one.
+    // Delete checkpoints from another engine build, so that they are never chosen over new ones.
     await database.clear(STORE);
     return null;
   } catch {

@@ -29,7 +29,7 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   readonly aside: number | null;
   /** Set until the cluster first runs. If it fails to start, or its tab closes before that, it is discarded. */
   readonly starting?: true;
-  /** Set if the cluster came from a link or a file that has traffic. That traffic restarts after a reload. */
+  /** Set if the cluster came from a link or file with a running traffic workload, which restarts after a reload. */
   readonly resumesTraffic?: true;
 }
 
@@ -123,7 +123,7 @@ export class ClusterList {
     return new ClusterList(must(await openWithFormat(LIST_NAME, ['clusters']), LIST_NAME));
   }
 
-  /** Every cluster that has run, oldest first. */
+  /** Returns every cluster that has started successfully, oldest first. */
   async all(): Promise<ClusterEntry[]> {
     const started = (await this.#rows()).filter(({ starting }) => starting !== true);
     return started.toSorted((a, b) => a.created - b.created || (a.id < b.id ? -1 : 1));
@@ -217,7 +217,7 @@ export class ClusterList {
     await this.#database.delete('loom', DELETED);
   }
 
-  /** The cluster that was opened last, here or in another tab; null if it is gone. */
+  /** Returns the id of the cluster that was opened last in any tab, or null if it no longer exists. */
   async recent(): Promise<string | null> {
     const id: unknown = await this.#database.get('loom', RECENT);
     return typeof id === 'string' && (await this.get(id)) !== null ? id : null;
@@ -288,7 +288,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   const generation =
     generations.find((number) => heads.has(number)) ?? generations[0] ?? [...heads.keys()].at(-1);
   if (generation === undefined) return null;
-  // A cluster that was being opened when the browser cleared its storage leaves empty databases behind.
+  // Ignore empty databases, which are left behind if the browser clears its storage while a cluster is opening.
   if (heads.size === 0 && (await isEmptyUnder(`loom/${id}/`))) return null;
   const recording = heads.get(generation)?.recording;
   const count = (kind: RegExp) =>
@@ -336,7 +336,7 @@ function isEntry(row: unknown): row is ClusterEntry {
   );
 }
 
-/** The cluster that was opened last, or else the newest one. Traffic's clusters do not count. */
+/** Returns the last-opened cluster, or else the newest one, ignoring those that belong to the Traffic view. */
 export async function recentOutsideTraffic(list: ClusterList | null): Promise<ClusterEntry | null> {
   if (list === null) return null;
   const id = await list.recent();

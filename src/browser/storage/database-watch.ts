@@ -1,7 +1,7 @@
-// Detects when this tab loses a database. The browser notifies only open connections, so the watch keeps its own
-// connection to each database, including the disk of a killed node and a disk that a worker writes. Checkpoints are only
-// a cache, and are not watched. For an upgrade, the tab ends its cluster as if another had been opened, and a connection
-// that is still open after five seconds closes anyway.
+// Detects when one of this tab's IndexedDB databases is deleted or needed for an upgrade. The browser notifies only open
+// connections, so this keeps its own connection to each database, even to a killed node's disk or one that a worker
+// writes. Checkpoints are only a cache, and are not watched. On an upgrade the tab closes its cluster normally, and any
+// connection still open after five seconds is closed anyway.
 
 import type { IDBPDatabase } from 'idb';
 import { openStored } from '../protocol/open-database.ts';
@@ -20,12 +20,12 @@ export class DatabaseWatch {
     this.report = report;
   }
 
-  /** Watches a database that must exist. */
+  /** Starts watching a database, and reports it as lost if it does not exist. */
   async add(where: string): Promise<void> {
     if (!(await this.addIfThere(where))) this.report({ kind: 'lost', where });
   }
 
-  /** False if the database cannot be opened. */
+  /** Starts watching a database. Returns false if it cannot be opened. */
   async addIfThere(where: string): Promise<boolean> {
     if (this.#databases.has(where)) return true;
     const database = await openStored(where, false, () => undefined).catch(() => null);

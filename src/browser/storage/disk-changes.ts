@@ -1,5 +1,5 @@
-// Compares two images of a disk, and finds the writes that turn one into the other. Two histories share most of their
-// rows, and IndexedDB takes far longer to write a row than to read it.
+// Computes the writes that turn one disk image into another, for switching between histories. Histories share most of
+// their rows, and IndexedDB writes are far slower than reads, so only the differences are written.
 
 import { equalPlain, type Plain } from '../../base/plain.ts';
 import { sortKeyOf } from '../../sim/memory-disk.ts';
@@ -13,7 +13,7 @@ import {
 
 type Rows = NonNullable<DiskImage[DiskStore]>;
 
-/** Like a digest, this ignores the order of fields. It is much quicker than computing two. */
+/** Compares two disk images, ignoring field order. This is much faster than comparing their digests. */
 export const isSameImage = (a: DiskImage, b: DiskImage): boolean =>
   DISK_STORES.every((store) => areSameRows(a[store] ?? [], b[store] ?? []));
 
@@ -21,7 +21,7 @@ const areSameRows = (a: Rows, b: Rows): boolean =>
   a.length === b.length &&
   a.every((row, i) => equalPlain(row[0], b[i]?.[0]) && equalPlain(row[1], b[i]?.[1]));
 
-/** Applying these writes twice gives the same disk as applying them once. */
+/** Returns the writes that turn `before` into `after`. They are idempotent. */
 export const changesBetween = (before: DiskImage, after: DiskImage): DiskOp[] =>
   DISK_STORES.flatMap((store) => changesIn(store, before[store] ?? [], after[store] ?? []));
 
@@ -48,6 +48,6 @@ function changesIn(store: DiskStore, before: Rows, after: Rows): DiskOp[] {
   return ops;
 }
 
-/** Here the order of fields counts, because it can reach the journal. (determinism.md#canonical-hash) */
+/** Compares values including their field order, which can affect the journal. (determinism.md#canonical-hash) */
 const isSameValue = (a: Plain, b: Plain): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);

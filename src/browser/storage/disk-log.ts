@@ -20,7 +20,7 @@ import { isQuotaExceeded, openStored, reasonOf } from '../protocol/open-database
 type Writes = Map<string, FinalWrites>;
 
 interface Group {
-  /** The instant that all disks have reached once they have this group. */
+  /** The time that all disks will have reached once this group of writes is applied. */
   readonly clock: StoredClock;
   readonly writes: DiskWrites;
 }
@@ -30,7 +30,7 @@ const relaxed = { durability: 'relaxed' } as const;
 /** Writes are flushed to the disks when this many have accumulated, or after a period without new ones. */
 const FLUSH_THRESHOLD = 20_000;
 const PERIOD_MS = 500;
-/** Under a steady load, the flush waits this many periods. By then, most writes have been overwritten or compacted away. */
+/** Under steady load, flush after at most this many periods. By then, most writes have been overwritten or compacted away. */
 const PERIODS_MAX = 10;
 
 const open = (
@@ -52,28 +52,28 @@ export interface DiskLogOptions {
   /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
   readonly watch: DatabaseWatch;
-  /** The cluster is about to be stored again from memory, so a write that fails no longer matters. */
+  /** Whether the storage was lost. The cluster is then saved again from memory, so failed writes no longer matter. */
   readonly isLost: () => boolean;
 }
 
 const RETRY_MS = 500;
 
 export class DiskLog {
-  /** The known contents of the disks while a cluster starts. Reading a large disk again would take seconds. */
+  /** Caches the disks' contents while a cluster starts, because rereading a large disk would take seconds. */
   readonly known = new Map<string, DiskImage>();
   readonly #entry: StoredCluster['entry'];
   readonly #options: DiskLogOptions;
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of running nodes. */
   readonly #disks = new Map<string, IdbDisk>();
-  /** In-memory copies of those disks, including pending writes. An unknown disk gets its copy when a checkpoint reads it. */
+  /** In-memory copies of the disks, including pending writes. A disk not in `known` is copied when a checkpoint reads it. */
   readonly #copies = new Map<string, MemoryDisk>();
-  /** The next group. */
+  /** The writes collected for the next log transaction. */
   #filling: Writes = new Map();
   /** The writes that are in the log but not yet on the disks, and the last group among them. */
   #logged: Writes = new Map();
   #last: { readonly n: number; readonly clock: StoredClock } | null = null;
-  /** The group that is being written, and the one that waits for it. */
+  /** The log transaction in progress, and the one queued behind it. */
   #writing: Promise<void> | null = null;
   #next: Promise<void> | null = null;
   #draining: Promise<void> | null = null;
@@ -148,7 +148,7 @@ export class DiskLog {
           onStuck(null);
           throw new LogRefused(reasonOf(error));
         }
-        // The first failure may be a closing that the browser has not reported yet.
+        // Retry the first failure silently, because the browser may have closed the connection without reporting it yet.
         const isStuck = tries > 0 || isQuotaExceeded(error);
         if (isStuck) onStuck(error);
         await new Promise((again) => setTimeout(again, isStuck ? RETRY_MS : 0));
@@ -181,7 +181,7 @@ export class DiskLog {
         if (this.#writing === next) this.#writing = null;
         this.#drainInTime();
       });
-    // Callers that await it still get the error.
+    // Avoid an unhandled rejection. Callers that await `next` still get the error.
     next.catch(() => undefined);
     return next;
   }
@@ -192,7 +192,7 @@ export class DiskLog {
     const n = (this.#last?.n ?? 0) + 1;
     const clock = this.#options.stand();
     const put = (rows: IDBObjectStore): void => {
-      // Whatever an earlier run left in the log is already on the disks.
+      // Clear the log on the first write, because entries from an earlier run are already on the disks.
       if (n === 1) rows.clear();
       rows.put({ clock, writes } satisfies Group, n);
     };
@@ -222,7 +222,7 @@ export class DiskLog {
       transaction.commit();
       await transaction.done;
     } catch (error) {
-      // The next attempt reopens the database.
+      // Drop the connection, so that the next attempt reopens the database.
       this.#database = null;
       opening.then((database) => database.close()).catch(() => undefined);
       throw error;
@@ -230,7 +230,7 @@ export class DiskLog {
   }
 
   #drainInTime(): void {
-    // An error surfaces when the cluster is closed.
+    // Ignore errors from a background flush. They surface when the cluster is closed.
     const drain = (): void => void this.drain().catch(() => undefined);
     const wait = (periods: number): void => {
       const last = this.#last;
@@ -288,10 +288,7 @@ function addTo(writes: Writes, disk: string, ops: readonly DiskOp[]): void {
   writes.set(disk, fresh);
 }
 
-/**
- * After a reload, brings the disks up to the end of the log. Returns that instant, or `clock` if that is later. A
- * missing disk stays missing.
- */
+/** Reapplies the log to the disks after a reload, skipping missing disks. Returns the later of the log's time and `clock`. */
 export async function redoLog(
   entry: StoredCluster['entry'],
   clock: StoredClock,
@@ -316,7 +313,7 @@ export async function redoLog(
   }
 }
 
-/** Leaves one group in the log of a stopped cluster, and returns the name of the log's database. */
+/** Replaces a stopped cluster's log with a single group of writes, and returns the name of the log's database. */
 export async function replaceLog(
   entry: StoredCluster['entry'],
   clock: StoredClock,

@@ -49,7 +49,7 @@ export async function findDisks(
     const release = await reportIfSlow(name, locks.hold(name));
     try {
       const { state, image, window } = await readDisk(name);
-      // A window from an earlier incarnation is already part of the history.
+      // Ignore a stored window (batch of inputs) from an earlier incarnation, since the history already includes it.
       const current = window?.era === diskEpochOf(node, commands);
       return { node, name, state, image, window: current ? window : null };
     } finally {
@@ -75,14 +75,17 @@ export async function readDisk(
   }
 }
 
-/** Where history was cut: the key, the instant, and the nodes whose last transaction went beyond it. */
+/** The point at which a reload cut the history off, and the nodes whose last transaction went beyond it. */
 export interface CutPoint {
   readonly until: InputKey;
   readonly at: number;
   readonly kept: readonly (readonly [NodeId, InputKey])[];
 }
 
-/** The latest start of a window in any database, or the clock if that is later. (determinism.md#power-cuts) */
+/**
+ * Finds where a reload cut the history off: the latest start of any disk's last transaction, or the stored clock if that
+ * is later. (determinism.md#power-cuts)
+ */
 export function cutPoint(clock: StoredClock, disks: readonly FoundDisk[]): CutPoint {
   let until = clock.after === null ? startOf(0) : justAfter(clock.after);
   let at = clock.at;

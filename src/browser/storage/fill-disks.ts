@@ -40,7 +40,7 @@ export const changeDisks = (writes: DiskWrites, onFilling?: OnFilling): Promise<
     onFilling,
   );
 
-/** Closes every database even on failure, so that it can be deleted. */
+/** Writes the disks. On failure it still waits for every database to close, so that they can be deleted. */
 async function writeAll(
   disks: readonly { readonly rows: number; readonly write: () => Promise<void> }[],
   onFilling?: OnFilling,

@@ -30,7 +30,7 @@ test('many writes as one lead to the same disk, also where they are done a secon
     const again = new MemoryDisk();
     disk.commit(ops);
     const writes = new FinalWrites();
-    // Add the writes the way groups are assembled, with some of them already merged.
+    // Add the writes in two batches, the first already merged, as happens when write groups are assembled.
     const first = new FinalWrites();
     first.add(ops.slice(0, 10));
     writes.add(first.ops());

@@ -10,7 +10,7 @@ export class FinalWrites {
   /** Range deletions, which are applied before `#rows`. Of the ranges with the same start, only the longest is kept. */
   readonly #ranges = new Map<string, Range>();
   readonly #rows = new Map<DiskStore, Map<string, DiskOp>>();
-  /** How many writes are left. */
+  /** The number of writes that remain after coalescing. */
   size = 0;
 
   add(ops: readonly DiskOp[]): void {

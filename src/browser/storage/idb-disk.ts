@@ -1,7 +1,8 @@
-// Stores a node's disk in IndexedDB: one database, with an object store for each kind of key, so that the browser's
-// developer tools can show it. One transaction per window holds all writes that fall due in it, and records the window.
-// sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts) Keys of the column families
-// are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as readable plain data.
+// Stores a node's disk in IndexedDB, as one database with an object store per kind of key, so that it can be browsed in
+// the developer tools. Each window (a slice of virtual time) is one transaction, which holds the writes due in it and
+// records the window's bounds. sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts)
+// Column family keys are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as
+// readable plain data.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -20,14 +21,14 @@ import {
 } from '../../tikv/node/node.ts';
 import { DamagedData, isClosed, openWithFormat } from '../protocol/open-database.ts';
 
-/** The last window whose writes were committed, and the epoch of the node's incarnation that ran it. */
+/** The last window (range of inputs) committed to this disk. `era` identifies the node incarnation that ran it. */
 export interface StoredWindow {
   readonly from: InputKey;
   readonly to: InputKey;
   readonly era: number;
 }
 
-/** Counts a node's restarts in the recording, so that windows from an earlier incarnation can be ignored. */
+/** Counts a node's restarts in the recording, so that commits from an earlier incarnation can be recognized and ignored. */
 export const diskEpochOf = (node: NodeId, commands: readonly TimedCommand[]): number =>
   commands.filter(
     ({ command }) =>
@@ -42,8 +43,8 @@ const LOOM = 'loom';
 const WINDOW = 'window';
 
 /**
- * The database name of a node's disk. `life` numbers the node's disks in this generation from 1, because a destroyed disk
- * is never reused.
+ * Returns the database name of a node's disk. `life` starts at 1 and increases whenever the node's disk is destroyed, so
+ * that names are never reused.
  */
 export const diskName = (cluster: string, generation: number, node: NodeId, life = 1): string =>
   `loom/${cluster}/${life === 1 ? generation : `${generation}.${life}`}/${node}`;
@@ -90,7 +91,7 @@ export class IdbDisk implements DiskBackend {
     return image;
   }
 
-  /** The window of the last commit; null if nothing was ever committed. Throws DamagedData if it is unreadable. */
+  /** Returns the input range of the last commit, or null if there was none. Throws DamagedData if it is unreadable. */
   async window(): Promise<StoredWindow | null> {
     const stored = await this.#read(LOOM, () => this.#database.get(LOOM, WINDOW));
     if (stored === undefined) return null;
@@ -99,7 +100,7 @@ export class IdbDisk implements DiskBackend {
     throw new DamagedData(`${this.name}, loom`, 'The last window cannot be read.');
   }
 
-  /** Resolves when the transaction is complete. If the browser refuses it, rejects and writes nothing. */
+  /** Commits the writes and their input range in one transaction. If the browser rejects it, nothing is written. */
   commit(
     ops: readonly DiskOp[],
     window: { readonly from: InputKey; readonly to: InputKey },
@@ -107,7 +108,7 @@ export class IdbDisk implements DiskBackend {
     return this.#write(ops, { from: window.from, to: window.to, era: this.#era });
   }
 
-  /** Like `commit`, but records no window, because the shared log tracks the disk's progress (disk-log.ts). */
+  /** Like `commit`, but records no input range, because the shared log tracks the disk's progress (disk-log.ts). */
   write(ops: readonly DiskOp[]): Promise<void> {
     return this.#write(ops, null);
   }
@@ -152,7 +153,7 @@ export class IdbDisk implements DiskBackend {
     await transaction.done;
   }
 
-  /** Applies the writes that move the disk to another history, and clears its last window, which never ran there. */
+  /** Applies the writes that switch the disk to another history, and clears the old history's last-commit marker. */
   async change(ops: readonly DiskOp[]): Promise<void> {
     await this.#transact(ops, null);
     await this.#database.delete(LOOM, WINDOW);
@@ -185,7 +186,7 @@ export class IdbDisk implements DiskBackend {
   }
 }
 
-/** Replaces a disk's contents with this image, and clears its last window. */
+/** Replaces a disk's contents with this image, and clears its last-commit marker. */
 export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   const disk = await IdbDisk.open(name);
   await disk.fill(image).finally(() => disk.close());
@@ -212,7 +213,10 @@ function apply(rows: IDBObjectStore, op: DiskOp): void {
   }
 }
 
-/** The range `from` ≤ key < `to`, or null for all keys. An empty string has no binary form, and sorts before every key. */
+/**
+ * Converts `from` ≤ key < `to` to an IndexedDB range, or null for all keys. The empty string needs special handling,
+ * because it sorts before every key but has no binary form.
+ */
 function rangeOf(
   store: DiskStore,
   from: DiskKey,
@@ -238,7 +242,7 @@ function storedKey(store: DiskStore, key: DiskKey): StoredKey {
   return bytes;
 }
 
-/** The key in the engine's form. Null if Loom cannot have written it. */
+/** Converts a stored key back to the engine's format. Returns null if the key is malformed. */
 function diskKey(store: DiskStore, stored: IDBValidKey): DiskKey | null {
   if (isColumnFamily(store)) {
     if (!(stored instanceof ArrayBuffer) || stored.byteLength === 0) return null;

@@ -15,7 +15,10 @@ export interface Locks {
   held(): Promise<ReadonlySet<string>>;
 }
 
-/** The browser's locks. An insecure origin has none: there `hold` always succeeds, and only `claim` keeps other tabs out. */
+/**
+ * Returns the browser's Web Locks. Insecure origins have none, so `hold` always succeeds and only `claim` excludes other
+ * tabs.
+ */
 export function browserLocks(): Locks {
   // The DOM types say that this always exists, but it is missing on insecure origins.
   const manager = navigator.locks as LockManager | undefined;
@@ -53,14 +56,17 @@ export const noLocks: Locks = {
 const CHANNEL = 'loom';
 /** How long a claim waits by default. A tab that is closing usually releases its lock much sooner. */
 export const CLAIM_TIMEOUT_MS = 5000;
-/** Without Web Locks, an owner has this long to answer. This is the only protection for a tab that runs an earlier release. */
+/**
+ * How long to wait for an owning tab to respond when Web Locks are unavailable. Tabs running an older release rely on
+ * this alone.
+ */
 export const ANSWER_MS = 400;
 
 const RETRY_MS = 1000;
 
 /**
- * `owned` means that another tab has shown that it owns the cluster. `unanswered` only means that the lock did not come
- * in time: its holder may be closing, busy or asleep, or the browser may be slow.
+ * `owned` means that another tab confirmed that it owns the cluster. `unanswered` means only that the request timed out:
+ * the holder may be closing, busy or asleep, or the browser may be slow.
  */
 export type LockClaim =
   | { readonly status: 'granted'; readonly release: Release }
@@ -73,7 +79,7 @@ interface ClaimOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Takes a cluster's lock. An owner that answers ends the wait at once. */
+/** Acquires a cluster's lock, but gives up as soon as another tab replies that it owns the cluster. */
 export async function claim(
   locks: Locks,
   name: string,
@@ -92,7 +98,7 @@ export async function claim(
   });
   const ask = (): void => channel.postMessage({ wanted: name });
   ask();
-  // The question is repeated, because the lock may pass to a tab that was itself still waiting when it was asked.
+  // Keep asking who owns the lock, because it may pass to another tab that was still waiting at the first request.
   const asking = setInterval(ask, RETRY_MS);
   const release = await (locks.exclusive
     ? holdWithRetries(locks, name, signal)
@@ -113,7 +119,7 @@ export async function claim(
   };
 }
 
-/** A request that fails says nothing about other tabs, so it is repeated until `signal` aborts. */
+/** Retries the lock request until `signal` aborts, because a failed request does not mean that another tab holds the lock. */
 async function holdWithRetries(
   locks: Locks,
   name: string,
@@ -132,7 +138,7 @@ async function holdWithoutWebLocks(
 ): Promise<Release | null> {
   await new Promise((answered) => setTimeout(answered, ANSWER_MS));
   if (options.signal.aborted) return null;
-  // Full storage cannot record an owner, but the user must still be able to delete a cluster to free space.
+  // If storage is too full to record an owner, proceed anyway, so that the user can still delete a cluster to free space.
   return acquireOwnership(name, options).catch(() =>
     options.signal.aborted ? null : () => undefined,
   );

@@ -23,8 +23,9 @@ const isStore = (node: NodeId): boolean => parseNodeId(node)?.kind === 'store';
 const isEmpty = (image: DiskImage | undefined): boolean => Object.keys(image ?? {}).length === 0;
 
 /**
- * Returns the stores whose disks are gone if every Region can do without them, and otherwise none. Such a store's last
- * promises are unknown, so it must not return under its old ids if that can be avoided.
+ * Returns the stores that lost their disks, but only if every Region has a majority without them. Such a store has
+ * forgotten its votes and the entries that it acknowledged, so it must not rejoin under its old ids if that can be
+ * avoided.
  */
 export function expendableStores(found: readonly FoundDisk[], history: DiskImages): NodeId[] {
   const held = new Map(history);
@@ -56,7 +57,7 @@ export function availableData(disks: readonly FoundDisk[]): 'all' | 'some' | 'no
   return haveMajorities(images, stores) ? 'all' : 'some';
 }
 
-/** No store can start without PD, so if PD has lost a majority of its disks, they are rebuilt from the stores' data. */
+/** Rebuilds PD's disks from the stores' data if a majority of them are lost, because no store can start without PD. */
 export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
   const members = disks.filter(({ node }) => isPdNode(node));
@@ -98,9 +99,9 @@ function regionsOn(images: DiskImages): Region[] {
 }
 
 /**
- * Rewrites the databases to match the history, and returns the nodes whose disks were rewritten. Throws DisksDiffer if
- * the history is more likely to be wrong: two readable disks contradict it, or the only one does, or it was not replayed
- * from the beginning (`isFullReplay`).
+ * Rewrites the disks to match the replayed history, and returns the affected nodes. Throws DisksDiffer if the history is
+ * more likely to be wrong: two readable disks contradict it, or the only readable one does, or the replay did not start
+ * from the beginning.
  */
 export async function repairDisks(
   found: readonly FoundDisk[],

@@ -1,14 +1,13 @@
-// A lock made of IndexedDB, for origins without Web Locks (plain http). It does not depend on how fast an owner answers, so a
-// busy or throttled tab keeps its cluster.
-//
-// A row names the owner's token: an empty database that the owner keeps open. Browsers delete a database only when nobody has
-// it open, so deleting the token succeeds once its tab is gone. An owner that is alive notices the attempt, puts its next token
-// into the row, and then lets the old one go: the other tab finds the row changed, and gives up.
+// Implements a cross-tab lock on IndexedDB, for origins without Web Locks (plain http). It uses no timeouts, so a busy or
+// throttled tab keeps its cluster. A row names the owner's token, which is an empty database that the owner keeps open.
+// Browsers delete a database only when nobody has it open, so a rival tab can delete the token only once the owner is
+// gone. A live owner notices the attempt, writes a new token to the row and closes the old one. The rival then sees that
+// the row has changed, and gives up.
 
 import { deleteDB, type IDBPDatabase } from 'idb';
 import { openDatabase } from '../protocol/database-requests.ts';
 
-/** These names are outside `loom/`, where every database belongs to a cluster. */
+/** These names avoid the `loom/` prefix, which is reserved for cluster databases. */
 // Untranslated: it names a database.
 const OWNERS = 'loom owners';
 // Untranslated: it names a lock.
@@ -20,13 +19,13 @@ interface Row {
 }
 
 interface Token {
-  /** Resolves when another tab tries to delete it, or the browser closes it. */
+  /** Resolves when another tab tries to delete this token's database, or the browser closes it. */
   readonly challenged: Promise<void>;
   discard(): void;
 }
 
 export interface OwnershipOptions {
-  /** Ends the wait for an owner that does not react. */
+  /** Aborts the wait for an unresponsive owner. */
   readonly signal: AbortSignal;
   /** Called if the browser closed the token, as it may for a frozen tab, and another tab has taken over. */
   readonly onLost: () => void;
@@ -60,7 +59,10 @@ class Ownership {
   readonly #rows: IDBPDatabase;
   readonly #name: string;
   #row: Row = { owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), turn: 0 };
-  /** The current token and the next. Firefox may make a new connection wait for a blocked deletion, so the next opens early. */
+  /**
+   * The current and next tokens. The next is opened early, because Firefox may stall new connections behind a blocked
+   * deletion.
+   */
   readonly #tokens: Promise<Token>[] = [];
 
   constructor(rows: IDBPDatabase, name: string) {
@@ -82,7 +84,7 @@ class Ownership {
     return true;
   }
 
-  /** Answers challenges until the returned function is called. */
+  /** Keeps the lock by renewing the token whenever another tab tries to take it, until the returned function is called. */
   keep(onLost: () => void): () => void {
     const released = new AbortController();
     const defend = async (): Promise<void> => {
@@ -113,7 +115,7 @@ class Ownership {
   async end(): Promise<void> {
     for (const token of this.#tokens.splice(0))
       token.then((open) => open.discard()).catch(() => undefined);
-    // A row that stays behind is harmless, because its token is closed.
+    // Ignore a failure to delete the row. A leftover row is harmless, because its token is closed.
     await this.#replace((row) => row?.owner === this.#row.owner, undefined).catch(() => undefined);
     this.#rows.close();
   }
@@ -146,7 +148,7 @@ function openToken(row: Row): Promise<Token> {
       deleteToken(row);
     },
   }));
-  // A token that is opened in advance reports its failure when it is needed.
+  // Avoid an unhandled rejection for a token opened in advance. The error surfaces when the token is used.
   opening.catch(() => undefined);
   return opening;
 }

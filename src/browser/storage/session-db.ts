@@ -1,5 +1,6 @@
-// The session database, which holds each generation's recording header, commands and clock. A command is stored here
-// before it is executed. (determinism.md#write-ahead, #reloads, #one-owner)
+// The session database, which stores a cluster's recordings (header, commands and clock), one per generation. Starting
+// over creates a new generation. Each command is stored here before it is executed.
+// (determinism.md#write-ahead, #reloads, #one-owner)
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -88,7 +89,7 @@ export class SessionDb {
       if (!isTimedCommand(commands[n]))
         throw this.#damage('commands', n, `Command ${n + 1} cannot be read.`);
     }
-    // A header that predates editions has no edition.
+    // Headers written before engine versions were introduced have no `edition`, so default to the first version.
     const recording = { ...head.recording, edition: head.recording.edition ?? FIRST_EDITION };
     return { head: { ...head, recording }, commands: commands as TimedCommand[], clock };
   }
@@ -160,7 +161,7 @@ export const deleteSession = (cluster: string): Promise<void> =>
 const commandsOf = (generation: number, from = 0): IDBKeyRange =>
   IDBKeyRange.bound([generation, from], [generation, []]);
 
-// The lab validates the recording's content, as for any recording. These checks only reject garbage.
+// A rough shape check that only rejects garbage. The recording is fully validated later, like any other.
 
 function isHeader(value: unknown): value is RecordingHeader {
   if (!isRecord(value) || typeof value['build'] !== 'string') return false;

@@ -1,4 +1,4 @@
-// Measures, dumps and deletes Loom's databases, whatever they contain. Nothing here trusts what it reads.
+// Measures, dumps and deletes Loom's IndexedDB databases. Their contents may be corrupt, so no format is assumed.
 
 import { deleteDatabase, listDatabases, openDatabase } from '../protocol/database-requests.ts';
 import { reasonOf } from '../protocol/open-database.ts';
@@ -17,7 +17,7 @@ type Row = readonly [key: unknown, value: unknown];
 
 async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
   const database = await openDatabase(name, undefined, {
-    // A database that was deleted meanwhile must not come back without its object stores.
+    // Abort the upgrade, so that a database that was just deleted is not recreated empty.
     upgrade(_database, _from, _to, creation) {
       creation.done.catch(() => undefined);
       creation.abort();
@@ -60,7 +60,7 @@ export async function sizeUnder(prefix: string): Promise<number | null> {
   }
 }
 
-/** Dumps these databases as JSON text. An unreadable database is replaced by the reason. */
+/** Dumps these databases as JSON text. An unreadable database appears as an error message. */
 export async function dumpUnder(...prefixes: readonly string[]): Promise<string> {
   const databases: unknown[] = [];
   for (const name of await databasesUnder(...prefixes)) {

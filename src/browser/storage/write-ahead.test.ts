@@ -3,7 +3,7 @@ import type { TimedCommand } from '../../sim/recording.ts';
 import type { StoredClock } from './session-db.ts';
 import { WriteAhead } from './write-ahead.ts';
 
-/** A session database that can be told to refuse. */
+/** A fake session database that the test can make reject writes as full. */
 function fakeSession() {
   const commands: TimedCommand[] = [];
   const clocks: StoredClock[] = [];

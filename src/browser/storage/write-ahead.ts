@@ -1,6 +1,6 @@
-// Writes the recording to the session database. A command is durable before it is carried out, and the clock is stored
-// at most once per wall second. If the browser refuses to store, the cluster keeps running, the page shows a notice,
-// and the missing commands are stored with the next one. (determinism.md#write-ahead)
+// Writes the recording to the session database. Each command is durable before it is executed, and the clock is stored at
+// most once per real second. If a write fails, the cluster keeps running, the page shows a notice, and the missing
+// commands are stored with the next one. (determinism.md#write-ahead)
 
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { StoredClock, SessionDb } from './session-db.ts';
@@ -14,7 +14,7 @@ export interface WriteAheadOptions {
   /** The number of commands that the database already has. */
   readonly stored: number;
   readonly onRefused: (reason: string) => void;
-  /** Called with whether the database lacks commands that were executed. */
+  /** Reports whether any executed commands are still missing from the database. */
   readonly onBehind?: (isBehind: boolean) => void;
   /** Flushes the disk writes that must be stored before the recording. Returns null if none are pending. */
   readonly settle?: () => Promise<void> | null;
@@ -37,7 +37,7 @@ export class WriteAhead {
   async command(timed: TimedCommand, index: number): Promise<void> {
     const { session, generation, onRefused, settle } = this.#options;
     await settle?.();
-    // The command may replace the previous one.
+    // Discard anything from `index` onward, because a new command may replace the previous one.
     this.#stored = Math.min(this.#stored, index);
     this.#missing.length = Math.min(this.#missing.length, index - this.#stored);
     this.#missing.push(timed);
@@ -51,7 +51,7 @@ export class WriteAhead {
     this.#options.onBehind?.(this.#missing.length > 0);
   }
 
-  /** Stores the clock that `stand` returns: once per wall second, or immediately if `now` is set. */
+  /** Stores the current clock, at most once per real second unless `now` is set. */
   clock(stand: () => StoredClock | null, wallMs: number, now = false): void {
     const early = this.#clockWallMs !== null && wallMs - this.#clockWallMs < CLOCK_EVERY_MS;
     if (early && !now) return;
@@ -60,7 +60,7 @@ export class WriteAhead {
     this.#clockWallMs = wallMs;
     this.#clock = clock;
     const { session, generation, onRefused, settle } = this.#options;
-    // This is not awaited, because a stale clock only makes a reload replay slightly less.
+    // Do not await the write, because a stale clock only makes a reload stop slightly earlier.
     const store = () => session.clock(generation, clock);
     const settled = settle?.() ?? null;
     (settled === null ? store() : settled.then(store)).catch((error: unknown) =>

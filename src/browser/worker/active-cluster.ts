@@ -14,7 +14,7 @@ export interface ActiveCluster {
   readonly lab: LabCore;
   /** Replaced when a history that started in memory gets its disks. */
   live: LiveCluster;
-  /** An older history is upgraded to this edition when it continues. */
+  /** The engine version to which an older history is upgraded when it continues. */
   readonly edition: number;
   /** The number of calls that are advancing time. */
   movers: number;
@@ -26,11 +26,11 @@ export interface ActiveCluster {
   playback: Playback | null;
   /** The condition that frames are advancing toward, if any. */
   shown: WatchedCondition | null;
-  /** Set when a switch to or from Traffic is about to end this cluster. */
+  /** Set just before this cluster is closed by a switch to or from the Traffic view. */
   parkedAs?: ClusterEntry;
 }
 
-/** Ends any playback, so that the history is the user's own from now on. */
+/** Stops playing back the recording, so that the user controls the cluster from now on. */
 export function goLive(running: ActiveCluster): void {
   running.playback = null;
   running.live.conductor.goLive(running.edition);

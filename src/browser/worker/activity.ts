@@ -1,17 +1,17 @@
-// Tracks whether anything worth watching is happening: a message between peers or from a client, or a synced write. The
-// traffic between stores and PD does not count, nor does that of resolved-ts. Auto pace speeds up while nothing is happening.
+// Tracks whether anything worth watching is in flight: a message between peers or from a client, or a synced write.
+// Store-to-PD and resolved-ts messages do not count. The “auto pace” setting uses this to speed through idle periods.
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { isBackground } from '../../projections/topics/network/message-kind.ts';
 
-/** No message or write really takes this long. A stuck disk reports such a time. */
+/** Times beyond this mean “never”. A stuck disk reports such a completion time. */
 const NEVER: Micros = 2 ** 50;
 
 const isClient = (node: NodeId): boolean => parseNodeId(node)?.kind === 'client';
 
 export class Activity {
-  /** A message or write is in flight until this instant. */
+  /** The virtual time at which the last in-flight message or write completes. */
   #until: Micros = 0;
 
   save(): Micros {
@@ -29,7 +29,7 @@ export class Activity {
         if (isBackground(event.message)) return;
         if (event.message.type.startsWith('pd-') && !isClient(event.from) && !isClient(event.to))
           return;
-        // A held message does not move, so there is nothing to watch until it is released.
+        // A held message has no arrival time, so it does not count as activity until it is released.
         return this.#lasts(event.arrivesAt ?? event.lostAt ?? 0);
       }
       case 'network/rescheduled':
@@ -45,7 +45,7 @@ export class Activity {
     if (until < NEVER) this.#until = Math.max(this.#until, until);
   }
 
-  /** True if something is under way after the instant `now`. */
+  /** Checks whether a message or write is still in flight at `now`. */
   at(now: Micros): boolean {
     return this.#until > now;
   }

@@ -1,5 +1,5 @@
-// Advances virtual time for one animation frame: exactly as far as the frame shows, farther while nothing is happening,
-// or as far as fits. The engine never passes the instant that is shown, or one at which an invariant is violated.
+// Advances virtual time for one animation frame: by the requested step, farther while the cluster is idle, or as far as
+// possible at maximum speed. The engine never runs past the displayed time or an invariant violation.
 // (determinism.md#shown-instant, #single-steps)
 
 import type { Goal } from '../../lab/conditions/goal.ts';
@@ -16,7 +16,7 @@ export interface FrameContext {
   readonly playback: Playback | null;
   readonly underWay: Activity;
   readonly judging: Judging;
-  /** The condition that time is advancing toward, if any. Time stops once it is decided. */
+  /** The condition that time is advancing toward, if any. Time stops when it is met or times out. */
   readonly goal: Goal | null;
 }
 
@@ -41,10 +41,7 @@ export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep)
 const BUDGET_MS = 14;
 const FIRST_CHUNK: Micros = 20_000;
 
-/**
- * Advances time for about as long as a frame lasts, or not at all if nothing will happen without a command. True if a
- * playback or wait has ended.
- */
+/** Runs at full speed for one frame's time budget, unless nothing is scheduled. Returns true if a playback or wait has ended. */
 export async function pumpMax(context: FrameContext, wallMs: () => number): Promise<boolean> {
   const { conductor, playback, goal } = context;
   const end = wallMs() + BUDGET_MS;
@@ -60,7 +57,7 @@ export async function pumpMax(context: FrameContext, wallMs: () => number): Prom
   return false;
 }
 
-/** A playback contains commands, so it is checked for violations after each interval of this length. */
+/** During playback, violations are checked at this interval of virtual time, because recorded commands run in between. */
 const WATCHED_CHUNK: Micros = 1000;
 
 async function advance(context: FrameContext, to: Micros): Promise<End> {

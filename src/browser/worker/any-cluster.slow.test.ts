@@ -109,7 +109,7 @@ const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
 /** The maximum length of a generated list, which exceeds every list limit. */
 const LONG_LIST = 70;
 
-/** The commands that bring a node back. Without them, a cluster would soon be dead. */
+/** The commands that revive a node. Without them, random faults would soon stop the whole cluster. */
 const BACK = { down: 'restart', paused: 'resume' } as const;
 
 /** Generates a line for the cluster's current state. Most such lines are accepted. */
@@ -205,7 +205,7 @@ function settingValues(line: string): readonly string[] {
   return name in SETTINGS ? boundsOf(name as SettingName).map(String) : ['1'];
 }
 
-/** A setting's bounds, what lies just past them, and its usual values. */
+/** Returns the test values for a setting: its limits, values just past them, and its usual values. */
 function boundsOf(name: SettingName): readonly (number | boolean)[] {
   const setting: Setting = SETTINGS[name];
   if (setting.unit === 'switch') return [true, false];

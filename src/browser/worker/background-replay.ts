@@ -1,5 +1,6 @@
-// Replays a cluster in memory to another moment, alongside the live one and invisible to the page. The replay starts from
-// the last savepoint that both histories share, and keeps the records that the page will need.
+// Replays a cluster in memory to another point in time, without disturbing the live cluster or the page. The replay
+// starts from the last savepoint (in-memory snapshot) that both histories share, and keeps the records that the page will
+// need.
 
 import { clonePlain } from '../../base/plain.ts';
 import { divergenceTime, runTo, type Destination } from '../../lab/histories/destination.ts';
@@ -15,13 +16,13 @@ import { savepointHook, type ClusterEnv } from './live-cluster.ts';
 import type { ReadersState, Readers } from './readers.ts';
 import type { Savepoints } from './savepoints.ts';
 
-/** Records, and the world before the first of them. */
+/** A run of journal records, and the cluster state before the first of them. */
 interface RecordSegment {
   readonly begin: World;
   readonly records: JournalRecord[];
 }
 
-/** The page gets at most two segments of this many records. It would soon drop older ones anyway. */
+/** The segment size. The page gets only the last two segments, because it would soon drop older records anyway. */
 const SEGMENT_RECORDS = 100_000;
 
 /** A background replay shows its progress only once it has taken this long. */
@@ -32,9 +33,9 @@ export interface BackgroundReplay {
   readonly conductor: Conductor;
   readonly hosts: MemoryHosts;
   readonly dropped: readonly string[];
-  /** How many records the journal has in common with the live one. */
+  /** The number of records that the replay's journal shares with the live journal. */
   readonly shared: number;
-  /** Returns what the page has not seen. Later records go to `onRecords`. */
+  /** Returns the records that the page has not seen yet, and sends later ones to `onRecords`. */
   readonly handOver: (onRecords: ClusterEnv['onRecords']) => RecordSegment;
 }
 
@@ -45,7 +46,10 @@ export interface ReplayContext {
 
 type Live = Pick<Readers, 'lab' | 'savepoints'>;
 
-/** Readers and disks as they were at the last savepoint before an instant, and a function that starts the conductor. */
+/**
+ * Restores the journal readers and disks from the last savepoint before `instant`. The returned `start` resumes the
+ * simulation.
+ */
 function restore(cluster: ReplayContext, live: Live, recording: Recording, instant: Micros) {
   const readers = cluster.newReaders(live.savepoints.before(instant));
   const point = readers.savepoints.newest;
@@ -63,12 +67,12 @@ function restore(cluster: ReplayContext, live: Live, recording: Recording, insta
   return { readers, hosts, start };
 }
 
-/** Records between the savepoints that `prepare` takes, and the fewest and most that it replays. */
+/** Limits for `prepare`, in records: the gap between savepoints, and the shortest and longest replay worth doing. */
 const NEAR_EVERY = 8000;
 const NEAR_ENOUGH = 100;
 const PREPARED_MAX = 300_000;
 
-/** Takes savepoints up to just before a past moment of the live history, so that acting there replays almost nothing. */
+/** Takes savepoints up to just before a point in the past, so that branching from there needs almost no replay. */
 export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Promise<void> {
   const recording = live.lab.conductor.recording();
   const { records, now } = live.lab.conductor;
@@ -89,7 +93,7 @@ export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Pro
   live.savepoints.keepNear(savepoints);
 }
 
-/** @throws ReplayRefused, or what `onProgress` throws. */
+/** Replays the cluster to `destination` in memory. Throws ReplayRefused, or whatever `onProgress` throws. */
 export async function replayInBackground(
   cluster: ReplayContext,
   live: Live,

@@ -1,4 +1,4 @@
-// Tests that opening Traffic repeatedly neither accumulates clusters nor loses one, with or without storage.
+// Tests that opening the Traffic view repeatedly neither accumulates clusters nor loses one, with or without storage.
 
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';

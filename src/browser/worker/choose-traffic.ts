@@ -1,5 +1,5 @@
-// Chooses the cluster that the Traffic screen opens, and restarts its load. It reuses a cluster where it can, so
-// repeated visits neither pile up clusters nor replace one.
+// Chooses the cluster that the Traffic view opens, and restarts its workload. It reuses an existing cluster where
+// possible, so that repeated visits neither pile up clusters nor overwrite one.
 
 import { t } from '../../language/translate.ts';
 import { trafficLoad } from '../../projections/topics/traffic/loads.ts';
@@ -17,11 +17,11 @@ const USUAL_SEED = 1;
 
 type TrafficChoice =
   | { readonly open: ClusterEntry | ClusterPlan }
-  /** Its lock has not come, but no other tab has said that it has this cluster open. */
+  /** The cluster's lock is still unavailable, although no other tab has claimed to have the cluster open. */
   | { readonly waitFor: ClusterEntry };
 
 /**
- * Chooses a Traffic cluster that no other tab has open, or else the plan for a new one. `claim` takes a cluster's lock,
+ * Picks a Traffic view cluster that no other tab has open, or else plans a new one. `claim` acquires a cluster's lock,
  * and is null if the page runs without storage.
  */
 export async function chooseTraffic(

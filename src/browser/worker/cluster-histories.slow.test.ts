@@ -1,4 +1,4 @@
-// Histories of a cluster, through the calls of a page. LOOM_HISTORY_RUNS sets the number of random runs.
+// Tests a cluster's branching histories through the page's API. LOOM_HISTORY_RUNS sets the number of random runs.
 
 // @ci
 import { afterEach, expect, test, vi } from 'vitest';
@@ -48,15 +48,15 @@ const FAULTS = ['kill s1', 'kill s2', 'restart s1', 'restart s2', 'cut s1 s3', '
 const LINES = [...FAULTS, 'put ann 1', 'put bob 2', 'join s4', 'destroy s2', 'split m'];
 const HOSTS: readonly Partial<OpenRequest>[] = [
   { host: 'one' },
-  // Without threads, each node still commits its own windows.
+  // There are no real workers here, but in this mode each node still commits its own writes.
   { host: 'workers' },
   { memory: 'A test.' },
 ];
 const RUNS = Number(process.env['LOOM_HISTORY_RUNS'] ?? sampled(1, 3));
 
-/** The page's records and world are those of a fresh run of the live recording. */
+/** Expects the page's records and state to match a fresh replay of the current recording. */
 async function expectFresh(page: FakePage, world: () => unknown): Promise<void> {
-  // A file has no hash while the storage seems stuck, which depends on the wall clock, so the cluster is asked instead.
+  // Get the hash from the cluster. An exported file omits it while storage seems stuck, which depends on the wall clock.
   const hash = await page.call.hash();
   const { recording } = ok(readRecording(await page.call.export()));
   const records: JournalRecord[] = [];
@@ -139,7 +139,7 @@ test('histories store only their own commands, and survive the deletion of their
   const page = await open();
   const { histories } = page.session;
   await run(page, 'wait 2s', 'put ann 1', 'wait 2s', 'kill s1', 'wait 2s');
-  // Neither a query nor a refused command starts a history, and both refer to that past moment.
+  // A query or a rejected command in the past does not fork the history, and both are evaluated at that past moment.
   expect(await histories.actAt(at(2.5), { line: 'restart s1' })).toMatchObject({
     answer: { reason: expect.stringContaining('already running') },
     switched: null,
@@ -195,7 +195,7 @@ test('undo replays without the command, and keeps what it undid', async () => {
   expect(await histories.adopt({ ...recording, seed: 9 }, 'Other')).toMatchObject({ ok: false });
   expect(await histories.adopt(recording, 'Again')).toMatchObject({ history: { name: 'Again' } });
   expect(await typesOf(page, 3)).toEqual(['kill', 'request', 'restart']);
-  // A challenge keeps its script.
+  // In a challenge, the user cannot undo or rewind into the setup script.
   await page.call.fence();
   for (const refused of [await histories.undo(), await histories.backTo(at(1))])
     expect(refused).toMatchObject({ reason: expect.stringContaining('The challenge begins') });

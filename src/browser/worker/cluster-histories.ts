@@ -57,7 +57,7 @@ import type { EngineState } from '../protocol/protocol.ts';
 import type { RecordOutbox } from './outbox.ts';
 import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
-/** The `RunningCluster`, which loads this file and so cannot be imported here. */
+/** The parts of `RunningCluster` that are needed here. Importing that class would create a cycle. */
 interface Cluster extends ReplayContext {
   readonly running: ActiveCluster | null;
   readonly edition: number;
@@ -74,9 +74,9 @@ interface Cluster extends ReplayContext {
 interface HistoryStorage {
   readonly historyStore: WithStorage;
   entry(): ClusterEntry;
-  /** Null if nothing is stored. */
+  /** Returns the session database, or null for an in-memory cluster. */
   session(): SessionDb | null;
-  /** Stores and shows the cluster's row. */
+  /** Saves the cluster's entry in the cluster list, and publishes it to the page. */
   keep(entry: ClusterEntry): Promise<void>;
 }
 
@@ -105,7 +105,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
     this.#moves = moves;
   }
 
-  /** Resolves once the live history has its disks. Rejects, once, if they cannot be written. */
+  /** Resolves once the running history's disks are written. A write failure is reported only to the first caller. */
   settled(): Promise<void> {
     const { settling } = this.#moves;
     this.#moves.settling = Promise.resolve();
@@ -118,7 +118,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
     this.#moves.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
   }
 
-  /** Acts at a past moment. This starts a new history, unless the action is refused or is only a query. */
+  /** Runs a command at a point in the past. This starts a new history, unless the command is rejected or is only a query. */
   async actAt(cut: Cut, act: Act): Promise<Acted> {
     const made = await this.draftAt(cut);
     const refused = (refusal: Refused): Acted => ({
@@ -139,7 +139,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
     return switched.ok ? { answer, switched } : refused(switched);
   }
 
-  /** Replays up to this moment in advance, so that acting there is fast. */
+  /** Replays up to a past point in advance, so that branching from there is fast. */
   prepare(cut: Cut): Promise<void> {
     return prepare(this.#cluster, must(this.#cluster.running, 'a running cluster'), cut);
   }
@@ -165,19 +165,19 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   const { readLine, runLine } = await import('./lazy-code.ts');
   const read = typeof act.line === 'string' ? readLine(act.line, lab.names()) : null;
   if (read?.ok && MOVES_TIME.has(read.action.type)) return null;
-  // The draft is a copy already, and the histories would give `try` a copy of the present.
+  // Detach the histories, or a `try` command would run on a copy of the present instead of on this past state.
   const { histories } = lab;
   lab.histories = null;
   return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
-/** A notice takes space from the picture, which is not worth it for a short wait after a click. */
+/** The delay before a trial replay shows its progress. The notice takes space from the diagram, so short waits get none. */
 const TRIAL_QUIET_MS = 2000;
 
 /** Moves the cluster from one history to another. */
 class HistoryMover {
   settling: Promise<void> = Promise.resolve();
-  /** While a new history's disks are being written, it already counts as running in its generation. */
+  /** The cluster's new list entry while a new history's disks are being written. That history already counts as running. */
   entering: ClusterEntry | null = null;
   /** The instant at which a challenge begins, and the number of commands in its script. */
   fence: Micros | null = null;
@@ -200,7 +200,7 @@ class HistoryMover {
         }),
         'challenge-forbids',
       );
-    // The page's referee judges the new history from its first record, so the page must still have that.
+    // Reject once old records may have been dropped, because the page needs them all to score the challenge.
     return (this.#cluster.running?.lab.conductor.records ?? 0) > RECORDS_KEPT
       ? refuse(
           t('This attempt has run too long to change its past. Start the challenge again.'),
@@ -243,7 +243,7 @@ class HistoryMover {
     return old.lab.serve(async () => {
       if (cluster.running !== old)
         return refuse(t('This cluster is no longer open here.'), 'no-cluster');
-      // The page keeps the records that both histories share, so it must have them all.
+      // Send the page all pending records first, because it keeps the ones that both histories share.
       cluster.outbox.flush(old.lab.conductor.now);
       await cluster.sent();
       const stored = await store().catch((error: unknown) => storageRefusal(error, cluster));
@@ -267,7 +267,7 @@ class HistoryMover {
     replay: BackgroundReplay,
   ): Promise<void> {
     const cluster = this.#cluster;
-    // Send the reply before writing the disks occupies the thread.
+    // Yield first, so that the reply is sent before the disk writes tie up the thread.
     await new Promise((later) => setTimeout(later));
     await cluster.stop(old);
     const entry = this.#keeping.entry();
@@ -285,7 +285,7 @@ class HistoryMover {
     const { last } = nextGeneration(entry);
     await reassignGeneration(historyStore, last, entry.generation);
     this.entering = null;
-    // The unused number is in the new history's key, so it counts as used.
+    // Mark the skipped generation number as used, because it is part of the new history's key.
     await this.#keeping.keep({ ...this.#keeping.entry(), last });
     await this.#goOn(
       running,
@@ -310,7 +310,7 @@ class HistoryMover {
       await dropGeneration({ entry, session }).catch(() => undefined);
   }
 
-  /** False if another tab has taken the cluster. That tab finishes the move from the stored commands. */
+  /** Continues on the new disks. Returns false if another tab has taken over, in which case that tab finishes the switch. */
   async #goOn(running: ActiveCluster, live: LiveCluster): Promise<boolean> {
     const isOurs = this.#cluster.running === running;
     if (isOurs) replaceLive(running, live);

@@ -1,5 +1,4 @@
-// Acquires the locks that restrict a stored cluster to one tab, and keeps waiting for a lock whose holder does not
-// answer.
+// Acquires the locks that restrict a stored cluster to one tab, and keeps waiting if a lock's holder does not respond.
 
 import { reportIfSlow, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import { claim, type LockClaim, type Locks } from '../storage/locks.ts';
@@ -29,7 +28,7 @@ export class ClusterLocks {
     this.#locks = this.#locksAfterLoss;
   }
 
-  /** Returns a test for whether any tab holds a cluster's lock now, or null if the browser cannot tell. */
+  /** Returns a predicate that tells whether any tab holds a cluster's lock, or null if the browser cannot tell. */
   async held(): Promise<((id: string) => boolean) | null> {
     if (!this.#locks.exclusive) return null;
     const names = await reportIfSlow(WHOLE_STORAGE, this.#locks.held());
@@ -38,7 +37,7 @@ export class ClusterLocks {
 
   claim({ id, starting }: ClusterEntry, onLost?: () => void): Promise<LockClaim> {
     const name = lockName(id);
-    // No other tab knows of a new cluster, so a delay can only mean that the browser is slow.
+    // Use no timeout for a new cluster. No other tab knows about it, so a delay only means that the browser is slow.
     const signal = starting === true ? new AbortController().signal : undefined;
     return reportIfSlow(WHOLE_STORAGE, claim(this.#locks, name, { onLost, signal }));
   }

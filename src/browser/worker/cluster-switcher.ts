@@ -1,5 +1,5 @@
-// Opens, creates, deletes and restarts this page's clusters, and handles what can go wrong. It runs in the conductor's
-// thread, one call at a time. (determinism.md#reloads, #one-owner)
+// Opens, creates, deletes and restarts this page's clusters, and recovers from lost storage and lock conflicts with other
+// tabs. It runs in the simulation thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import { must } from '../../base/assert.ts';
 import { nothingToUndo } from '../../lab/histories/history.ts';
@@ -77,7 +77,7 @@ interface ClusterResources {
 }
 
 export class ClusterSwitcher {
-  /** Queues work that no call has asked for, so that it does not overlap with a call. */
+  /** Queues background work, so that it never overlaps with a call from the page. */
   schedule: (work: () => Promise<void>) => void = () => undefined;
   readonly histories: HistoriesLoader;
   readonly #cluster: RunningCluster;
@@ -87,7 +87,7 @@ export class ClusterSwitcher {
   #storeOf = storedHistories;
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
-  /** The id of the last cluster that was shown outside the Traffic screen. Leaving Traffic returns to it. */
+  /** The id of the last cluster shown outside the Traffic view, which reopens when the user leaves that view. */
   #ownId: string | null = null;
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
@@ -298,22 +298,22 @@ export class ClusterSwitcher {
   }
 
   /**
-   * Takes the cluster's lock, and runs `work` with its session database. If another tab has the lock, or a newer
-   * version of Loom wrote the data, this reports it through the page's phase instead of throwing.
+   * Acquires the cluster's lock and runs `work` with its session database. If another tab holds the lock or a newer Loom
+   * wrote the data, the problem is reported in the page's `phase` instead of being thrown.
    */
   async #hold(entry: ClusterEntry, work: (home: StoredCluster) => Promise<void>): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
     const held = await this.#claim(entry);
     if (held === null) return;
-    // A new cluster may be listed only while its lock is held. An existing row must be checked again, because another
-    // tab could have changed it before this tab got the lock.
+    // List a new cluster only now that its lock is held. For an existing cluster, recheck its entry, because another tab
+    // may have changed it before this tab got the lock.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
     try {
       await work({ entry, session: await this.#connectSession(held, entry.id) });
-      // This write fails if the storage is full, but then Loom only forgets which cluster was opened last.
+      // Ignore a failure, such as full storage. At worst, Loom forgets which cluster was opened last.
       if (!entry.isTraffic) await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
       if (!(error instanceof DamagedData) || !error.later) throw error;
@@ -321,7 +321,7 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Acquires the cluster's lock. If it cannot, this stops the cluster, shows why, and returns null. */
+  /** Acquires the cluster's lock. On failure, stops the cluster, shows the reason and returns null. */
   async #claim(entry: ClusterEntry): Promise<ClusterResources | null> {
     this.#held?.release();
     this.#locks.cancelWait();
@@ -446,7 +446,7 @@ export class ClusterSwitcher {
 
   async list(): Promise<Awaited<ReturnType<Clusters['list']>>> {
     const isHeld = this.#list && (await this.#locks.held());
-    // This tab keeps the lock of a cluster that has failed, so a held lock does not always mean another tab.
+    // Exclude this tab's own lock, which it keeps even after its cluster has failed.
     const isElsewhere = (id: string) =>
       isHeld?.(id) === true && !(this.#held !== null && this.#entry?.id === id);
     return listClusters(await this.#entries(), {
@@ -480,7 +480,7 @@ export class ClusterSwitcher {
     );
   }
 
-  /** Replaces the open cluster with another. If that fails for any reason, reopens the first. */
+  /** Replaces the open cluster with another, and reopens the original if that fails for any reason. */
   async #instead(begin: () => Promise<void>, discard?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
@@ -589,8 +589,8 @@ export class ClusterSwitcher {
   }
 
   /**
-   * Opens the cluster with this id. Its nodes normally restart as if they had lost power. With `isSwitch`, which the
-   * Traffic screen uses, it resumes where it left off, and the cluster that is closed can later do the same.
+   * Opens the cluster with this id. Its nodes normally restart as if they had lost power. With `isSwitch` (used by the
+   * Traffic view), both this cluster and, later, the one being closed resume where they left off.
    */
   async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
@@ -657,8 +657,7 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextGeneration(entry), aside: entry.generation };
-    // Undo normally reopens the old run from its databases. Without storage there are none, so add the old run
-    // to the saved histories instead.
+    // Without storage, undo cannot reopen the old run from its databases, so add that run to the saved histories instead.
     await this.histories.saveCurrent(this.#list === null);
     if (this.#list === null) {
       await this.#leave();

@@ -1,4 +1,4 @@
-// The first screen's cluster starts before the code in deferred-code.ts has arrived.
+// Tests that the first screen's cluster starts before the code in deferred-code.ts has loaded.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';

@@ -1,5 +1,5 @@
-// Serves the page's calls to the conductor (the simulation driver): it advances time for frames, runs the lab, and
-// switches clusters. It runs in the conductor's worker, or in the page if workers are not available.
+// Serves the page's calls to the conductor (the simulation driver): advancing time for each frame, running commands and
+// switching clusters. It runs in the conductor's worker, or in the page if workers are unavailable.
 
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
@@ -61,15 +61,15 @@ export interface ServiceOptions {
   readonly checkpointEvery?: number;
   /** Opens a playground's WebSocket. */
   readonly connect?: (address: string) => FeedSocket;
-  /** Null unless the thread is loading the language in which it must answer. */
+  /** Returns a promise while the thread is loading a new UI language, and null otherwise. */
   readonly languageArriving?: () => Promise<void> | null;
 }
 
 const notRunning = (): string => t('No cluster is running on this page.');
-/** These calls need the deferred code. If they waited for it while at the head of the queue, they would block saving. */
+/** These calls wait for deferred-code.ts before they join the queue, so that a slow download cannot block saving. */
 const NEEDS_DEFERRED_CODE =
   /^(?:program|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
-/** The deferred code also has the messages for PD's refusals. */
+/** Commands to PD also need the deferred code, which contains the messages for PD's errors. */
 const needsDeferredCode = (call: string, [first]: readonly unknown[]): boolean =>
   call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_DEFERRED_CODE.test(call);
 /** These calls write nothing, so they are answered from memory while storage is rejecting writes. */
@@ -77,7 +77,7 @@ const STORES_NOTHING = new Set(['now', 'state', 'events', 'hash', 'idle', 'cance
 const NOT_ENDED: PumpAnswer = { ended: false };
 const noCluster = perLanguage(() => crashFallbacks(notRunning()));
 
-/** Answers the page's calls that come in on `port`. */
+/** Serves the page's calls on `port`. */
 export function serveConductor(port: Port, options: ServiceOptions): void {
   const service = new ConductorService(port, options);
   serve<ConductorCalls>(
@@ -92,7 +92,7 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
 }
 
 class ConductorService {
-  /** The replay calls are added to these once their code is loaded. */
+  /** The RPC handlers. Those for replays are added once their code has loaded. */
   readonly calls: RpcHandlers<ConductorCalls>;
   #later: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
@@ -108,7 +108,7 @@ class ConductorService {
   #recovered: Promise<void> = Promise.resolve();
   /** The number of calls in progress. Frames do not advance time while there are any. */
   #waiting = 0;
-  /** The calls whose results reveal what has happened in the cluster. */
+  /** The calls that report cluster state. Their responses are held back until that state is stored. */
   readonly #lab = this.#labCalls();
 
   constructor(port: Port, options: ServiceOptions) {
@@ -132,19 +132,20 @@ class ConductorService {
       locks,
       spawn !== null && locks.exclusive ? workerLocks(spawn, locks) : locks,
     );
-    // A failure is shown as the page's phase.
+    // Ignore the rejection, because the failure is already shown through the page's `phase`.
     this.#switcher.schedule = (work) => void this.#inTurn(work).catch(() => undefined);
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
-      // The lab calls this during its own turn, which a change of history may be waiting for, so it must not be queued.
+      // Bypass the queue to avoid a deadlock: a queued history change may be waiting for the command that calls this.
       copyOfLab: async () =>
         (this.#cluster.running &&
           (await this.#switcher.histories.loaded?.draftOfNow(this.#cluster.edition))?.lab) ??
         null,
     };
     this.#cluster.onInterrupted = (interruption) => {
-      // Every turn begins with the recovery, and a failure is shown as the page's phase.
+      // Queue an empty task, because every queued task runs recovery first. A failure is shown through the page's
+      // `phase`.
       if (this.#switcher.interrupt(interruption))
         this.#recovered = this.#inTurn(() => undefined).catch(() => undefined);
     };
@@ -164,7 +165,7 @@ class ConductorService {
       : null;
   }
 
-  /** The deferred code, for calls that `prepare` has made wait for it. */
+  /** The lazily loaded code of deferred-code.ts. Use it only in calls for which `prepare` has awaited the download. */
   get #deferred() {
     return must(this.#cluster.deferred, 'the code that this call needs');
   }
@@ -175,7 +176,7 @@ class ConductorService {
     this.#later = code;
   }
 
-  /** Holds an answer back until what it reports is stored. An ordinary frame reports nothing, so the next need not wait. */
+  /** Delays a response until the state that it reports is stored. Ordinary frames report nothing, so they are not delayed. */
   async finish(call: string, value: unknown): Promise<unknown> {
     const tells = call === 'pump' ? value !== NOT_ENDED : call in this.#lab;
     if (!tells || (call === 'export' && this.#stuck !== null)) return value;
@@ -285,7 +286,7 @@ class ConductorService {
       cancel: () => this.#cluster.running?.lab.cancel(),
       step: () => this.#step(),
       now: () => this.#cluster.running?.lab.now() ?? 0,
-      // Return a snapshot, because the world keeps changing.
+      // Return a snapshot, because the live cluster state keeps changing.
       state: async () => keepWorld((await this.#opened()).lab.state()),
       events: async (since) => (await this.#opened()).lab.events(since),
       hash: async () => (await this.#opened()).lab.hash(),
@@ -304,13 +305,16 @@ class ConductorService {
     return must(this.#later, 'the console').beginOn(running, line, allowance);
   }
 
-  /** This outlives a cluster, because closing one ends the program's waits with results that must still be delivered. */
+  /**
+   * Tracks pending `window.lab` calls. It outlives a cluster, because their results must be delivered after the cluster
+   * closes.
+   */
   get #program(): ProgramCalls {
     return (this.#programCalls ??= new this.#deferred.ProgramCalls());
   }
 
   async #startCall(id: number, call: ProgramCall): Promise<ProgramProgress> {
-    // A step is the only call that continues a recording's playback.
+    // Handle `step` separately, because it is the only call that continues a recording's playback instead of ending it.
     if (call.type === 'step' && this.#cluster.running?.playback)
       return { ok: true, ended: [{ id, type: 'step', answer: await this.#step() }] };
     return this.#onLab(
@@ -324,7 +328,7 @@ class ConductorService {
     await this.#turn;
     if (this.#program.hasNews) return this.#program.news();
     const lost = noCluster()['program.move'];
-    // The program's waits were in a thread that has crashed.
+    // No waits are pending here, so the script's waits must have been lost when an earlier thread crashed.
     if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
     return this.#onLab(({ lab }) => this.#program.move(lab), lost);
   }
@@ -335,7 +339,7 @@ class ConductorService {
     return isStuck(state) ? running : null;
   }
 
-  /** Exporting must not wait for storage. A stuck cluster may be in the middle of a command, so its file has no hash. */
+  /** Exports the recording without waiting for storage. A stuck cluster may be mid-command, so its file omits the hash. */
   async #export(): Promise<string> {
     const recording = this.#stuck?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
@@ -366,7 +370,8 @@ class ConductorService {
         await switcher.recover();
         return await work();
       } catch (error) {
-        // The cluster in memory may be the only copy now, so it must stay for the next turn to store.
+        // Do not discard the cluster after a storage loss. It may be the only copy, and the next queued task will save
+        // it.
         if (await switcher.isInterrupted()) throw error;
         await switcher.refresh();
         throw this.#failed(error);
@@ -382,7 +387,10 @@ class ConductorService {
     if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
   }
 
-  /** Frames do not advance time meanwhile. The reply does not wait for a new history's disks, but the next call does. */
+  /**
+   * Queues work on the histories, during which frames do not advance time. The response does not wait for a new history's
+   * disks to be written, but the next call does.
+   */
   #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
     const turn = this.#queue(async () => {
       const histories = this.#switcher.histories.loaded;
@@ -396,7 +404,7 @@ class ConductorService {
         this.#waiting -= 1;
       }
     });
-    // A failure is shown as the page's phase.
+    // Refresh the history list in the background. A failure is shown through the page's `phase`.
     this.#inTurn(async () => {
       await this.#showHistories();
       await this.#switcher.histories.loaded?.settled();
@@ -417,7 +425,7 @@ class ConductorService {
     return error;
   }
 
-  /** Runs a user's request on the lab once the cluster is open. This ends any playback, because the history is now the user's. */
+  /** Runs a user's request once the cluster is open. Any playback ends, because the user has taken control. */
   async #onLab<T>(work: (running: ActiveCluster) => Promise<T>, otherwise: T): Promise<T> {
     await this.#turn;
     const { running } = this.#cluster;
@@ -439,7 +447,7 @@ class ConductorService {
     }
   }
 
-  /** Frames move time until the expression holds. */
+  /** Lets animation frames advance time until the expression is true. */
   async #reach(
     expression: string,
     { within }: { readonly within?: number | string } = {},
@@ -458,7 +466,7 @@ class ConductorService {
     return shown.answer;
   }
 
-  /** Jumps straight to the goal that frames are advancing toward. */
+  /** Fast-forwards to the condition that `reach` is waiting for. */
   async #hurry(): Promise<void> {
     const { running } = this.#cluster;
     if (running === null || running.shown === null) return;
@@ -467,7 +475,7 @@ class ConductorService {
     await this.#onLab(() => shown.hurry(), undefined);
   }
 
-  /** Sends the page all records up to the engine's position, before the answer. */
+  /** Sends the page all pending records, so that they arrive before the call's response. */
   #flush(running: ActiveCluster): void {
     if (this.#cluster.running !== running) return;
     this.#cluster.outbox.flush(running.lab.conductor.now);
@@ -496,7 +504,8 @@ class ConductorService {
       lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
-      // The page must learn of a violation before it requests another frame.
+      // On a new violation, avoid the `NOT_ENDED` fast path, so that the page hears of it before requesting another
+      // frame.
       return ended || judging.violations !== violations ? { ended } : NOT_ENDED;
     } catch (error) {
       await this.#stumbled(running, error);
@@ -533,8 +542,8 @@ class ConductorService {
   }
 
   /**
-   * Handles an error thrown while time was advancing. During a playback the recording may be at fault, and the previous
-   * cluster is still intact.
+   * Handles an error thrown while time was advancing. During playback the recording may be at fault, so this reopens the
+   * previous cluster instead of failing.
    */
   async #stumbled({ playback }: ActiveCluster, error: unknown): Promise<void> {
     if (error instanceof LogRefused) return;
@@ -594,7 +603,7 @@ class ConductorService {
     return this.#inPlace(() => this.#switcher.openRecording(read, from));
   }
 
-  /** If the nodes share this thread, they are moved to their own workers first. */
+  /** Terminates a node's worker. If the nodes share this thread, they are first moved to their own workers. */
   async #terminate(node: NodeId): Promise<boolean> {
     const { running } = this.#cluster;
     if (running === null) return false;

@@ -1,5 +1,6 @@
-// Starts the conductor's thread, and notices when it dies. A crashed worker sends no message, so each holds a lock
-// while it lives. The lock is released only when the worker is gone, never because it is slow or hidden.
+// Starts the thread of the conductor (the simulation driver), and detects when it dies. A crashed worker sends no
+// message, so the worker holds a Web Lock while it is alive. The lock is released only when the worker is gone, never
+// because it is slow or hidden.
 
 import { browserLocks } from '../storage/locks.ts';
 import { sendLanguage } from '../protocol/languages.ts';
@@ -13,7 +14,7 @@ export interface ConductorThread {
   readonly port: Worker | MessagePort;
   /** Resolves with the reason once the thread has crashed or `end` was called. */
   readonly ended: Promise<string>;
-  /** Ends the thread at once, however busy it is. Nothing more is stored, and pending calls get no answer. */
+  /** Terminates the thread immediately, even if it is busy. Nothing more is stored, and pending calls get no response. */
   end(): void;
 }
 
@@ -47,7 +48,7 @@ async function startInWorker(): Promise<ConductorThread | null> {
     stopWatching();
     worker.terminate();
   };
-  // A worker keeps running after an uncaught error, but whatever it was doing is only half done.
+  // Terminate the worker after an uncaught error, because it would keep running with its work half done.
   void ended.then(end);
   return { port: worker, ended, end };
 }

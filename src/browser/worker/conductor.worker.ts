@@ -1,4 +1,5 @@
-// The entry point of the conductor's worker. Nodes get their own workers if the browser supports nested workers.
+// The entry point of the worker that runs the conductor (the simulation driver). Nodes get their own workers if the
+// browser supports nested workers.
 
 import { serveConductor } from './conductor-service.ts';
 import type { ConductorGreeting } from './conductor-thread.ts';

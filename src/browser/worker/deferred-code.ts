@@ -1,7 +1,6 @@
-// The part of the worker's code that is loaded shortly after startup, such as the invariant checks, links and the
-// recovery of lost databases. The cluster on the first screen can start without it. Any other cluster waits for it.
-//
-// Conditions, refusals, commands to PD and calls about histories need this file too, and later calls wait behind them.
+// The part of the simulation worker's code that loads shortly after startup, such as invariant checks, links and recovery
+// of lost databases. Only the first screen's cluster can start without it. Conditions, error messages, PD commands and
+// history calls wait for it too, and later calls queue behind them.
 
 export * from '../../lab/core/deferred-parts.ts';
 export { ProgramCalls } from '../../lab/client/program-calls.ts';

@@ -18,7 +18,7 @@ import { deleteSession, SessionDb, sessionName } from '../storage/session-db.ts'
 
 let clusters = 0;
 
-/** A stored cluster, closed and opened again, with or without its history. */
+/** A stored cluster that a test can close and reopen, with or without replaying its history. */
 class Stored {
   entry: ClusterEntry = {
     id: `disks${clusters++}`,
@@ -117,7 +117,8 @@ test('PD and a store destroyed, then an update of Loom: both stay destroyed, and
     'destroy pd1',
   );
   await stored.close();
-  // A recording that starts from the disks is itself replayed after a reload, and discarded by the next skip.
+  // Skipping the replay starts a new recording from the disks. That one is replayed after a reload, and replaced by the
+  // next skip.
   for (const history of ['replayed', 'skipped', 'replayed', 'skipped'] as const) {
     const room = await stored.open(history);
     const nodes = room.running?.lab.conductor.nodes;
@@ -307,7 +308,7 @@ test('PD’s disk gone with the history: a new one is made from what the stores 
   const room = await stored.open();
   expect(noticesOf(room)).toEqual([{ kind: 'disks-restored', nodes: ['pd1'] }, UNREADABLE]);
   expect(await run(room, ...READ)).toMatch(/precious = gold/);
-  // New timestamps come after those of the old PD, and new ids are free.
+  // The new PD issues later timestamps than the old one did, and does not reuse its ids.
   await run(
     room,
     'begin',

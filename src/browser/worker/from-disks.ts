@@ -1,5 +1,5 @@
-// Restarts a cluster from its disks when their history is skipped, is unreadable or replays to different data. A new
-// history begins, with everything on the disks and the faults that were still active in the old one.
+// Restarts a cluster from its disks alone, when its history was skipped, is unreadable or replays to different data. The
+// new history starts with the disks' data and any faults that were still active.
 
 import type { Plain } from '../../base/plain.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
@@ -27,7 +27,7 @@ import { imagesOf, lostDisksOf, type DiskImages } from '../storage/lost-disks.ts
 import type { StoredSession } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 
-/** Replaces an unreadable recording with the cluster as it was planned, plus every node that has a disk. */
+/** Builds a stand-in for an unreadable recording, from the cluster's original plan plus every node that has a disk. */
 export async function withoutRecording(
   { entry }: StoredCluster,
   plan: ClusterStart,
@@ -55,8 +55,8 @@ function withStores(
 }
 
 /**
- * Starts a new history from the disks' contents, in the new generation `home`. Nodes without a disk are destroyed right
- * away, because an empty store that returned under its old ids would vote again.
+ * Starts a new history from the disks' contents. Nodes without a disk are destroyed right away, because an empty store
+ * that rejoined under its old ids could vote twice.
  */
 export async function startFromDisks(
   home: StoredCluster,
@@ -103,7 +103,7 @@ const rowsOfPd = (base: DiskImages): [string, Plain][] =>
     .flatMap(([node, image]) => (isPdNode(node) ? (image.meta ?? []) : []))
     .map(([key, row]) => [String(key), row]);
 
-/** PD remembers every store that ever existed, even one that is in no recording. Its id must not be reused. */
+/** Lists every store that PD has ever known, even those missing from the recording, so that their ids are not reused. */
 const storesOfPd = (base: DiskImages): NodeId[] =>
   rowsOfPd(base).flatMap(([key]) => {
     const store = /^store\/(\d+)$/.exec(key)?.[1];
@@ -111,8 +111,8 @@ const storesOfPd = (base: DiskImages): NodeId[] =>
   });
 
 /**
- * Time resumes at the bound of PD's timestamps. If it began at 0, timestamps would stall until it caught up, and the
- * locks of dead clients would not expire.
+ * Returns PD's saved timestamp limit, at which time resumes. Starting from 0 would stall timestamps until the clock
+ * caught up, so dead clients' locks would not expire.
  */
 function boundOfPd(base: DiskImages): Micros {
   const bounds = rowsOfPd(base).map(([key, row]) =>

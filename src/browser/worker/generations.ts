@@ -55,7 +55,7 @@ export async function readStored({
     if (stored === null) return refuse(`${session.name}: There is no recording.`, 'damaged-data');
     const newer = newerEditionProblem(recordingOf(stored));
     if (newer !== null) throw new DamagedData(session.name, newer, true);
-    // The reason is stored with the unreadable history, so it must not depend on the language.
+    // Validate in English, because any error is stored with the history and must not depend on the UI language.
     const read = inEnglish(() => readRecording(recordingOf(stored)));
     return read.ok ? { ok: true, stored } : read;
   } catch (error) {
@@ -90,7 +90,7 @@ const unreadable = (key: string, problem: string): StoredHistory => ({
   problem,
 });
 
-/** A destroyed node's later disks have the generation's number followed by a dot. */
+/** The name prefixes of a generation's databases. The dotted form covers disks that replaced destroyed ones. */
 const prefixesOf = ({ id, generation }: StoredCluster['entry']): string[] => [
   `loom/${id}/${generation}/`,
   `loom/${id}/${generation}.`,
@@ -112,8 +112,8 @@ export async function clearGeneration(
 }
 
 /**
- * Removes all generations but the current one and the one kept for undo. The number after the last is cleared too,
- * without being saved: a tab may have closed while preparing that generation, which then never ran.
+ * Archives and deletes all generations except the current one and the one kept for undo. Generation `last + 1` is deleted
+ * without archiving, because a tab may have closed while preparing it.
  */
 export async function retireGenerations(session: SessionDb, entry: ClusterEntry): Promise<void> {
   const { id, last, aside } = entry;
@@ -142,7 +142,7 @@ async function archiveGeneration(home: StoredCluster): Promise<void> {
       if (isBehind) await historyStore('write', (open) => putRecording(open, row, recording, null));
       return;
     }
-    // Without commands or disks to begin with, starting over gives the same history again.
+    // Do not archive a history with no commands and no initial disks, because starting over reproduces it.
     if (recording.commands.length === 0 && recording.base === undefined) return;
     return saveHistory(
       historyStore,

@@ -1,9 +1,9 @@
-// Implements the page's calls on the open cluster's histories.
+// Implements the page's RPC calls for listing, branching and switching the open cluster's histories (timelines).
 
 import type { crashFallbacks, HistoryCalls } from '../protocol/protocol.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 
-/** Runs `work` in its turn, or returns `otherwise` if no cluster runs. */
+/** Queues `work` behind earlier calls, or returns `otherwise` if no cluster is running. */
 type InTurn = <T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T) => Promise<T>;
 
 export const historyCalls = (

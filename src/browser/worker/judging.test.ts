@@ -12,7 +12,7 @@ import { Judging } from './judging.ts';
 import { pumpMax, pumpStep, type FrameContext } from './advance-frame.ts';
 import { Activity } from './activity.ts';
 
-// With these settings, a store that is told to campaign is not ignored.
+// Disable PreVote and CheckQuorum, so that a forced campaign is not ignored.
 const settings = { 'raftstore.prevote': false, 'raftstore.check-quorum': false };
 const cluster = { stores: 3, clients: 1, settings };
 const put: Command = {
@@ -46,7 +46,7 @@ async function frames(pumped: FrameContext, most: number): Promise<void> {
     await pumpStep(pumped, { by: 4000, idleBy: 4000 });
 }
 
-/** The store that is not the leader campaigns. */
+/** Tells two stores to campaign, so that at least one of them is not already the leader. */
 const campaigns: Command[] = ['s1', 's2'].map((node) => ({ type: 'campaign', node, region: 1 }));
 
 describe('a rule that is broken on purpose', () => {
@@ -67,7 +67,7 @@ describe('a rule that is broken on purpose', () => {
       const [found] = judging.violations;
       expect(found?.violation).toMatchObject({ judge, at: conductor.now });
       expect(found?.witnesses.map(({ id }) => id)).toEqual(found?.violation.witnesses);
-      // Only the records of the same input follow the record that violated the invariant.
+      // The run stops right after the violation. Only records from the same simulation step may follow it.
       expect(conductor.records - (found?.violation.record ?? 0)).toBeLessThan(30);
 
       // The next frame keeps running, and replaying the recording reports the same violation.

@@ -15,7 +15,7 @@ function witnessesOf({ witnesses }: Violation, known: readonly JournalRecord[]):
   return found.filter((record) => record !== undefined);
 }
 
-/** A cluster may run at most this many records ahead before the judges have loaded. */
+/** The maximum number of records that the cluster may produce before the invariant checkers have loaded. */
 const UNJUDGED_MAX = 50_000;
 
 export class Judging {
@@ -25,7 +25,7 @@ export class Judging {
   readonly #broken = new Set<string>();
   #violations: readonly ProvenViolation[] = [];
 
-  /** `newMonitor` returns null until the judges' code has arrived. */
+  /** `newMonitor` returns null until the invariant checkers' code has loaded. */
   constructor(newMonitor: () => InvariantMonitor | null) {
     this.#newMonitor = newMonitor;
   }
@@ -34,14 +34,14 @@ export class Judging {
     return (this.#monitor ??= this.#newMonitor());
   }
 
-  /** The result can be structured-cloned. */
+  /** Returns the current state in a form that survives a structured clone. */
   save() {
     const { violations } = this;
     const bench = this.#bench?.save() ?? null;
     return { bench, unjudged: this.#unjudged, broken: [...this.#broken], violations };
   }
 
-  /** Call this only before any records have been judged. */
+  /** Restores a saved state. Call this only before any records have been checked. */
   load({ bench, unjudged, broken, violations }: ReturnType<Judging['save']>): void {
     if (bench !== null) must(this.#bench, 'the judges').load(bench);
     this.#unjudged = [...unjudged];
@@ -49,7 +49,7 @@ export class Judging {
     this.#violations = violations;
   }
 
-  /** The violations so far, oldest first, at most one per judge. It is a new array whenever it has grown. */
+  /** The violations so far, oldest first, at most one per invariant. The array is replaced whenever one is added. */
   get violations(): readonly ProvenViolation[] {
     return this.#violations;
   }
@@ -59,14 +59,14 @@ export class Judging {
     return this.#broken.size > 0;
   }
 
-  /** Whether time must wait for the judges' code to load. */
+  /** Whether the simulation must pause until the invariant checkers' code has loaded. */
   get needsJudges(): boolean {
     return this.#bench === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
   }
 
   /**
-   * Judges the journal's next records, which must be in order and without gaps. `kept` returns the newest records,
-   * including these. Returns true if they violate an invariant.
+   * Checks the next journal records, which must be in order and without gaps, and returns true on a violation. `kept`
+   * returns the newest records, including these.
    */
   take(records: readonly JournalRecord[], kept: () => readonly JournalRecord[]): boolean {
     for (const { event } of records) {

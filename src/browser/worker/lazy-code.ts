@@ -1,5 +1,4 @@
-// The code that the conductor's thread loads only after the first screen, or when a call needs it: the console and the
-// replays.
+// The console and replay code, which the simulation thread loads after the first screen or when a call needs it.
 
 export { readLine } from '../../lab/console/console.ts';
 export { runLine, runSetupLine } from '../../lab/run-line.ts';

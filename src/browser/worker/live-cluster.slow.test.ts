@@ -75,7 +75,7 @@ function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
 /** The databases that the tab has used. */
 const connections = new Set<IDBDatabase>();
 const dead = new WeakSet<IDBDatabase>();
-/** Decides whether a write that begins now is stored. `last` means that it is, but no later write is. */
+/** Decides whether the next write is stored. `last` means that it is, but no later one will be. */
 let onWrite: (() => 'yes' | 'last' | 'no') | null = null;
 const transaction = Object.getOwnPropertyDescriptor(IDBDatabase.prototype, 'transaction');
 Object.defineProperty(IDBDatabase.prototype, 'transaction', {
@@ -89,7 +89,7 @@ Object.defineProperty(IDBDatabase.prototype, 'transaction', {
   },
 });
 
-/** Kills the tab at the write that follows `writes` others. `thatOneToo` decides whether that write is still stored. */
+/** Kills the tab after `writes` more writes. `thatOneToo` decides whether the write in progress at that moment is stored. */
 function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; end: () => void } {
   let left = writes;
   let tell: () => void = () => undefined;
@@ -137,7 +137,7 @@ function randomCommand(rng: Rng): Command {
 /** Uses the cluster for a while. If the tab dies in the meantime, this never resolves, as in a real browser. */
 async function use(live: LiveCluster, rng: Rng): Promise<void> {
   const { conductor } = live;
-  // A dead tab takes no further step: a store that has just joined could still write, through a new connection.
+  // Stop as soon as the tab dies. Otherwise a store that just joined could still write through a new connection.
   const life = onWrite;
   for (let i = 0; i < 12; i++) {
     if (onWrite !== life) return;
@@ -186,7 +186,7 @@ test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
   async (seed) => {
     const rng = newRng(seed, 'deaths');
     const at = await home();
-    // The nodes either write separately, or share one log and run ahead of it.
+    // Cover both modes: nodes that write to their own disks, and nodes that share one write-ahead log.
     const around = (): ClusterEnv => ({ ...surroundings(), mayGather: seed % 3 > 0 });
     let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
     for (let reload = 0; reload < 6; reload++) {

@@ -1,6 +1,6 @@
-// A running cluster: its conductor, its hosts, and the writer of its recording. There is one function for each way to
-// start it: new, from a recording, after a reload (restart-cluster.ts), or from the disks alone (from-disks.ts).
-// (determinism.md#reloads-and-crashes)
+// Assembles a running cluster from its conductor (the simulation driver), its node hosts and the writer of its recording.
+// There is one function for each way to start it: new, from a recording, after a reload (restart-cluster.ts), or from the
+// disks alone (from-disks.ts). (determinism.md#reloads-and-crashes)
 
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
@@ -38,7 +38,7 @@ export interface ClusterEnv {
   readonly mayGather: boolean;
   /** Whether a heavy load is running. */
   readonly isHeavy?: () => boolean;
-  /** Fingerprints of all sources, and of those whose state a checkpoint holds. */
+  /** Source fingerprints: `build` covers all of Loom, and `engine` only the code whose state goes into checkpoints. */
   readonly build: string;
   readonly engine: string;
   readonly onRecords: (records: readonly JournalRecord[]) => void;
@@ -66,7 +66,7 @@ export interface ClusterEnv {
   readonly wallMs: () => number;
 }
 
-/** Stores without a disk count as destroyed; other disks were written again from the history. */
+/** The repairs made after a reload: stores that lost their disks and were destroyed, and disks rebuilt from the history. */
 export interface DiskRepairs {
   readonly destroyed: readonly NodeId[];
   readonly restored: readonly NodeId[];
@@ -76,7 +76,7 @@ export interface LiveCluster {
   readonly conductor: Conductor;
   /** Null if the cluster is only in memory. */
   readonly hosts: BrowserHosts | null;
-  /** Stores the engine's current time, at most once a second or immediately. */
+  /** Stores the engine's current time, at most once a second unless `now` is set. */
   noteClock(now: boolean): void;
   /** Resolves once everything so far is stored and may be shown. Null if it already is. */
   settle(): Promise<void> | null;
@@ -84,17 +84,17 @@ export interface LiveCluster {
   checkpoint(): Promise<void> | null;
   /** Moves every node to its own worker, if workers are available. */
   part(): Promise<void>;
-  /** Reports whether time is being moved. If that is all the thread does, the nodes run together. */
+  /** Reports that time has started or stopped advancing. If it advances almost constantly, the nodes move into one thread. */
   moves(does: boolean): void;
   /** Stops retrying writes that the browser rejects. */
   leave(): void;
-  /** After a loss, the nodes run on from memory until they are stopped. An upgrade ends even a long wait. */
+  /** Handles a storage interruption. After a loss the nodes keep running from memory, but an upgrade aborts even a long wait. */
   interrupt(kind: Interruption['kind']): void;
   /** Ends every node, as closing the tab would. */
   stop(): Promise<void>;
 }
 
-/** `last` counts the records up to the newest checkpoint. Each one that is taken also becomes a savepoint. */
+/** Sets up checkpointing, and keeps each checkpoint as an in-memory savepoint too. `last` is the newest one's record count. */
 function checkpointsOf(
   home: StoredCluster,
   { followers, checkpointEvery: every, wallMs, engine, savepoints }: ClusterEnv,
@@ -112,7 +112,7 @@ function checkpointsOf(
 
 type ClusterParts = ReturnType<typeof live>;
 
-/** The parts that every way of starting a stored cluster shares. */
+/** Creates the components that every stored cluster needs, however it is started. */
 export function live(
   home: StoredCluster,
   environment: ClusterEnv,
@@ -187,7 +187,7 @@ export function live(
     commands.length = done.length;
     isReplaying = false;
   };
-  /** The databases hold these images, because they were just written or compared. */
+  /** Caches disk images that were just written or verified, so that they need not be read again. */
   const knowDisks = (disks: NamedDisks): void => {
     for (const [name, image] of disks) log.known.set(name, image);
   };
@@ -274,7 +274,7 @@ export async function startAtBeginning(
   return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
 }
 
-/** Starts a new cluster, and silently runs its opening. */
+/** Starts a new cluster and runs its initial setup, such as loading sample data, without showing it. */
 export async function startNew(
   home: StoredCluster | null,
   plan: ClusterStart,
@@ -288,12 +288,12 @@ export async function startNew(
 }
 
 /**
- * Takes savepoints of a conductor that runs in memory. Unless `soon` is set, it first runs as far as two checkpoints may
- * be apart, so that a short replay does not wait for any.
+ * Returns a hook that takes periodic savepoints of an in-memory cluster. Unless `isEager` is set, the first one
+ * comes a full checkpoint interval later, so that short replays take none.
  */
-export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, deferred = true) {
+export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, isEager = true) {
   const { savepoints, followers, checkpointEvery: every, wallMs } = environment;
-  const last = (savepoints.newest?.records ?? 0) + (deferred ? 0 : every);
+  const last = (savepoints.newest?.records ?? 0) + (isEager ? 0 : every);
   const schedule = new CheckpointSchedule({ last, every, wallMs });
   const take = (conductor: Conductor): Promise<void> =>
     savepoints.take(conductor, hosts, followers);

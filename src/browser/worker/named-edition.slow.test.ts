@@ -11,7 +11,7 @@ async function pageIn(edition: string, link: string | null = null) {
   vi.stubGlobal('navigator', {});
   const page = await fakePage({ memory: 'A test.', edition, link });
   onTestFinished(page.close);
-  /** The edition that the history began with, and each upgrade. */
+  /** Runs the lines, and returns the history's initial engine version followed by each upgrade. */
   const editionsAfter = async (...lines: string[]): Promise<number[]> => {
     for (const line of lines) expect(await page.call.run(line)).toMatchObject({ ok: true });
     const recording: Recording = JSON.parse(await page.call.export());

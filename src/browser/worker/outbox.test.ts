@@ -95,9 +95,9 @@ test('the page hears when a call turns out long, and when it is over', () => {
     () => (wall += 40),
   );
   for (let n = 1; n <= 6; n++) outbox.take([record(n)]);
-  // The only new information is that the call has ended.
+  // This flush has no new records, and only reports that the call has ended.
   outbox.flush(60);
-  // A pause between two calls does not make the next one long.
+  // Idle time between two calls does not count toward the second call's duration.
   wall += 1000;
   outbox.take([record(7)]);
   outbox.flush(70);

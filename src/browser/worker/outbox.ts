@@ -1,5 +1,5 @@
-// Sends records to the page in batches: one per frame, or about fifteen a second during a long call. No record is sent
-// before it is stored. (determinism.md#disk-commits)
+// Sends journal records to the page in batches: one per frame, or about fifteen a second during a long call. No record is
+// sent before it is stored. (determinism.md#disk-commits)
 
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -9,7 +9,7 @@ import type { ConductorEvent } from '../protocol/protocol.ts';
 const EVERY_MS = 66;
 /** The maximum batch size, which keeps each message quick for the page to process. */
 const MAX_BATCH = 5000;
-/** With more records than this in flight, time waits for the page. Otherwise gigabytes of them could accumulate. */
+/** The simulation pauses when this many records are unacknowledged. Otherwise gigabytes of them could pile up. */
 const UNREAD_MAX = 40_000;
 
 export class RecordOutbox {
@@ -44,7 +44,7 @@ export class RecordOutbox {
     return this.#rushes;
   }
 
-  /** Switches to another history, discarding the previous one's unsent records. See ConductorNotification for `shared`. */
+  /** Switches to another history, discarding the previous one's unsent records. See `ConductorEvent` for `shared`. */
   reset(begin: World | null = null, shared?: number): void {
     this.#batch = [];
     this.#reached = null;
@@ -54,7 +54,7 @@ export class RecordOutbox {
     this.#post({ news: 'reset', begin, ...(shared !== undefined && { shared }) });
   }
 
-  /** Records that the page has processed this many more records. */
+  /** Handles the page's acknowledgment of `count` more records. */
   heard(count: number): void {
     this.#reports = true;
     this.#unread -= count;
@@ -67,7 +67,7 @@ export class RecordOutbox {
     return new Promise((goOn) => void this.#held.push(goOn));
   }
 
-  /** With `waitsForEnd`, the records are sent only when the call ends, unless the batch is full. */
+  /** Adds records to the batch. With `waitsForEnd`, they are held until the call ends or the batch is full. */
   take(records: readonly JournalRecord[], waitsForEnd = false): void {
     const now = this.#wallMs();
     if (this.#batch.length === 0) this.#begunMs = now;
@@ -98,7 +98,7 @@ export class RecordOutbox {
         if (this.#waiting.delete(news)) this.#post(news);
         if (this.sent === told) this.sent = null;
       },
-      // The records could not be stored, so they are treated as if they never happened.
+      // Drop the batch if storing it failed, because the page must never see records that were not stored.
       () => undefined,
     );
     this.#waiting.add(news);

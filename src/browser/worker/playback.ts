@@ -1,5 +1,5 @@
-// Plays a recording back for the user to watch. Its commands are issued as time reaches them, at the positions that a
-// rebase would choose, and time stops at its end.
+// Plays a recording back for the user to watch. Each command is issued when time reaches it, at the same position as in a
+// full replay, and time stops at the recording's end.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { isBefore } from '../../sim/input-key.ts';
@@ -13,7 +13,7 @@ import {
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Called at the end of the recording, with how well it replayed. */
+/** Called at the end of the recording, with the data needed to check that the replay matched. */
 type OnEnd = (result: RebaseCheck) => Promise<void>;
 
 type Played = Pick<Recording, 'commands' | 'end'>;
@@ -32,7 +32,7 @@ export class Playback {
     this.#onEnd = onEnd;
   }
 
-  /** Continues with another conductor that has reached the same moment. */
+  /** Continues the playback on another copy of the simulation that has reached the same point. */
   attach(conductor: Conductor): void {
     this.#conductor = conductor;
   }

@@ -29,15 +29,15 @@ export type FeedSocket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
 export interface FollowerOptions {
   readonly cluster: RunningCluster;
   readonly connect: () => FeedSocket;
-  /** Replaces the open cluster with this recording at its first instant. */
+  /** Replaces the open cluster with one at the start of this recording. */
   readonly open: (recording: Recording) => Promise<Done>;
-  /** Runs work between the page's calls that open and close clusters. `join` is already called that way. */
+  /** Queues work with the page's calls that open and close clusters. `join` already runs in that queue. */
   readonly inTurn: (work: () => Promise<void>) => Promise<void>;
 }
 
-/** While the user views the past, the copy advances at most this many records, so that the page keeps the ones being viewed. */
+/** While the user views the past, the local copy advances by at most this many records, so that those on screen are kept. */
 const HELD_RECORDS = 20_000;
-/** How long one frame may replay, in milliseconds. */
+/** The replay time budget per frame. */
 const BUDGET_MS = 200;
 
 const INITIAL_STATE: PlaygroundConnection = {
@@ -72,7 +72,7 @@ export class PlaygroundFollower implements Upstream {
     this.#options = options;
   }
 
-  /** Connects, and opens the playground's segment. False if there is no playground. */
+  /** Connects and opens the playground's current history. Returns false if there is no playground. */
   async join(): Promise<boolean> {
     const wasFollowing = this.#state !== INITIAL_STATE;
     this.leave('connecting');
@@ -83,7 +83,7 @@ export class PlaygroundFollower implements Upstream {
     socket.addEventListener('message', ({ data }: MessageEvent<string>) => {
       if (this.#socket === socket) this.#hear(JSON.parse(data) as FromPlayground);
     });
-    // `close` follows every error.
+    // Ignore `error` events, because a `close` event always follows.
     socket.addEventListener('error', () => undefined);
     socket.addEventListener('close', () => this.#socket === socket && this.#disconnect());
     while (this.#socket === socket && this.#queue.length === 0) await this.#news();
@@ -107,7 +107,7 @@ export class PlaygroundFollower implements Upstream {
     this.#heldAt = on ? (this.#copy?.lab.conductor.records ?? 0) : null;
   }
 
-  /** Replays what has arrived, for about a frame. True if following has just ended. */
+  /** Replays received commands for up to one frame. Returns true if the connection has ended or the local copy has diverged. */
   async frame(): Promise<boolean> {
     await this.#alone(() => this.#replay(this.#heldAt));
     return this.#state.link === 'ended' || this.#state.link === 'differs';
@@ -126,7 +126,7 @@ export class PlaygroundFollower implements Upstream {
     return (await this.order({ type: 'step' })).ok;
   }
 
-  /** Resolves once the copy shows what the playground did. */
+  /** Sends a request to the playground, and resolves once the local copy has caught up with its effect. */
   async order(order: FeedOrder): Promise<RunAnswer> {
     const copy = this.#copy;
     const at = copy?.lab.now() ?? 0;
@@ -153,7 +153,7 @@ export class PlaygroundFollower implements Upstream {
     return answered.answer;
   }
 
-  /** Frames and waiting commands both replay, but never at the same time. */
+  /** Serializes replay work, which both animation frames and pending commands can trigger. */
   #alone(work: () => Promise<void>): Promise<void> {
     const turn = this.#turn.then(work);
     this.#turn = turn.catch(() => undefined);
@@ -257,7 +257,7 @@ export class PlaygroundFollower implements Upstream {
     this.wake();
   }
 
-  /** Turns the copy into an ordinary cluster. */
+  /** Detaches the local copy from the playground, making it an ordinary cluster. */
   #release(): void {
     if (this.#copy !== null) this.#copy.lab.upstream = null;
     this.#copy = null;
@@ -265,7 +265,7 @@ export class PlaygroundFollower implements Upstream {
     this.#heldAt = null;
   }
 
-  /** Closes the connection. */
+  /** Stops following the playground, and records the reason in `link`. */
   leave(link: PlaygroundConnection['link']): void {
     this.#disconnect();
     this.#release();

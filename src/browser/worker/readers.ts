@@ -1,5 +1,5 @@
-// Bundles everything that reads the journal in the conductor's thread: the lab, the activity tracker and the judges. Each
-// running history has its own set.
+// Bundles the consumers of the event journal in the simulation thread: the lab (which tracks cluster state), the activity
+// tracker and the invariant checkers. Each running history has its own set.
 
 import type { LabCore } from '../../lab/core/lab-core.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
@@ -29,7 +29,7 @@ export class Readers implements JournalReaders<ReadersState> {
     this.judging = judging;
   }
 
-  /** True if these records violate an invariant. */
+  /** Passes records to every reader. Returns true if they violate an invariant. */
   take(records: readonly JournalRecord[]): boolean {
     const { lab, underWay, judging } = this;
     lab.take(records);
@@ -37,7 +37,7 @@ export class Readers implements JournalReaders<ReadersState> {
     return judging.take(records, () => lab.journal.since(0));
   }
 
-  /** The world is most of the state, and shares its unchanged parts with other savepoints. */
+  /** Saves the readers' state. The cluster state, which is the bulk of it, shares unchanged parts with other savepoints. */
   save(): ReadersState {
     return {
       lab: { ...this.lab.save(), world: keepWorld(this.lab.world) },
@@ -48,7 +48,7 @@ export class Readers implements JournalReaders<ReadersState> {
 
   load(state: ReadersState): void {
     this.lab.load(state.lab);
-    // From here on, the lab copies each part before it changes it.
+    // Make the loaded state copy-on-write, so that later changes do not modify the savepoint.
     keepWorld(this.lab.world);
     this.underWay.load(state.underWay);
     this.judging.load(structuredClone(state.judging));

@@ -36,7 +36,7 @@ beforeEach(() => {
   vi.stubGlobal('navigator', {});
 });
 
-/** Puts the stored cluster into the browser: a killed store, a cut link and a broken rule. Returns its session's name. */
+/** Restores the sample cluster, which has a killed store, a cut link and a disabled rule. Returns its session database's name. */
 async function restore(): Promise<string> {
   const names = await restoreDatabases(file('cluster.json'));
   return must(names.find((name) => name.endsWith('/session')));
@@ -132,7 +132,7 @@ test('whoever skips the replay keeps the faults, and can replay the history late
   const tab = await openTab(replaySkippingCluster());
   expect(tab.room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
   await expectAsItWas(tab);
-  // Starting over, however often, deletes no history that has anything in it.
+  // Starting over repeatedly never deletes a history that contains commands.
   for (let i = 0; i < 3; i++) await tab.desk.startOver();
   const { id, histories } = await tab.row();
   expect(histories).toMatchObject([{ kind: 'earlier', commands: 4 }, { kind: 'earlier' }]);

@@ -1,7 +1,6 @@
-// Starts a stored cluster from its databases after a reload, or after a switch to or from Traffic. (determinism.md#reloads)
-//
-// A switch closes the cluster too, but the page remembers its commands, clock and hash. If the databases still agree
-// with them when it is opened again, the cluster is replayed without a power cut.
+// Starts a stored cluster from its databases, after a reload or a switch to or from the Traffic view.
+// (determinism.md#reloads) A reload counts as a power cut. After a switch, the page remembers the cluster's commands,
+// clock and hash, and if the databases still match them, the cluster resumes without a power cut.
 
 import { assert } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -53,7 +52,10 @@ export interface ParkedPosition {
   readonly hash: string;
 }
 
-/** False if a disk is lost or another tab has run the cluster. The stored clock may lag, because its writes are not awaited. */
+/**
+ * Checks that no disk was lost and no other tab ran the cluster since this page left it. The stored clock may lag,
+ * because its writes are not awaited.
+ */
 export function isUnchangedSinceParked(
   { stored, disks }: Omit<ReloadState, 'checkpoint'>,
   left: ParkedPosition,
@@ -75,8 +77,8 @@ export interface ReloadState {
 }
 
 /**
- * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
- * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
+ * Replays the recording in memory up to where the reload interrupted it, records a power cut there, and starts the nodes
+ * from their databases. Throws DisksDiffer or a replay error if the databases and the history disagree.
  */
 export async function restartCluster(
   home: StoredCluster,

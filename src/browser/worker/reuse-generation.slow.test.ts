@@ -15,7 +15,7 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Three stores with more than a thousand rows. Near its end, a fourth joins and one is destroyed. */
+/** A dump of three stores with more than a thousand rows. Near the end of its history, a fourth joins and one is destroyed. */
 let dump = '';
 let id = '';
 
@@ -50,7 +50,7 @@ async function switchTo(tab: Tab, number: number): Promise<void> {
   await historiesOf(tab).settled();
 }
 
-/** A reload compares the disks with a replay, and shows a notice if they differ. */
+/** Reloads the tab and expects no notices. A reload shows one if the disks differ from a replay. */
 async function reload(tab: Tab): Promise<Tab> {
   await tab.room.end();
   const next = await openTab();
@@ -104,7 +104,7 @@ function endAfter(writes: number): void {
   vi.spyOn(indexedDB, 'deleteDatabase').mockImplementation((name) => (count(), remove(name)));
 }
 
-/** The disks that a user who skips the replay would continue from. */
+/** Returns a digest of the stored disks, which a user who skips the replay would continue from. */
 async function storedDisks(): Promise<string> {
   await redoLog({ id, generation: 1 }, { at: 0, after: null });
   const disks = ['s1', 's2', 'pd1'].map((node) => readDisk(diskName(id, 1, node)));

@@ -1,7 +1,7 @@
-// Moves a new history into the generation of the one that it replaces, so that only the rows that differ are written.
-// (architecture.md#changing-history) Until the last step, the saved histories mark the new one as the next generation. If
-// the tab closes before that, the next tab replays that history into new databases (unfinished-move.ts). Every release
-// does so, without needing the half-written ones.
+// Switches history in place, by overwriting the current generation (the stored recording and its disks) with only the
+// rows that differ. (architecture.md#changing-history) Until the last step, the new history stays marked as the next
+// generation. If the tab closes before then, the next tab replays it into new databases (unfinished-move.ts). Every
+// release can do that without the half-written databases.
 
 import type { WithStorage } from '../../lab/histories/history-storage.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -19,7 +19,7 @@ import { storeRecording, type ClusterEnv } from './live-cluster.ts';
 const FEW_ROWS = 1000;
 
 interface Reuse {
-  /** The databases that stay. Any other disk is created, and its writes fill it. */
+  /** The names of the databases to reuse. All other disks are created from scratch. */
   readonly kept: readonly string[];
   readonly writes: DiskWrites;
 }
@@ -39,7 +39,7 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
   return writes.flatMap(([, ops]) => ops).length <= rows / 2 ? { kept, writes } : null;
 }
 
-/** Replaces a stopped generation's disks and recording with the conductor's. The caller then removes the mark. */
+/** Overwrites a stopped generation's disks and recording. The caller must then clear the history's next-generation mark. */
 export async function overwriteGeneration(
   home: StoredCluster,
   { kept, writes }: Reuse,
@@ -50,9 +50,9 @@ export async function overwriteGeneration(
   { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
-  // Otherwise the next tab could mistake the new recording for a later part of the old history.
+  // Unlink the old history first, or the next tab could mistake the new recording for its continuation.
   await reassignGeneration(historyStore, entry.generation, null);
-  // Use the log so that all disks change atomically. A user who skips the next tab's replay continues from them.
+  // Write through the log, so that the disks stay consistent for a user who skips the replay after an interruption.
   const log = await replaceLog(entry, conductor.stand, writes);
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);

@@ -39,7 +39,7 @@ test('skipping the history leaves the old generation as it is until the new one 
     prepare: async () => ({ ...home, entry: next }),
     flip: async () => {
       flipped = true;
-      // Everything of the new generation is stored, nothing of the old one is gone, and no time has passed.
+      // At this point, the new generation is fully stored, the old one is still intact, and the cluster has not started.
       expect((await home.session.read(2))?.head.build).toBe('same');
       expect((await home.session.read(1))?.head.build).toBe('yesterday');
       expect(await disksUnder('loom/room/1/')).toHaveLength(5);

@@ -1,5 +1,5 @@
-// Owns the cluster that runs in this thread, and the state that the page shows for it. Each time a cluster is opened it
-// gets a new lab and journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
+// Owns the cluster that runs in this thread, and the state that the page shows for it. Opening a cluster creates a fresh
+// event journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -20,7 +20,7 @@ import {
   type ClusterEnv,
 } from './live-cluster.ts';
 import type { ReloadState, ParkedPosition } from './restart-cluster.ts';
-import type * as soonCode from './deferred-code.ts';
+import type * as deferredCode from './deferred-code.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
 import { RecordOutbox } from './outbox.ts';
@@ -72,15 +72,15 @@ export class RunningCluster {
   spawn: (() => NodeThread) | null = null;
   /** Whether nodes may run together in this thread at high speed. */
   mayGather = true;
-  /** New clusters begin in this edition, and older ones are upgraded to it. */
+  /** The engine version that new clusters use and that older ones are upgraded to. */
   edition = NEWEST_EDITION;
   running: ActiveCluster | null = null;
-  /** Executes console lines about histories, for every lab in this thread. */
+  /** Runs the console commands that manage histories. It is shared by every cluster in this thread. */
   historyLines: LabCore['histories'] = null;
   onInterrupted: ClusterEnv['onInterrupted'] = () => undefined;
-  /** The deferred code, or null until it has loaded. */
-  deferred: typeof soonCode | null = null;
-  /** The position at which each parked cluster was left, by id. The rest of its state is in its databases. */
+  /** The exports of deferred-code.ts, or null until it has loaded. */
+  deferred: typeof deferredCode | null = null;
+  /** Where each temporarily closed cluster left off, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
   #notices = 0;
@@ -120,14 +120,14 @@ export class RunningCluster {
     this.set({ notices: [...this.#state.notices, notice] });
   }
 
-  /** Resolves once the page has everything up to now, or is null if it already has. Rejects if that cannot be stored. */
+  /** Resolves once all records so far are stored and sent to the page, or returns null if they are. Rejects if storing fails. */
   sent(): Promise<unknown> | null {
     const settled = this.running?.live.settle() ?? null;
     const { sent } = this.outbox;
     return settled === null && sent === null ? null : Promise.all([settled, sent]);
   }
 
-  /** Takes a checkpoint after a long call has postponed them, so that the next reload stays fast. */
+  /** Takes any checkpoint that was postponed during a long call, so that the next reload stays fast. */
   async afterCall(): Promise<void> {
     const { running } = this;
     if (running === null || !this.outbox.rushes) return;
@@ -142,14 +142,11 @@ export class RunningCluster {
     for (const { id, kind } of this.#state.notices) if (kinds.includes(kind)) this.dismiss(id);
   }
 
-  async loadDeferred(): Promise<typeof soonCode> {
+  async loadDeferred(): Promise<typeof deferredCode> {
     return (this.deferred ??= await import('./deferred-code.ts'));
   }
 
-  /**
-   * Starts a cluster by calling `start`, with a new lab and journal, and leaves it open at the instant that it reached.
-   * Throws what `start` throws.
-   */
+  /** Starts a cluster with a fresh journal by calling `start`, and makes it the open one. Errors from `start` propagate. */
   async run(
     start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
@@ -158,7 +155,7 @@ export class RunningCluster {
     return this.runAtOnce(start, follow);
   }
 
-  /** Like `run`, for the first screen's cluster, which does not wait for the judges' code. */
+  /** Like `run`, but does not wait for the invariant checkers to load. Used for the first screen's cluster. */
   async runAtOnce(
     start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
@@ -215,7 +212,7 @@ export class RunningCluster {
     return running;
   }
 
-  /** Creates a fresh lab and judges. */
+  /** Creates a fresh set of journal readers, including the invariant checkers. */
   newReaders(savepoints: Savepoints): Readers {
     const { loom, build } = this.#options;
     const reportThrottled = this.#seldom();
@@ -268,7 +265,7 @@ export class RunningCluster {
       },
       followers: {
         save: () => readers.save(),
-        // The page gets its initial world from the lab.
+        // Restores the readers, and sends the page the restored cluster state as its starting point.
         load: (known: ReadersState) => {
           readers.load(known);
           this.outbox.reset(lab.world);
@@ -305,7 +302,7 @@ export class RunningCluster {
     };
   }
 
-  /** An invariant is violated, so every wait ends. The page gets the violation after the records that prove it. */
+  /** Handles an invariant violation: cancels all waits, and reports it to the page after the records that prove it. */
   #judged({ lab, judging }: Pick<ActiveCluster, 'lab' | 'judging'>): void {
     lab.cancel();
     this.outbox.flush(lab.world.at);
@@ -364,7 +361,7 @@ export class RunningCluster {
       try {
         await running.live.stop();
       } catch (error) {
-        // Whatever could not be stored was never shown, so it is safe to lose.
+        // Ignore rejected writes. The page never showed that data, so it is safe to lose.
         if (!(error instanceof LogRefused)) throw error;
       }
     });
@@ -392,7 +389,7 @@ export class RunningCluster {
       ? read.stored
       : await withoutRecording(home, freshPlan(entry, this.edition));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
-    // This thread decodes the checkpoint while the browser reads the disks.
+    // Load both in parallel, so that this thread decodes the checkpoint while the browser reads the disks.
     const [checkpoint, onDisks] = await Promise.all([
       read.ok ? checkpointBefore(home.entry, stored.clock.at, this.#options.engine) : null,
       disksOf(home, stored, this.#options.locks),
@@ -402,7 +399,7 @@ export class RunningCluster {
       ? await this.#again(home, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (ended === null) return;
-    // The old history is saved, so extend its clock to the end of its log.
+    // Update the old history's clock to the end of its log, because that history is about to be archived.
     if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
     const disks = withRecoveredPd(found.disks);
     const lost = lostDisksOf(disks);

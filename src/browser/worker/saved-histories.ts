@@ -1,5 +1,6 @@
-// Stores a cluster's saved histories in IndexedDB. Each stays until the user deletes it or the cluster. Its text is a
-// recording, the commands that it adds to another history, or a dump of its databases if they cannot be read.
+// Stores a cluster's saved histories (alternative timelines) in IndexedDB, until the user deletes them or the cluster.
+// Each is stored as a full recording, as the commands that it adds to another history, or as a dump if its databases were
+// unreadable.
 
 import {
   memoryStorage,
@@ -17,7 +18,7 @@ import { t } from '../../language/translate.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import { openWithFormat } from '../protocol/open-database.ts';
 
-/** Texts have a store of their own, so that listing does not read them. */
+/** The recordings' text is in a separate object store, so that listing the histories does not load it. */
 const STORES = ['histories', 'texts'] as const;
 
 export const historyDbName = (cluster: string): string => `loom/${cluster}/kept`;
@@ -44,7 +45,7 @@ export const storedHistories =
       },
     };
     const working = work(historyStore).catch((error: unknown) => {
-      // Half of a change must not be committed. A transaction that failed by itself has already ended.
+      // Abort, so that a partial change is not committed. A transaction that has its own error is already aborted.
       if (change.error === null) change.abort();
       throw error;
     });
@@ -52,7 +53,7 @@ export const storedHistories =
     return result;
   };
 
-/** For a page that stores nothing. Such a page has one cluster at a time. */
+/** Keeps histories in memory, for a page without storage. Such a page has only one cluster at a time. */
 export function memoryHistoryStores(): (cluster: string) => WithStorage {
   const stores = new Map<string, WithStorage>();
   return (cluster) => {
@@ -79,7 +80,7 @@ export const reassignGeneration = (
       if (generation === from) await open.put(to === null ? row : { ...row, generation: to });
   });
 
-/** A history as the text of a file: its whole recording, or a dump if it is unreadable. */
+/** Returns a history as file contents: its whole recording, or a database dump if it is unreadable. */
 export const historyText = (
   historyStore: WithStorage,
   key: string,
@@ -93,7 +94,7 @@ export const historyText = (
     return { ok: true, text: read?.ok === true ? writeRecording(read.recording, row.hash) : text };
   });
 
-/** Deletes a history, unless the cluster runs it or is about to. */
+/** Deletes a saved history, unless it is running or about to run. */
 export const removeSavedHistory = (
   historyStore: WithStorage,
   key: string,

@@ -1,5 +1,5 @@
-// Savepoints are checkpoints of the live history that stay in memory, so that going back replays only a short interval.
-// Other histories have none, and cost no more memory than their commands.
+// Savepoints are in-memory checkpoints of the running history, so that going back in time needs only a short replay.
+// Inactive histories have none, and take only as much memory as their commands.
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -18,7 +18,7 @@ const ROWS_MAX = 1_000_000;
 const NEAR = 4;
 
 export class Savepoints {
-  /** Oldest first. Nothing in them is ever changed, so histories can share them. */
+  /** The savepoints, oldest first. They are immutable, so histories can share them. */
   readonly #points: Savepoint[];
 
   /** A few extra savepoints just before the moment that the user is viewing. They are not thinned out. */
@@ -43,7 +43,7 @@ export class Savepoints {
     this.#near = replayed.#points.slice(-NEAR);
   }
 
-  /** Keeps a checkpoint. Its conductor may still belong to the running cluster. */
+  /** Adds a checkpoint. Its conductor state is cloned, because the running cluster may still be using it. */
   add(at: Micros, { records, commands, disks, conductor, followers }: Omit<Savepoint, 'at'>): void {
     const points = this.#points;
     if (records <= (this.newest?.records ?? -1)) return;
@@ -54,8 +54,8 @@ export class Savepoints {
   }
 
   /**
-   * Finds the savepoint whose neighbors are closest relative to its age, since users mostly go back a short way. The
-   * first and last are kept.
+   * Picks the savepoint to evict: the one that leaves the smallest gap relative to its age, since users mostly go back
+   * only a short way. The first and last are never picked.
    */
   #leastNeeded(): number {
     const records = this.#points.map((point) => point.records);
@@ -66,7 +66,7 @@ export class Savepoints {
     return gaps.indexOf(Math.min(...gaps)) + 1;
   }
 
-  /** Takes a savepoint of a conductor whose disks are in memory. Call it between two windows. */
+  /** Takes a savepoint of a cluster whose disks are in memory. Call this only between simulation steps. */
   async take(conductor: Conductor, hosts: MemoryHosts, followers: JournalReaders): Promise<void> {
     this.add(conductor.now, {
       records: conductor.records,

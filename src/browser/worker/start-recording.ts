@@ -1,5 +1,5 @@
-// Starts a cluster from a file or a link. If the recording replays to a different history than its author's, it still
-// opens: a notice says so, and the cluster keeps the original.
+// Starts a cluster from a recording in a file or link. If the replay differs from the author's run, the cluster still
+// opens, but shows a notice and keeps the original recording.
 
 import { must } from '../../base/assert.ts';
 import type { LabCore } from '../../lab/core/lab-core.ts';
@@ -19,7 +19,7 @@ import {
 import { Playback } from './playback.ts';
 import { ORIGINAL, type Notice } from '../protocol/session-types.ts';
 
-/** A recording from a file or a link. Only a link says which `build` made it. */
+/** A recording from a file or a link. `build`, the Loom build that made it, is known only for links. */
 export type ImportedRecording = RecordingFile & { readonly build?: string };
 
 interface ImportTarget {
@@ -33,13 +33,13 @@ interface ImportTarget {
   };
   readonly historyStore: WithStorage;
   readonly id: string;
-  /** Null if nothing is stored. */
+  /** Where the cluster is stored, or null if it exists only in memory. */
   readonly home: StoredCluster | null;
 }
 
 /**
- * Runs the recording to its end, or starts it from the beginning for playback. Returns how its history differs. For a
- * playback, that is known only at the end, when a notice reports it.
+ * Replays the recording to its end and returns any divergence from the original, or starts playing it from the beginning.
+ * In that case, a divergence is reported by a notice when playback ends.
  */
 export async function startRecording(
   opened: ImportedRecording,

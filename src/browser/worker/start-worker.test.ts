@@ -7,7 +7,7 @@ setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;
 
 async function survivors(workers: WeakRef<Worker>[]) {
-  // A weak reference keeps its target until the current task ends.
+  // Wait for the next task, because a `WeakRef` keeps its target alive until the current one ends.
   await new Promise(setImmediate);
   gc();
   return workers.filter((worker) => worker.deref() !== undefined).length;

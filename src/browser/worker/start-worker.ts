@@ -1,12 +1,9 @@
-// The only code that starts a worker. The build gives each entry a small file that imports the same chunks as the page
-// does (scripts/page-parts.mjs), so the engine is downloaded once.
+// Starts all of Loom's web workers. The build gives each worker a small entry file that imports the same chunks as the
+// page (scripts/page-parts.mjs), so the engine is downloaded only once.
 
 import { singleFile } from '../protocol/single-file.ts';
 
-/**
- * Every worker that has not been terminated. Firefox garbage collects a starting worker if only its own listeners refer
- * to it, and no event reports that.
- */
+/** Keeps a reference to every live worker. Otherwise Firefox may silently garbage-collect one that is still starting. */
 const liveWorkers = new Set<Worker>();
 
 function keepAlive(worker: Worker): Worker {

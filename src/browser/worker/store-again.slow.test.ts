@@ -1,4 +1,4 @@
-// The browser closes, deletes or upgrades databases under an open tab.
+// Tests what happens when the browser closes, deletes or upgrades databases while a tab is open.
 
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { deleteDB, openDB } from 'idb';
@@ -127,7 +127,7 @@ test('a clearing may leave a transaction without an answer', async () => {
     if (!this.db.name.endsWith('/log')) return;
     committing.mockRestore();
     const dispatch = this.dispatchEvent.bind(this);
-    // The fake takes only events of its own shape.
+    // fake-indexeddb accepts only events of its own shape.
     this.dispatchEvent = ({ type }) =>
       type === 'complete' ||
       dispatch({ type, initialized: true, eventPath: [], AT_TARGET: 2 } as never);
@@ -246,7 +246,7 @@ test.each(['clusters', 'session', 'kept', 'log', 's1', 's2'])(
     await put(page, 'a');
     const waiting = page.call.run('wait 600m');
     const where = (await databasesUnder('loom/')).find((name) => name.endsWith(end)) ?? '';
-    // The upgrade is undone, so that this version can read what the newer one would find.
+    // Abort the upgrade, so that the test can still read the data that a newer version would find.
     await openDB(where, 2, {
       upgrade(_database, _from, _to, change) {
         change.done.catch(() => undefined);

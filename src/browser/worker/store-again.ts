@@ -1,14 +1,9 @@
 // Stores a running cluster again after the browser has closed or deleted its databases. A replay in memory rebuilds the
-// disks, which are stored as a new generation. The same lab object stays in use, so pending calls continue and the
-// journal is unaffected. (architecture.md#losing-the-databases)
-//
-// After a loss, nodes drop the writes that fail, and no call is answered until the cluster is stored again. If the loss
-// interrupts a switch to another cluster, a file or a start over, the earlier cluster is replayed and stored in this
-// way.
-//
-// Clearing all of a site's data also starts a new set of Web Locks, which running threads do not see. The tab therefore
-// holds its cluster's lock in a new worker. Until a reload, it may not notice a node's worker that ends without an
-// error.
+// disks, which are saved as a new generation (a fresh set of databases). Pending calls and the journal are unaffected.
+// (architecture.md#losing-the-databases) Until then, nodes drop failed writes and no call gets a response. If the loss
+// interrupts opening another cluster or a file, or starting over, the previous cluster is restored in the same way.
+// Clearing a site's data also starts a new set of Web Locks that running threads cannot see, so the tab holds its
+// cluster's lock in a new worker. Until a reload, it may miss a node's worker that dies without an error.
 
 import { assert } from '../../base/assert.ts';
 import { nextGeneration, type ClusterEntry } from '../storage/cluster-list.ts';
@@ -93,9 +88,8 @@ async function replay(cluster: Cluster, running: ActiveCluster): Promise<Backgro
 }
 
 /**
- * Deletes the cluster's previous stored copy (its old generation). First, the live history's row is updated to point to
- * the new generation, so that the history keeps its name and number. That update is skipped if another history's row
- * already points there.
+ * Deletes the cluster's previous stored copy (its old generation). The running history is first pointed at the new
+ * generation, so that it keeps its name and number, unless another history already points there.
  */
 async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
   const historyStore = storedHistories(entry.id);

@@ -13,7 +13,7 @@ import type { EngineState } from '../protocol/protocol.ts';
 /** Thrown when the user cancels a replay. */
 export class RerunEnded extends Error {
   override readonly name = 'RerunEnded';
-  /** The user's choice instead: the cluster without its history, or another cluster. */
+  /** What the user chose instead: to continue from the disks without the history, or to open another cluster. */
   readonly instead: 'disks' | 'other';
 
   constructor(instead: 'disks' | 'other') {
@@ -49,13 +49,13 @@ export const bugRefusal = (error: unknown): Refused =>
 export const storageFullRefusal = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), freeSpaceAdvice(state)]), 'storage-full');
 
-/** Returns null unless the replay failed because the recording did not match or the user canceled it. */
+/** Converts a mismatched or canceled replay to an error result. Returns null for any other error. */
 export function replayRefusal(error: unknown): Refused | null {
   if (error instanceof ReplayRefused) return refuse(mismatchWords(error.misfit), 'replay-differs');
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
-/** Converts an error to a refusal that the user can act on. Returns null if the error is a bug in Loom. */
+/** Converts an error to a message that the user can act on. Returns null if the error is a bug in Loom. */
 export function switchRefusalOf(error: unknown, state: EngineState): Refused | null {
   return isQuotaExceeded(error) ? storageFullRefusal(state) : replayRefusal(error);
 }

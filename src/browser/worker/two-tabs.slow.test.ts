@@ -1,4 +1,4 @@
-// Two tabs work on the clusters of one browser at the same time. LOOM_INTERLEAVINGS=200 runs many more seeds.
+// Tests two tabs that use the same browser's clusters concurrently. LOOM_INTERLEAVINGS=200 runs many more seeds.
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -19,7 +19,10 @@ afterEach(() => {
 
 const realTimeout = setTimeout;
 
-/** Makes a claim's timeouts a hundred times shorter, so that many answers come too late. Longer timers are unchanged. */
+/**
+ * Makes the timeouts for claiming a cluster 100 times shorter, so that many responses arrive too late. Other timers are
+ * unchanged.
+ */
 function speedUpClaims(): void {
   vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
     realTimeout(work, ms === ANSWER_MS || ms === CLAIM_TIMEOUT_MS ? ms / 100 : ms),
@@ -44,7 +47,7 @@ class Browser {
     speedUpClaims();
   }
 
-  /** Called whenever the state of a page changes. */
+  /** Checks that no cluster has two owners and no tab shows a notice. Called whenever a page's state changes. */
   look(): void {
     const owned = [...this.pages].flatMap((page) => page.owned ?? []);
     if (new Set(owned).size < owned.length) this.problems.push('Two tabs own one cluster.');
@@ -72,7 +75,7 @@ class Page {
     return this.room.running === null ? null : (this.room.state.cluster?.id ?? null);
   }
 
-  /** Runs one action in this tab. A cluster that is running afterward must never be lost. */
+  /** Runs one action in this tab, and records the cluster that it then owns, which must never be lost. */
   async does(action: () => Promise<unknown>): Promise<void> {
     await this.tab.run(action);
     const { confirmed } = this.#browser;
@@ -122,7 +125,7 @@ async function visit(browser: Browser, rng: Rng): Promise<void> {
     takeOverFromBusy: async () => {
       const busy = other();
       busy?.tab.stall();
-      // A busy tab can delay the other one, so it must not wait for it in turn.
+      // Wake the busy tab on a timer, because this tab may be waiting for it and the two would otherwise deadlock.
       const timer = realTimeout(() => busy?.tab.wake(), 80);
       await open(busy?.owned);
       clearTimeout(timer);
@@ -146,7 +149,7 @@ async function visit(browser: Browser, rng: Rng): Promise<void> {
   page.close();
 }
 
-/** A last tab finds every cluster, with its history and every confirmed write. */
+/** Opens a final tab, and expects it to find every cluster with its history and all acknowledged writes. */
 async function expectNothingLost(browser: Browser): Promise<void> {
   vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
     realTimeout(work, ms === ANSWER_MS ? 0 : ms),

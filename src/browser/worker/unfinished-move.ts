@@ -1,6 +1,6 @@
-// Finishes an interrupted change of history. If a tab closes after storing the change but before writing the new disks,
-// the saved histories name a generation that the cluster has not reached. The next tab completes the move from the stored
-// commands.
+// Finishes an interrupted switch to another history. If a tab closes after storing the new history but before writing its
+// disks, the history points to a generation (set of databases) that the cluster has not reached. The next tab completes
+// the switch by replaying the stored commands.
 
 import { recordingOn, type WithStorage } from '../../lab/histories/history-storage.ts';
 import type { StoredCluster } from '../storage/cluster-list.ts';
@@ -16,7 +16,7 @@ interface Move {
   readonly generation: number;
 }
 
-/** True if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one is kept. */
+/** Returns true if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one stays saved. */
 export async function finishMove(
   cluster: RunningCluster,
   { historyStore, from, generation }: Move,
@@ -26,7 +26,7 @@ export async function finishMove(
   const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
   const complete = async (): Promise<void> => {
-    // A generation that no history claims was being overwritten (reuse-generation.ts), so it has nothing to keep.
+    // Delete the old generation if no history points to it, since it was being overwritten (reuse-generation.ts).
     if (rows.every((each) => each.generation !== from.entry.generation)) await dropGeneration(from);
     await flip();
   };
@@ -46,7 +46,7 @@ export async function finishMove(
   return false;
 }
 
-/** Frees the generation's number for another use. */
+/** Unlinks any history from this generation, so that its number can be reused. */
 export async function cancelMove(historyStore: WithStorage, generation: number): Promise<void> {
   const isMarked = (await savedHistoryRows(historyStore)).some(
     (row) => row.generation === generation,

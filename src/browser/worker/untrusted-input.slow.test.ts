@@ -1,6 +1,6 @@
-// Tests damaged, untrusted input: recordings with and without disks, links and scenes. When opened as the page opens
-// them, each must run or be refused with an explanation, and the previous cluster must survive. `LOOM_STRANGERS=1500`
-// tries many, and `LOOM_SEED` is the first seed.
+// Tests corrupted, untrusted input: recordings with and without disks, links and scenes. Each must either run or be
+// rejected with an explanation, and the user's existing cluster must survive. `LOOM_STRANGERS=1500` tries more inputs,
+// and `LOOM_SEED` sets the first seed.
 
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -70,7 +70,7 @@ async function expectHome(about: string): Promise<void> {
   expect((await page.call.list()).clusters.map(({ name }) => name)).toEqual(['Cluster 1']);
 }
 
-/** Matches a sentence, which may end in a position or in something to type. */
+/** Matches a readable error message, which may end with a position or a command instead of a period. */
 const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
 
 /** Opens many inputs. Each one that runs is used briefly, closed and reopened. */
@@ -169,7 +169,7 @@ test('links', async () => {
   });
 }, 7_200_000);
 
-/** Returns the outcome as a sentence. */
+/** Parses and plays a scene, and returns a sentence that describes the outcome. */
 async function outcomeOf(on: SceneSession, text: string): Promise<string> {
   const read = readSceneText(text);
   if (!read.ok) return read.reason;

@@ -21,7 +21,7 @@ async function open(...[request, tab]: Parameters<typeof fakePage>) {
   return page;
 }
 
-/** Claims time out at once while `work` runs. */
+/** Runs `work` with the timeout for claiming a cluster's lock set to zero. */
 async function impatiently<T>(work: () => Promise<T>) {
   vi.stubGlobal('setTimeout', (run: () => void, ms = 0) =>
     realTimeout(run, ms === CLAIM_TIMEOUT_MS ? 0 : ms),

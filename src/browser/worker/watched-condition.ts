@@ -1,5 +1,5 @@
-// A condition that the page waits for while it draws. Frames move time at the chosen speed, and stop directly after the
-// input that meets the condition. (determinism.md#single-steps)
+// Waits for a condition while the user watches. Animation frames advance time at the chosen speed, and stop right after
+// the simulation input that satisfies the condition. (determinism.md#single-steps)
 
 import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';
@@ -22,7 +22,7 @@ export class WatchedCondition {
     });
   }
 
-  /** Call this whenever time may have advanced. Returns true once the goal is decided. */
+  /** Resolves the wait and returns true if the condition is met or the wait is over. Call this whenever time advances. */
   settle(): boolean {
     const at = this.#lab.now();
     if (!this.goal.isOverAt(this.#lab.conductor.now)) return false;
@@ -36,7 +36,7 @@ export class WatchedCondition {
     this.settle();
   }
 
-  /** Runs the rest of the way as fast as possible. */
+  /** Fast-forwards until the wait ends. */
   async hurry(): Promise<void> {
     const { conductor } = this.#lab;
     await this.#lab.serve(async () => {

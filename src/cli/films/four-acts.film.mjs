@@ -1,4 +1,5 @@
-// The README's animation: a user follows the first screen's button through an election, a write, a split and a transfer.
+// The README's animation. It clicks the first screen's main button four times, to show an election, a write, a split and
+// a transfer.
 
 import { film as killTheLeader } from './kill-the-leader.film.mjs';
 
@@ -18,7 +19,7 @@ export async function film(demo) {
   for (const outcome of OUTCOMES) {
     await demo.click(button);
     await demo.see(outcome);
-    // The next step is offered once the followers have caught up.
+    // The button stays disabled until the followers have caught up.
     while (await button.isDisabled()) await demo.wait('20ms');
     await demo.rest(2);
   }

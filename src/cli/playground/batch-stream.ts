@@ -20,7 +20,7 @@ import {
 export type GrpcStream = ServerDuplexStream<Buffer, Buffer>;
 
 interface Host {
-  /** Rejects, after reporting the error, if the response has no field for it. */
+  /** Handles one command. If the response has no field for an error, reports that error and rejects. */
   readonly answer: (called: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
 }
@@ -34,10 +34,10 @@ const BY_FIELD = new Map(
 
 /** TiKV's response to an unknown command. client-go treats it as a failed call, and retries only that call. */
 const NO_COMMAND = new Uint8Array();
-/** (TiKV: server.health-feedback-interval) */
+/** The minimum time between health feedback messages. (TiKV: server.health-feedback-interval) */
 const FEEDBACK_INTERVAL: Micros = 1_000_000;
 
-/** Ends a stream with an error. The client opens another. */
+/** Ends a stream with an error, after which the client opens a new one. */
 export function fail(stream: GrpcStream, error: unknown): void {
   if (!stream.writableEnded) stream.emit('error', grpcStatusOf(error));
 }
@@ -51,7 +51,7 @@ export class BatchStream {
   /** The number of commands whose responses have not been written yet. */
   #open = 0;
   #feedbackDue: Micros = 0;
-  /** The error from an unreadable batch. It can be sent only by ending the stream, which waits for the open commands. */
+  /** The error from a malformed batch. Sending it ends the stream, so it is held until all pending commands are answered. */
   #unreadable: unknown = null;
 
   constructor(stream: GrpcStream, call: ServerCall, host: Host) {

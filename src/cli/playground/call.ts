@@ -34,7 +34,7 @@ export interface PlaygroundServices {
   readonly notices: Notices;
   readonly lockTags: LockTags;
   readonly codec: Codec;
-  /** Unix time in milliseconds at virtual time 0. It differs between playgrounds, so it is the cluster's id too. */
+  /** The Unix time in milliseconds at virtual time 0. It is unique to each playground, so it doubles as the cluster id. */
   readonly origin: number;
   /** The port that a node has, or had when it last ran. */
   readonly portOf: (node: NodeId, kind: PortKind) => number | undefined;
@@ -64,7 +64,7 @@ export interface RpcMethod {
   readonly isStream?: true;
 }
 
-/** What the names of a request and its response share: `Get` stands for GetRequest and GetResponse. */
+/** The common prefix of a request and response type, such as `Get` for GetRequest and GetResponse. */
 type MessageStem = {
   [Name in MessageName]: Name extends `${infer Stem}Request`
     ? `${Stem}Response` extends MessageName
@@ -84,14 +84,14 @@ export const method = <Stem extends MessageStem>(stem: Stem, handle: Handler<Ste
   handle,
 });
 
-/** A method that a client can also send in the field `batch` of BatchCommands. */
+/** Declares a method that can also be sent through BatchCommands, under the field number `batch`. */
 export const batchable = <Stem extends MessageStem>(
   stem: Stem,
   batch: number,
   handle: Handler<Stem>,
 ): RpcMethod => ({ ...method(stem, handle), batch });
 
-/** Sends a message to the called node as a command, unless a recording could not hold it. */
+/** Sends a message to the called node as a simulation command. Rejects messages that a recording could not store. */
 export async function send(call: ServerCall, message: OutsideMessage): Promise<OutsideAnswer> {
   const request = { to: call.node, rpc: call.rpc, message };
   const checked = readShape(COMMANDS.schema, outsideCommand(request));
@@ -100,7 +100,7 @@ export async function send(call: ServerCall, message: OutsideMessage): Promise<O
   throw new RequestRefusal(`In ${call.rpc}, ${field} ${checked.problem.message}`);
 }
 
-/** 0 means that the client names no cluster. */
+/** Rejects a request meant for another cluster. An id of 0 means that the client did not specify one. */
 export function checkClusterId({ origin }: ServerCall, clusterId: number): void {
   if (clusterId !== 0 && clusterId !== origin)
     throw new RequestRefusal(
@@ -117,7 +117,7 @@ export function checkKeyspace(named: { keyspaceId: number; keyspaceName?: string
     throw unsupported('keyspaces. Use API V1 without one');
 }
 
-/** Accepts only a timestamp that PD has issued or soon could. One far ahead would delay every later commit on its store. */
+/** Rejects a timestamp far ahead of PD's clock, because it would delay every later commit on its store. */
 export function checkedTs({ live }: ServerCall, ts: number): number {
   if (ts <= composeTs(live.now / 1000 + DRIFT_MS_MAX, 0)) return ts;
   throw new RequestRefusal(

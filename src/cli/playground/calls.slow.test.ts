@@ -1,4 +1,4 @@
-// The details of single calls that TiKV's clients rely on.
+// Tests the details of individual gRPC calls that TiKV's clients rely on.
 
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { crc64 } from '../../base/crc64.ts';
@@ -142,7 +142,7 @@ async function staleRoute(key: string): Promise<StoreRoute> {
   };
 }
 
-/** Returns a timestamp from after the prewrite. */
+/** Prewrites a key, and returns a timestamp from after the prewrite. */
 async function prewriteKey(key: string, { tryOnePc }: { tryOnePc: boolean }): Promise<number> {
   const { client } = running;
   const startVersion = await client.timestamp();
@@ -167,7 +167,7 @@ test('a follower that is cut off serves stale reads up to its safe-ts, and names
   expect(await client.store(route, 'Scan', { limit: 9, version })).toMatchObject(found);
 
   const { safeTs } = await client.store(route, 'StoreSafeTS', {}, 'GetStoreSafeTS');
-  // Older clients set both flags.
+  // Older clients set `replicaRead` as well as `staleRead`.
   const get = { key: 'k', context: { ...route.context, replicaRead: true } };
   expect((await client.store(route, 'Get', { ...get, version: safeTs })).value).toBe('v');
   const { regionError } = await client.store(route, 'Get', { ...get, version: safeTs + 1 });

@@ -1,9 +1,9 @@
-// Measures the size of a program's request once it has become a command.
+// Measures a client request in the form in which the playground records it, so that size limits can be enforced.
 
 export interface CommandSize {
-  /** Its approximate size in memory, which is also a measure of the work that it causes. */
+  /** The approximate size in memory, which also indicates how much work the command causes. */
   readonly bytes: number;
-  /** Its length in a recording, which writes a control byte as six characters. */
+  /** The length in a recording, where each control byte takes six characters. */
   readonly characters: number;
 }
 

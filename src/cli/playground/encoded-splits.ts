@@ -1,6 +1,5 @@
-// Handles SplitRegions, which does not say whether its keys are raw or transactional; raw keys may look encoded. PD
-// splits the likely key space at once, and defers the same splits in the other until a request shows that it has such
-// keys too.
+// Handles SplitRegions, which does not say whether its keys are raw or transactional (raw keys may look encoded too). The
+// more likely key space is split right away. The other is split only once a request shows that it also has encoded keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
@@ -10,7 +9,7 @@ import { isUnencoded, type RoutedRequest } from './space-guesses.ts';
 type Split = (keys: readonly Bytes[]) => Promise<void>;
 
 interface DeferredSplit {
-  /** Each key is a Region boundary in the other space, so the Region limit also limits this set. */
+  /** The split keys. Each is already a Region boundary in the other key space, so the Region limit bounds this set. */
   readonly keys: ReadonlySet<Bytes>;
   readonly split: Split;
 }
@@ -30,7 +29,7 @@ export class EncodedSplits {
     this.#debts.set(space, { keys: new Set([...earlier, ...keys]), split });
   }
 
-  /** Called for each request to a store. */
+  /** Checks each store request for encoded keys, and runs the deferred splits of its key space when the first one appears. */
   check({ space, keys }: RoutedRequest): void {
     if (this.#hasEncodedKeys[space]) return;
     if (space === 'raw' && keys().every((key) => key === '' || isUnencoded(key))) return;

@@ -1,4 +1,4 @@
-// `LOOM_FUZZ=20` runs 20 seeds, and makes each run longer.
+// Runs the playground fuzzer. `LOOM_FUZZ=20` runs 20 seeds, and makes each run longer.
 
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

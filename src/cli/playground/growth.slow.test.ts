@@ -1,4 +1,5 @@
-// Tests that four times as many keys cost about four times the work in the engine, the projections and the judges.
+// Tests that work grows linearly: four times as many keys must cost about four times as much in the engine, the
+// projections and the invariant checkers.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -105,7 +106,7 @@ const lock = (keys: string[]): Request => ({
   waitTimeoutMs: null,
 });
 
-/** No safe-ts gets this far before the commit. */
+/** A commit timestamp far enough ahead that no safe-ts reaches it before the commit. */
 const COMMIT_TS = composeTs(60_000, 0);
 
 const commit = (keys: string[]): Request => ({
@@ -168,8 +169,8 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
 };
 
 /**
- * A range delete checks each key that the raw-response judge remembers. That set is bounded, but its limit is above these
- * sizes.
+ * Functions that may look quadratic here. A range delete checks each key that an invariant checker remembers, and the cap
+ * on those keys is above these sizes.
  */
 const BOUNDED = /^base\/bytes.ts (?:isInRange|get)?@/;
 
@@ -178,7 +179,8 @@ test.each(everyNth(3, Object.entries(WORKLOADS)))(
   async (_, workload) => {
     const few = await countCalls(() => run(workload(keysOf(1200))));
     const many = await countCalls(() => run(workload(keysOf(4800))));
-    // Quadratic work grows sixteenfold. A few calls for each key are too cheap to matter.
+    // Find functions whose calls grew more than eightfold (quadratic would be 16), ignoring those called only a few times
+    // per key.
     const faster = [...many].filter(
       ([name, calls]) =>
         calls > 10 * 4800 && calls > 8 * (few.get(name) ?? 0) && !BOUNDED.test(name),

@@ -41,7 +41,7 @@ const BUSY = `The playground takes at most ${IN_FLIGHT_MAX} requests, or ${IN_FL
 
 const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).slice(0, PATH_SHOWN);
 
-/** A larger request is decoded and checked in its own event loop turn, because a batch may contain hundreds. */
+/** The largest request that is decoded right away. Larger ones each get an event loop turn, since a batch may hold hundreds. */
 const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
@@ -60,7 +60,7 @@ export class GrpcServer {
       onUnreadable: (path, reason) => this.#report(rpcIn(path), new RequestRefusal(reason)),
     },
   );
-  /** Accepts the sockets. gRPC does not own the port, so that it can close and reopen with its node. */
+  /** Hands sockets to gRPC. The port is managed separately, so that it can close and reopen along with its node. */
   readonly injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
 
   constructor(options: ServerOptions) {
@@ -84,7 +84,8 @@ export class GrpcServer {
               ),
           );
       }
-    // Every Go program opens a stream to PD's resource manager that it never uses, so a refusal waits for a request.
+    // Reject an unknown stream only on its first request, because every Go client opens an unused one to PD's resource
+    // manager.
     this.#register(UNLISTED, 'bidi', (stream: GrpcStream) =>
       stream.once('data', () => this.#refuseUnlisted(stream)).on('end', () => stream.end()),
     );
@@ -94,7 +95,7 @@ export class GrpcServer {
       );
   }
 
-  /** Messages pass as bytes, because gRPC would hide why one could not be read. */
+  /** Registers a handler on raw bytes, because gRPC's own decoding would hide why a message is malformed. */
   #register(path: string, type: 'unary' | 'bidi', handler: (...args: never[]) => unknown): void {
     const same = (bytes: Buffer): Buffer => bytes;
     this.#server.register(path, handler as never, same, same, type);
@@ -104,11 +105,12 @@ export class GrpcServer {
     const { services, node, connectionOf } = this.#options;
     const connection = connectionOf(surface.getPeer());
     const host = (): string => surface.getHost().replace(/:\d+$/, '');
-    // In Node 20, an object that begins with a spread gets a shape of its own, which slows down all code that reads it.
+    // Keep the spread last. In Node 20, a literal that starts with one gets its own hidden class, which slows its
+    // readers.
     return { rpc, node, caller: surface, connection, host, ...services };
   }
 
-  /** Rejects if the call has to fail as a whole. */
+  /** Handles one request and encodes its response. Rejects if an error cannot be expressed in the response. */
   async #answer(
     called: RpcMethod,
     bytes: Uint8Array,
@@ -136,7 +138,7 @@ export class GrpcServer {
     }
   }
 
-  /** Clients match the answers of PD's streams to their requests by order. */
+  /** Serves a PD stream one request at a time, because clients match responses to requests by order. */
   #serveInOrder(stream: GrpcStream, rpc: string, called: RpcMethod): void {
     const call = this.#callOf(stream, rpc);
     let last = Promise.resolve();
@@ -157,7 +159,7 @@ export class GrpcServer {
     }).serve();
   }
 
-  /** Clients recognize this status, and fall back on an older call if there is one. */
+  /** Rejects an unknown method with UNIMPLEMENTED, which makes clients fall back to an older call if there is one. */
   #refuseUnlisted(stream: GrpcStream): void {
     const path = stream.getPath();
     const remedy = path.startsWith('/keyspacepb.') ? ', because it has no API V2. Use API V1' : '';

@@ -10,7 +10,7 @@ export const FOREIGN_NAME =
 export const isLoopback = (host: string): boolean =>
   /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host);
 
-/** The request's URL, or null under a foreign host name. `host` is the address that the server listens on. */
+/** Returns the request's URL, or null if its Host header is not trusted. `host` is the address that the server listens on. */
 export function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
   const whole = `http://${headers.host ?? ''}${url}`;
   if (headers.host === undefined || !URL.canParse(whole)) return null;

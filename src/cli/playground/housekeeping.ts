@@ -8,15 +8,15 @@ import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import { STORED_BYTES_MAX } from './limits.ts';
 import { ServiceSafePoints } from './service-safe-points.ts';
 
-/** Stores report their size each second, so a write is measured after this many periods. */
+/** Stores report their size every second, so a write shows up in the measurements within `PERIODS_UNMEASURED` periods. */
 const PERIOD: Micros = 250_000;
 const PERIODS_UNMEASURED = 6;
 
 export class Housekeeping {
-  /** PD's safe points, which outlast a segment. */
+  /** PD's safe points, kept here so that they survive the start of a new recording segment. */
   txnSafePoint = 0;
   gcSafePoint = 0;
-  /** The cluster's resolved timestamp, and each store's last one. PD forgets them when it restarts, as in a rollover. */
+  /** The resolved timestamps of the cluster and of each store. PD forgets them on restart, which every new segment causes. */
   minResolvedTs = 0;
   readonly resolvedTsByStore = new Map<StoreId, number>();
   readonly services = new ServiceSafePoints();
@@ -35,8 +35,8 @@ export class Housekeeping {
   }
 
   /**
-   * Counts a write toward the limit on stored data. False if it does not fit. Recent writes may be measured already, or may
-   * have replaced others, so near the limit it waits for the stores' reports.
+   * Reserves space for a write, or returns false if the storage limit is reached. The estimate may overcount recent
+   * writes, so near the limit this waits for the stores to report their size.
    */
   async takeRoom(bytes: number): Promise<boolean> {
     while (this.#measured + bytes <= STORED_BYTES_MAX) {
@@ -77,7 +77,8 @@ export class Housekeeping {
     );
     if (sizes.length > 0) this.#measured = Math.max(...sizes);
 
-    // An idle cluster has no new garbage, so its recording does not grow.
+    // Skip garbage collection if nothing was written since the last round, so that an idle cluster's recording does not
+    // grow.
     if (now < this.#nextRound || now <= this.#lifeTime || this.#writtenAt <= this.#collectedTo)
       return;
     const client = [...nodes].find(([id, status]) => id.startsWith('c') && status === 'up')?.[0];
@@ -87,7 +88,7 @@ export class Housekeeping {
     const safePoint = this.services.allow(oldEnough, now);
     if (safePoint < oldEnough && safePoint <= this.gcSafePoint) return;
     const request = { type: 'gc', safePoint } as const;
-    // Without the mark, the narrator would say that the user requested this round.
+    // Mark the command as setup, or the page's narration would say that the user requested this GC round.
     const mark = { role: 'setup' } as const;
     await lab.serve(() => lab.conductor.give({ type: 'request', client, request }, { mark }));
   }

@@ -61,7 +61,7 @@ export const PD_API: HttpApi = {
   help: () => `Path not found. Under ${PREFIX}, Loom has ${Object.keys(ANSWERS).join(', ')}.`,
 };
 
-/** Unlike a gRPC call, an HTTP request to a follower is forwarded to the leader. */
+/** Wraps a route so that PD's leader answers it. Unlike gRPC calls, HTTP requests to a follower are forwarded. */
 function atLeader(answer: Answer): HttpRoute {
   return (call) => {
     const { world } = call.live.lab;
@@ -74,7 +74,7 @@ function atLeader(answer: Answer): HttpRoute {
   };
 }
 
-/** If no key space is given, each bound is written in the form that its own space's clients use. */
+/** Defines how responses write addresses, keys and sizes. Without `space`, each bound uses its own key space's format. */
 function notationOf(call: HttpCall, space: KeySpace | null = null): PdNotation {
   const urlOf = (member: NodeId): string => `http://${nodeAddress(call, member)}`;
   return {
@@ -107,7 +107,7 @@ function choices<Word extends string>(
   });
 }
 
-/** The number of a metapb.StoreState. A store that is down still counts as Up there. */
+/** Returns the store's metapb.StoreState number. In that enum, a store that is down still counts as Up. */
 function stateNumber({ state }: StoreInfo): number {
   if (state === 'Tombstone') return 2;
   return state === 'Offline' ? 1 : 0;
@@ -121,7 +121,7 @@ function storeFields(call: HttpCall, store: StoreInfo): object {
     state: state === 0 ? undefined : state,
     version: TIKV_VERSION,
     status_address: nodeAddress(call, storeNode(store.id), 'status'),
-    // A metapb.NodeState has the same order, after Preparing.
+    // metapb.NodeState lists the same states as StoreState, but starts with an extra one, Preparing.
     node_state: state + 1,
   };
 }
@@ -173,7 +173,7 @@ function regionByKey(world: World, call: HttpCall): string {
   return oneRegionJson(world, id, notationOf(call, space));
 }
 
-/** A key is any bytes, whereas `decodeURIComponent` takes only UTF-8. As in PD, `+` is a space. */
+/** Decodes a key by hand, because `decodeURIComponent` accepts only UTF-8. As in PD, `+` means a space. */
 function keyOf({ argument, query }: HttpCall): Bytes {
   if (query.get('format') === 'hex') return fromHex(argument);
   return argument
@@ -199,7 +199,7 @@ function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
   const named = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);
   const ids = named ?? Object.values(pd.stores).map(({ id }) => id);
   const { minResolvedTs: ts, resolvedTsByStore } = call.housekeeping;
-  // As in PD, a store that leads no Region holds nothing back.
+  // As in PD, a store that leads no Region does not limit the minimum resolved timestamp.
   const tsOf = (id: StoreId): number =>
     storeCounts(pd, id).leaders > 0 ? Math.max(ts, resolvedTsByStore.get(id) ?? 0) : Infinity;
   const digits = (each: number): string => `${call.codec.outward(each)}`;
@@ -210,6 +210,6 @@ function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
     stores_min_resolved_ts:
       scope === '' ? null : Object.fromEntries(ids.map((id) => [id, digits(tsOf(id))])),
   });
-  // Timestamps are JSON numbers of 64 bits, which `JSON.stringify` cannot write.
+  // Unquote the timestamps. PD sends them as 64-bit JSON numbers, which `JSON.stringify` cannot produce.
   return json.replace(/: "(\d+)"/g, ': $1');
 }

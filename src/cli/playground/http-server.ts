@@ -12,13 +12,13 @@ export interface HttpCall extends ServerCall {
   readonly query: URLSearchParams;
 }
 
-/** Returns the body of the answer, which is JSON or empty. */
+/** Returns the response body, which is JSON or empty. */
 export type HttpRoute = (call: HttpCall) => string;
 
 export interface HttpApi {
-  /** A path may end in `ID` or `KEY`. */
+  /** The handlers by path. A path may end in the placeholder `ID` or `KEY`. */
   readonly routes: Readonly<Record<string, HttpRoute>>;
-  /** The answer to any other path. */
+  /** Returns the 404 message for an unknown path. */
   readonly help: (call: ServerCall) => string;
 }
 
@@ -48,10 +48,10 @@ interface Reply {
   readonly isJson: boolean;
 }
 
-/** The terminal shows this much of a refused path. */
+/** The maximum length of a rejected path when printed in the terminal. */
 const PATH_SHOWN = 100;
 
-/** Creates a server that does not listen itself. Its port passes it sockets as `connection` events. */
+/** Creates an HTTP server that does not listen on a port. The caller passes it sockets as `connection` events. */
 export function httpServer(api: HttpApi, options: HttpOptions): Server {
   return createServer((request, response) => {
     const caller = { cancelled: false };

@@ -4,7 +4,7 @@ import { MIB } from './limits.ts';
 
 const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** `63.99GiB`: four significant digits. (PD: typeutil.ByteSize) */
+/** Formats a size with four significant digits, such as `63.99GiB`. (PD: typeutil.ByteSize) */
 export function pdSize(bytes: number): string {
   const power = SIZE_UNITS.findLastIndex((_, i) => i === 0 || bytes >= 1024 ** i);
   return `${Number((bytes / 1024 ** power).toPrecision(4))}${SIZE_UNITS[power]}`;
@@ -14,13 +14,13 @@ export function pdSize(bytes: number): string {
 export const pdRegionSize = (bytes: number): number =>
   bytes === 0 ? 0 : Math.max(1, Math.floor(bytes / MIB));
 
-/** `768KiB`: the largest unit that leaves no remainder. (TiKV: ReadableSize) */
+/** Formats a size in the largest unit that divides it evenly, such as `768KiB`. (TiKV: ReadableSize) */
 export function tikvSize(bytes: number): string {
   const power = bytes === 0 ? 1 : SIZE_UNITS.findLastIndex((_, i) => bytes % 1024 ** i === 0);
   return `${bytes / 1024 ** power}${SIZE_UNITS[power]}`;
 }
 
-/** `1m30s`, `1s500ms`. (TiKV: ReadableDuration) */
+/** Formats a duration, such as `1m30s` or `1s500ms`. (TiKV: ReadableDuration) */
 export function tikvDuration(ms: number): string {
   const counts = {
     h: Math.floor(ms / 3_600_000),

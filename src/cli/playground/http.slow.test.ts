@@ -1,4 +1,4 @@
-// The playground as a program sees it over HTTP, compared with what gRPC tells the same program.
+// Tests the playground's HTTP API against what gRPC reports to the same program.
 
 import { once } from 'node:events';
 import { request, type IncomingMessage, type RequestOptions } from 'node:http';
@@ -189,7 +189,7 @@ test('a lock holds back the resolved timestamp only of the stores with its Regio
     settings: { 'replication.max-replicas': 1, 'schedule.region-schedule-limit': 0 },
   });
   for (const line of ['wait 10s', 'split m --txn', 'join s4', 'wait 3s']) await run(line);
-  // This tells PD that the client is transactional.
+  // Request a timestamp, so that PD treats this client as transactional.
   await client.timestamp();
   const { regionId, peer } = (await client.route('txn', 'z')).context;
   await run(`operator add transfer-peer ${regionId} ${peer!.storeId} 4`);

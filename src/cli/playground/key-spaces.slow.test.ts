@@ -1,4 +1,5 @@
-// PD has to guess which kind of client asks for a Region. A wrong guess must never become a wrong answer.
+// Tests how PD guesses whether a Region lookup comes from a raw or a transactional client. A wrong guess must never
+// produce a wrong result.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { StoreRoute } from '../../testing/playground/grpc-test-client.ts';
@@ -25,7 +26,7 @@ afterEach(async () => {
 
 type Ask = (route: StoreRoute) => Promise<{ readonly regionError: Decoded<'errorpb.Error'> }>;
 
-/** The middle one of three Regions then has the raw keys from m on, and the transactional keys before f. */
+/** Splits both key spaces, so that the middle Region has the raw keys from m on and the transactional keys before f. */
 async function splitBothSpaces(): Promise<void> {
   const { playground } = running;
   for (const [i, line] of ['split m', 'split f --txn'].entries()) {
@@ -34,7 +35,7 @@ async function splitBothSpaces(): Promise<void> {
   }
 }
 
-/** The Region errors of two attempts, each after a lookup. */
+/** Looks up a Region and sends the request, twice, and returns both Region errors. */
 async function twoAttempts(lookedUp: string, ask: Ask): Promise<string[]> {
   const attempt = async (): Promise<string> =>
     (await ask(await running.client.route('raw', lookedUp))).regionError.message;

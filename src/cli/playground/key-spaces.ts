@@ -19,7 +19,7 @@ export interface Connection {
   space: KeySpace | null;
 }
 
-/** No bound is longer than a key, so the rest of a key that is too large does not change its Region. */
+/** Decodes a key and truncates it if it is oversized. No Region bound is that long, so the key stays in the same Region. */
 const userKey = (space: KeySpace, key: Bytes): Bytes =>
   (space === 'raw' ? key : (decodeBytes(key) ?? key)).slice(0, KEY_BYTES_MAX + 1);
 
@@ -37,7 +37,7 @@ const END = { raw: upperBoundOf('raw', ''), txn: upperBoundOf('txn', '') };
 export const reachesInto = (space: KeySpace, { startKey, endKey }: Region): boolean =>
   startKey < END[space] && (endKey === '' || endKey > FIRST[space]);
 
-/** Whether both kinds of client see this Region, and with different bounds. */
+/** Checks whether raw and transactional clients both see this Region, but with different bounds. */
 export const hasTwoViews = (region: Region): boolean =>
   reachesInto('raw', region) &&
   reachesInto('txn', region) &&

@@ -1,17 +1,18 @@
-// Detects whether a large transaction is committing, so that a rollover can wait. The invariant checkers can follow it
-// only within one segment, and a rollover would delay its program.
+// Detects whether a large transaction is committing, so that the playground can postpone starting a new recording
+// segment. The invariant checkers can follow a transaction only within one segment, and the switch would delay the
+// client.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { isLarge, type QueuedRequest } from './request-queue.ts';
 
-/** The requests of one commit follow each other within this time, even if their client backs off. */
+/** The longest gap between the requests of one commit, allowing for client backoff. */
 const GAP: Micros = 3_000_000;
 
 export class LargeCommit {
   #startTs: number | null = null;
   #until: Micros = 0;
 
-  /** After a split, a client divides its large requests among the new Regions, so small ones count too. */
+  /** Extends the commit on each of its requests. Small ones count too, since a Region split makes clients divide large ones. */
   note(queued: QueuedRequest, now: Micros): void {
     const { message } = queued.request;
     if (message.type !== 'txn-request') return;

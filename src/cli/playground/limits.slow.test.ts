@@ -1,4 +1,4 @@
-// The playground's own settings, in virtual time.
+// Tests the playground's default limits, in virtual time.
 
 import { expect, test } from 'vitest';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';

@@ -1,4 +1,4 @@
-// The playground's limits, and the settings in which it differs from a cluster for teaching.
+// The limits of the playground (a cluster that serves real TiKV clients), and its overrides of the default settings.
 
 import type { SettingChanges } from '../../tikv/config.ts';
 
@@ -26,16 +26,16 @@ export const RANGES_MAX = 256;
 export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
-/** A cluster that is this far behind the wall clock says so. Beyond the second limit, it skips ahead in a new segment. */
+/** The lag behind the wall clock at which a warning is printed, and at which the cluster skips ahead in a new segment. */
 export const LAG_MS_REPORTED = 2000;
 export const LAG_MS_MAX = 60_000;
 
-/** A segment ends when its commands have this many bytes, or its journal this many records. */
+/** A recording segment ends when its commands reach this many bytes, or its journal this many records. */
 export const SEGMENT_BYTES_MAX = 8 * MIB;
 export const SEGMENT_RECORDS_MAX = 1_000_000;
 /** While a large transaction commits, a segment may grow to this many times those limits. */
 export const SEGMENT_STRETCH_MAX = 6;
-/** A segment always ends when its commands have this many characters, which leaves room in the recording for console commands. */
+/** The hard limit on a segment's command text, which leaves room in the recording for console commands. */
 export const SEGMENT_CHARACTERS_MAX = 48 * MIB;
 /** The number of earlier segments that stay in memory. */
 export const SEGMENTS_KEPT = 2;
@@ -53,7 +53,7 @@ export const PLAYGROUND_SETTINGS: SettingChanges = {
   'disk.fsync-jitter': 0,
   'client.lease-reads': true,
   'resolved-ts.enable': true,
-  // Garbage collection waits for this cache, and under load a rollover would abandon a longer wait every time.
+  // Keep this short. Garbage collection waits for the cache, and under load each new segment would abort a longer wait.
   'client.gc-state-cache-interval': 1500,
   'replication.max-replicas': 3,
   'schedule.leader-tolerance': 10,

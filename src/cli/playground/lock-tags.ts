@@ -1,5 +1,5 @@
-// Remembers the resource group tags of lock requests in flight. A store only returns a tag, in a deadlock's wait chain,
-// so the tags stay out of the cluster and its recording.
+// Remembers the resource group tags of in-flight lock requests. A store only echoes these tags in a deadlock's wait
+// chain, so they are kept here instead of in the simulated cluster and its recording.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Decoded, Encodable } from './wire/codec.ts';

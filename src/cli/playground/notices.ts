@@ -2,9 +2,9 @@
 
 import { escapeControls } from '../../base/printable.ts';
 
-/** A notice is printed again only if it has not come up for this long. No client waits as long between two attempts. */
+/** A notice is repeated only after this long without an occurrence, which is longer than any client's retry interval. */
 const QUIET_MS = 30_000;
-/** The maximum number of distinct notices in that time, which exceeds the number of TiKV and PD methods. */
+/** The maximum number of distinct recent notices. It is larger than the number of TiKV and PD methods. */
 export const NOTICES_MAX = 500;
 const TOO_MANY = `There are over ${NOTICES_MAX} different refusals, so the playground prints no more for now.`;
 
@@ -21,7 +21,7 @@ export class Notices {
     const timer = this.#recent.get(text);
     if (timer !== undefined) return void timer.refresh();
     this.#recent.set(text, setTimeout(() => this.#recent.delete(text), QUIET_MS).unref());
-    // The text can quote what a program sent, which must not be able to control the terminal.
+    // Escape control characters, because the text may quote untrusted input from a client.
     this.#say(escapeControls(text));
   }
 }

@@ -1,9 +1,9 @@
-// Repeats a store's EpochNotMatch or NotLeader to large requests that would get it too. Each split or new leader during a
-// bulk load outdates most of the requests that wait, and sending them all would fill the recording many times over.
+// Reuses a store's EpochNotMatch or NotLeader error for large requests that would get the same one. During a bulk load,
+// each split or leader change invalidates most queued requests, and sending them all would bloat the recording.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 
-/** Beyond this many routes the cache is cleared, and the stores answer again. */
+/** The cache size limit. When it is reached the cache is cleared, and requests go to the stores again. */
 const ROUTES_MAX = 256;
 
 export const routeOf = ({ to, message }: OutsideRequest): string =>
@@ -13,8 +13,8 @@ export class OutdatedRoutes {
   readonly #answers = new Map<string, OutsideAnswer>();
 
   /**
-   * Returns true if the answer also applies to the requests waiting on the same route. Only a stale epoch is cached for
-   * later requests, because it stays stale. A store may lead again, and may catch up with a newer epoch.
+   * Returns true if this error also applies to queued requests on the same route. Only a stale epoch is cached for future
+   * requests, because it stays stale, whereas a store may regain leadership or catch up with a newer epoch.
    */
   note(request: OutsideRequest, answer: OutsideAnswer): boolean {
     if (answer.type === 'pd-response' || answer.result.ok || !('context' in request.message))

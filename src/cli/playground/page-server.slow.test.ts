@@ -1,4 +1,4 @@
-// The page's server and the tabs that follow it, with real sockets and the page's real session.
+// Tests the playground's web server and the tabs that mirror it, with real sockets and the page's real session.
 
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

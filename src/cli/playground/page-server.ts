@@ -14,30 +14,30 @@ import { TabFeed } from './tab-feed.ts';
 
 export interface PageOptions {
   readonly host: string;
-  /** 0 picks any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly playground: PlaygroundControl;
-  /** The built page, if it is not the package's own. */
+  /** The directory of the built page. Defaults to the one in this package. */
   readonly folder?: string;
-  /** Whether commands require the secret. The default is true unless the host is a loopback address. */
+  /** Whether commands require the secret token from the page's URL. Defaults to true unless the host is a loopback address. */
   readonly needsSecret?: boolean;
 }
 
 export interface PageServer {
-  /** The address to print. It holds the secret, if there is one. */
+  /** The page's URL, including the secret token if there is one. */
   readonly address: string;
-  /** Sends each tab the end of the run, and closes. */
+  /** Sends each tab the rest of the run, then shuts the server down. */
   close(): Promise<void>;
 }
 
 /** The interval between updates to the tabs, in milliseconds. */
 const FEED_EVERY = 50;
-/** How long a tab may take to acknowledge the end. */
+/** How long to wait for a tab to complete the WebSocket closing handshake. */
 const GOODBYE_MS = 300;
 
 const FOREIGN_ORIGIN = 'Only the playground’s own page may open this connection.';
 
-/** Rejects with Node's own error, such as `EADDRINUSE`. */
+/** Starts the server. If it cannot listen, rejects with Node's own error, such as `EADDRINUSE`. */
 export async function servePage(options: PageOptions): Promise<PageServer> {
   const { host, port, playground, folder = builtPage() } = options;
   const { needsSecret = !isLoopback(host) } = options;
@@ -67,7 +67,7 @@ export async function servePage(options: PageOptions): Promise<PageServer> {
   };
 }
 
-/** True if the request is answered, and no file is needed. */
+/** Handles untrusted hosts and the root redirect before any file is served. Returns true if a response was sent. */
 function answerFirst(url: URL | null, response: ServerResponse): boolean {
   // Prevent clickjacking by a website that embeds the page in a frame.
   response.setHeader('Content-Security-Policy', "frame-ancestors 'self'");
@@ -91,7 +91,7 @@ function isSame(given: string, secret: string): boolean {
   return a.length === b.length && timingSafeEqual(a, b);
 }
 
-/** The open tabs. No timer runs while there is none. */
+/** Tracks the connected browser tabs and sends them periodic updates. The timer runs only while a tab is connected. */
 class Tabs {
   readonly #feeds = new Map<WebSocket, TabFeed>();
   #isFeeding = false;
@@ -112,7 +112,7 @@ class Tabs {
   }
 
   async #feedAll(last: boolean): Promise<void> {
-    // A failure ends only that tab's connection.
+    // If an update fails, close only that tab's connection.
     for (const [socket, feed] of this.#feeds) await feed.feed(last).catch(() => socket.close(1011));
   }
 

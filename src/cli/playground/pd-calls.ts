@@ -1,5 +1,5 @@
-// Implements the playground's PD calls, except those for Regions and safe points. Clients repeat most of them in the
-// background, so only those that change something become commands. The rest are answered from PD's known state.
+// Implements the playground's PD calls, except those for Regions and safe points. Clients poll most of them, so only
+// calls that change state are sent into the simulation and recorded. The rest are answered from PD's known state.
 
 import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
@@ -17,7 +17,7 @@ export const TIKV_VERSION = '8.5.0';
 /** Where TiDB keeps the transaction safe point in etcd. */
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
 
-/** Waits until the called node could answer. */
+/** Waits until the called node is reachable, then returns the cluster state. */
 async function awaitReachable(call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   return call.live.lab.world;
@@ -42,7 +42,7 @@ export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
   GetMembers: method('GetMembers', async (_, call) => {
     const world = await awaitReachable(call);
     const leading = pdLeader(world);
-    // Some clients treat a missing leader as a fatal error, but all of them retry this error.
+    // Fail with UNAVAILABLE, which every client retries. Some treat a response without a leader as fatal.
     if (leading === null) throw new Unavailable('PD has no leader.');
     const members = pdMembers(world).map((member) => memberOnWire(call, member));
     const leader = memberOnWire(call, leading);
@@ -94,7 +94,7 @@ const etcdHeader = (call: ServerCall) => ({
   revision: 1,
 });
 
-/** The safe point is the only key that this etcd has. */
+/** Serves an etcd range read. The transaction safe point is the only key that exists. */
 async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, call: ServerCall) {
   await awaitReachable(call);
   const txnSafePoint = safePointOf(call, 'txnSafePoint');
@@ -107,7 +107,7 @@ async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, ca
 
 export const ETCD_RANGE = method('Range', readEtcd);
 
-/** client-go looks for PD's microservices here when it starts, and retries a refusal for five seconds. */
+/** client-go calls this at startup to look for PD's microservices, and would retry an error for five seconds. */
 export const META_STORAGE_GET = method('meta_storagepb.Get', readEtcd);
 
 export const ETCD_MEMBERS = method('MemberList', async (_, call) => {

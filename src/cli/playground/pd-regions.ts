@@ -37,7 +37,7 @@ async function byKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   return onWire(guess, await holderOf(call, startInEngine(guess.space, key)));
 }
 
-/** The Region before the one that holds the key. */
+/** Finds the Region before the one that contains the key. */
 async function beforeKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   const guess = call.spaces.forKey(call.connection, key);
   const { region } = await holderOf(call, startInEngine(guess.space, key));
@@ -51,7 +51,7 @@ async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
-/** A limit below 1 means no limit. `isWhole` is false if PD knows no Region for some part of the scanned range. */
+/** Scans the Regions in a range, without a limit if `limit` is below 1. `isWhole` is false if PD's Regions leave a gap. */
 async function scan(call: ServerCall, range: Decoded<'KeyRange'>, limit: number) {
   const sampleKey = isUnencoded(range.endKey) ? range.endKey : range.startKey;
   const guess = call.spaces.forKey(call.connection, sampleKey);
@@ -92,7 +92,7 @@ async function query(
     for (const each of found) if (each.region) regions.set(each.region.id ?? 0, each);
     return found.map(({ region }) => region?.id ?? 0);
   };
-  // Keys come first, because they can reveal which key space the ids refer to.
+  // Look up the keys first, because they can reveal which key space the client uses for the ids.
   const keyIdMap = await idsOf(keys, byKey);
   const prevKeyIdMap = await idsOf(prevKeys, beforeKey);
   await idsOf(ids, byId);

@@ -13,7 +13,7 @@ type AnswerTo<PdCall extends OutsidePdCall> = Extract<
   { type: PdCall['type'] extends `advance-${string}` ? 'gc-state' : PdCall['type'] }
 >;
 
-/** A refusal that PD reports in the header of its answer. */
+/** An error that PD reports in its response header. */
 export class HeaderRefusal extends RequestRefusal {
   readonly header: Encodable<'pdpb.ResponseHeader'>;
 

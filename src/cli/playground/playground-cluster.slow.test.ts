@@ -1,4 +1,4 @@
-// How a playground shares its one thread, and follows the wall clock. The tests move that clock themselves.
+// Tests how a playground schedules its single thread and keeps pace with the wall clock, which these tests fake.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -145,7 +145,8 @@ test('a suspended cluster says that it is behind, and catches up in short turns'
   expect(Object.keys(live.lab.world.regions)).toHaveLength(41);
   expect(onLag.mock.calls).toEqual([[expect.closeTo(25_000_000, -6)], [null]]);
   const turns = records.slice(1).map((count, i) => count - records[i]!);
-  // A turn ends with a whole window, and those of the split are large.
+  // Allow a few long turns, because a turn always finishes its window of simulated time and the split's windows are
+  // large.
   expect(turns.filter((count) => count > 2000).length).toBeLessThan(5);
 });
 
@@ -180,7 +181,7 @@ test('a rollover gives no timestamp below one that a store has resolved', async 
   const onSegmentEnd = (): void => void (resolved = leaderOf(live.lab.world, 1)!.safeTs);
   await start({ segmentSize: 2000, onSegmentEnd });
   await during(timestamp());
-  // Rounds now pass while the reserved timestamps are on their way.
+  // With these settings, resolved-ts rounds complete while the reserved timestamps are still in flight.
   for (const line of ['config set resolved-ts.advance-ts-interval 100', 'latency c2 pd1 49ms'])
     expect(await live.inTurn((lab) => lab.run(line))).toMatchObject({ ok: true });
   for (let ms = 1000; ms < 1100; ms += 20) {

@@ -1,5 +1,6 @@
-// The playground's cluster. It runs at the speed of the wall clock, turns the programs' requests into commands, and
-// rolls over into a new segment before its recording grows large.
+// Runs the playground's cluster in real time, and turns requests from real TiKV client programs into simulation commands.
+// Before its recording grows too large, it rolls over: it restarts from its disks and begins a new recording, called a
+// segment.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterLab } from '../../lab/lab.ts';
@@ -37,7 +38,7 @@ import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-r
 import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
 import { WallClock } from './wall-clock.ts';
 
-/** The client that represents all programs. `c1` is reserved for Loom's console. */
+/** The simulated client node that stands for all external programs. `c1` is reserved for Loom's console. */
 export const PROGRAM: NodeId = 'c2';
 
 export const outsideCommand = ({ to, rpc, message }: OutsideRequest): Command => ({
@@ -48,7 +49,7 @@ export const outsideCommand = ({ to, rpc, message }: OutsideRequest): Command =>
   message,
 });
 
-/** The connection counts as broken, so the request may or may not have taken effect. */
+/** Thrown to report a broken connection, in which case the request may or may not have taken effect. */
 export class Unavailable extends Error {}
 
 /** Whether the program is still waiting for its response. */
@@ -57,11 +58,11 @@ export interface CallerStatus {
 }
 
 export interface PlaygroundClusterOptions {
-  /** Receives each segment's records, after the lab has processed them. */
+  /** Receives each segment's journal records, after they have been applied to the cluster state. */
   readonly onRecords: OnRecords;
-  /** A segment is complete. The next record is the first of the next one. */
+  /** Called when a recording segment is complete, before the first record of the next one. */
   readonly onSegmentEnd: (lab: ClusterLab) => Promise<void> | void;
-  /** The cluster has fallen this far behind the wall clock. Null means that it has caught up. */
+  /** Called with the lag when the cluster falls behind the wall clock, and with null when it has caught up. */
   readonly onLag?: (lag: Micros | null) => void;
   /** Called after each advance of time, while the cluster is stopped. */
   readonly onTick: () => Promise<void> | void;
@@ -76,15 +77,15 @@ interface PendingRequest extends QueuedRequest {
   readonly end: (outcome: Outcome) => void;
 }
 
-/** How often time moves while no request is under way. */
+/** The tick interval while no request is in flight. */
 const IDLE_TICK_MS = 100;
 /**
- * Each round catches up with the wall clock before the stores get more requests, so overload delays requests rather than
- * time. A cluster that is far behind ends its round after this long.
+ * The most virtual time that one catch-up round may cover. Stores get new requests only between rounds, so overload
+ * delays requests rather than the clock.
  */
 const ROUND_MAX: Micros = 1_000_000;
 const CAUGHT_UP: Micros = 100_000;
-/** Before a rollover, requests in flight get this long to finish. */
+/** How long in-flight requests get to finish before a new recording segment starts. */
 const DRAIN: Micros = 100_000;
 const RETRY_MS = 100;
 
@@ -92,15 +93,15 @@ export class PlaygroundCluster {
   readonly #options: PlaygroundClusterOptions;
   #segment!: PlaygroundSegment;
   #clock!: WallClock;
-  /** Requests that are not commands yet. */
+  /** Requests that are waiting to enter the simulation. */
   readonly #queue = new RequestQueue<PendingRequest>();
   /** The requests in flight, by operation number. */
   readonly #open = new Map<number, PendingRequest>();
-  /** The request whose command is being issued. Its number arrives with the record. */
+  /** The request that is being issued. Its operation number is not known until its journal record arrives. */
   #giving: PendingRequest | null = null;
   /** The total size of this segment's requests. */
   #size = NO_SIZE;
-  /** Null between two rounds. */
+  /** The virtual time at which the current catch-up round ends, or null between rounds. */
   #roundEnd: Micros | null = null;
   #isLagging = false;
   readonly #outdated = new OutdatedRoutes();
@@ -116,7 +117,7 @@ export class PlaygroundCluster {
     this.#options = options;
   }
 
-  /** Time is stopped until the first `wake`, and then catches up with the wall clock. */
+  /** Creates the cluster. Its time stays paused until the first `wake`, and then catches up with the wall clock. */
   static async start(
     plan: ClusterStart,
     options: PlaygroundClusterOptions,
@@ -146,14 +147,14 @@ export class PlaygroundCluster {
     this.wake();
   }
 
-  /** Does work with the current lab, never with one whose segment has ended. */
+  /** Queues `work` between ticks, so that it never runs on a recording segment that has already ended. */
   async inTurn<T>(work: (lab: ClusterLab) => Promise<T>): Promise<T> {
     const turn = this.#turn.then(() => work(this.lab));
     this.#turn = turn.catch(() => undefined);
     return turn;
   }
 
-  /** Stops time for good. */
+  /** Stops the cluster permanently. */
   async close(): Promise<void> {
     this.#state = 'closed';
     clearTimeout(this.#timer);
@@ -183,9 +184,8 @@ export class PlaygroundCluster {
   }
 
   /**
-   * Waits until a call could get to the node and back. Background calls use this in place of a command, so that they do
-   * not fill the recording.
-   * @throws Unavailable if that takes too long.
+   * Waits until the node is reachable. Polling calls use this instead of a simulation command, so that they do not fill
+   * the recording. @throws Unavailable on timeout.
    */
   async reach(node: NodeId, caller: CallerStatus, since = this.now): Promise<void> {
     while (!this.isReachable(node)) {
@@ -194,7 +194,7 @@ export class PlaygroundCluster {
     }
   }
 
-  /** Whether a call could get to the node and back now. */
+  /** Checks whether the node is up and connected to the client in both directions. */
   isReachable(node: NodeId): boolean {
     const { nodes, links } = this.lab.world;
     const isOpen = (from: NodeId, to: NodeId): boolean =>
@@ -284,7 +284,7 @@ export class PlaygroundCluster {
       : Math.min(IDLE_TICK_MS, Math.ceil((next - this.now) / 1000));
   }
 
-  /** Returns whether the cluster is still behind the wall clock. */
+  /** Runs one slice of the simulation. Returns true if the cluster is still behind the wall clock. */
   async #takeTurn(): Promise<boolean> {
     const due = this.#clock.due(this.now);
     this.#reportLag(due - this.now);
@@ -312,7 +312,7 @@ export class PlaygroundCluster {
 
   // ---- rollovers -------------------------------------------------------------------------------------------
 
-  /** A rollover copies the disks, so a cluster with much data gets longer segments. */
+  /** Checks whether to start a new segment. That copies the disks, so a cluster with more data gets longer segments. */
   #isFull(): boolean {
     if (this.#size.characters >= SEGMENT_CHARACTERS_MAX) return true;
     const { conductor, world } = this.lab;
@@ -325,7 +325,7 @@ export class PlaygroundCluster {
   async #rollOver(notBefore: Micros): Promise<void> {
     await this.#drain();
     this.#reserve = await this.#reserveTimestamps();
-    // A round of resolved-ts may have taken a later timestamp just then.
+    // Retry once, because a resolved-ts round may have taken a later timestamp and invalidated the reservation.
     this.#reserve ??= await this.#reserveTimestamps();
     for (const pending of this.#queue.takeForPd()) this.#enqueue(pending);
     const left = [...this.#open.values()];
@@ -353,7 +353,10 @@ export class PlaygroundCluster {
     }
   }
 
-  /** Null if no program needs any, or if PD did not issue them as its last ones. */
+  /**
+   * Reserves timestamps to serve while the cluster restarts. Returns null if no client uses timestamps, or if PD did not
+   * grant them or has since issued a later one.
+   */
   async #reserveTimestamps(): Promise<TimestampReserve | null> {
     const { conductor, world } = this.lab;
     const pd = pdLeader(world);

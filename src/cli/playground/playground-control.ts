@@ -6,14 +6,14 @@ import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Command } from '../../sim/command.ts';
 
 export interface PlaygroundStatus extends TabStatus {
-  /** The offset of a program's timestamps from Loom's, as a decimal string. */
+  /** The offset between the timestamps that clients see and the simulation's own, as a decimal string. */
   readonly tsShift: string;
 }
 
 export interface PlaygroundControl {
   /**
-   * The lab of the current segment. After a rollover it is another object, whose recording begins with the disks. Read its
-   * conductor inside `serve`.
+   * The simulation of the current recording segment, which is replaced when a new segment starts. Read its conductor only
+   * inside `serve`.
    */
   readonly lab: ClusterLab;
   give(command: Command): Promise<RunAnswer>;

@@ -1,4 +1,4 @@
-// The playground as a client sees it over gRPC. The official clients are in `.ci/run`.
+// Tests the playground as a client sees it over gRPC. The official clients are tested by `.ci/run`.
 
 // @ci
 import { once } from 'node:events';

@@ -22,16 +22,16 @@ import { Codec } from './wire/codec.ts';
 export interface PlaygroundOptions extends Omit<PlaygroundClusterOptions, 'onTick'> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** The default is the newest. */
+  /** The engine version. Defaults to the newest. */
   readonly edition?: number;
   readonly host: string;
   readonly port: number;
   readonly gcLifeTime: Micros;
-  /** Prints a line for the person at the terminal. */
+  /** Prints a line in the terminal. */
   readonly say: (text: string) => void;
 }
 
-/** A disconnected program's requests have finished after this long. */
+/** How long to wait for a disconnected program's requests to finish. */
 const SETTLE_MS = 500;
 
 export class Playground implements PlaygroundControl {
@@ -72,14 +72,13 @@ export class Playground implements PlaygroundControl {
   }
 
   /**
-   * Null if the cluster never gets a leader.
-   * @throws the socket's error if PD's port cannot be opened.
+   * Starts a playground, or returns null if its cluster never elects a leader. @throws the socket's error if PD's port
+   * cannot be opened.
    */
   static async start(options: PlaygroundOptions): Promise<Playground | null> {
     const { edition = NEWEST_EDITION, seed, cluster } = options;
     const plan = { edition, seed, cluster };
-    // The first election runs faster than the wall clock. A dry run measures by how much, so that PD's clock ends up
-    // right.
+    // The first election is fast-forwarded, so measure it in a dry run and set PD's clock back by that much.
     const dryRun = await startSegment(plan, () => undefined);
     if (!(await getReady(dryRun))) return null;
     const origin = Date.now() - Math.ceil(dryRun.lab.now());
@@ -116,7 +115,7 @@ export class Playground implements PlaygroundControl {
     return this.#act((lab) => lab.run(line));
   }
 
-  /** Updates the ports before replying, so that a killed node's port is already closed. */
+  /** Runs a command, and updates the ports before replying, so that a killed node's port is already closed. */
   #act(work: (lab: ClusterLab) => Promise<RunAnswer>): Promise<RunAnswer> {
     return this.live.inTurn(async (lab) => {
       const answer = await work(lab);
@@ -148,7 +147,7 @@ export class Playground implements PlaygroundControl {
     clearTimeout(this.#settling);
   }
 
-  /** Locks cannot be traced to a connection, so this reports those that remain after a program has disconnected. */
+  /** Warns about locks that remain after a program disconnects. It cannot tell which connection created them. */
   #afterHangUp(): void {
     const before = this.#locks();
     clearTimeout(this.#settling);

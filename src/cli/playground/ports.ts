@@ -16,7 +16,7 @@ import { CONNECTIONS_MAX } from './limits.ts';
 export const PD_PORT = 2379;
 /** The first store's ports in `tiup playground`. */
 const STORE_PORTS = { main: 20_160, status: 20_180 };
-/** Every HTTP/2 connection begins with this, and no method of HTTP/1 does. */
+/** The first bytes of every HTTP/2 connection. No HTTP/1 method starts with them. */
 const HTTP2_START = 'PRI';
 
 export interface PortsOptions {
@@ -25,7 +25,7 @@ export interface PortsOptions {
   readonly port: number;
   readonly say: (text: string) => void;
   readonly onRefusal: (text: string) => void;
-  /** A program has closed the connection on which it took timestamps. Clients close others while they run, as after a probe. */
+  /** Called when a program closes the connection on which it got timestamps. Closing any other does not mean that it has quit. */
   readonly onHangUp: () => void;
 }
 
@@ -33,12 +33,12 @@ interface Port {
   readonly node: NodeId;
   readonly kind: PortKind;
   number: number;
-  /** Null for a status port. */
+  /** The gRPC server, or null for a status port. */
   readonly grpc: GrpcServer | null;
   readonly http: Server;
   listener: Server | null;
   readonly sockets: Set<Socket>;
-  /** The gRPC connections, by `address:port`, as gRPC names a peer. */
+  /** The gRPC connections, keyed by gRPC's peer name (`address:port`). */
   readonly connections: Map<string, Connection>;
 }
 
@@ -131,7 +131,7 @@ export class Ports {
     return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
-  /** If PD uses its default port, the other nodes try theirs too. Clients learn all of them from PD anyway. */
+  /** Picks a node's preferred port: its usual default if PD uses its default, or else any. Clients learn the ports from PD. */
   #wanted(node: NodeId, kind: PortKind): number {
     const { port } = this.#options;
     if (node === PD_NODE) return port;
@@ -176,7 +176,7 @@ export class Ports {
   #accept(port: Port, socket: Socket): void {
     port.sockets.add(socket);
     socket.on('close', () => port.sockets.delete(socket));
-    // A program may reset its connection before a server has taken it.
+    // Ignore errors, because a client may reset the connection before the gRPC or HTTP server takes it over.
     socket.on('error', () => undefined);
     peek(socket, HTTP2_START.length, (start) => {
       if (start === HTTP2_START && port.grpc !== null) this.#serveGrpc(port, port.grpc, socket);

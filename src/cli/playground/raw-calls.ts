@@ -53,7 +53,7 @@ async function ask<Request extends RawRequest>(
   const { result } = answer;
   if (result.ok) return result.response as Extract<RawResponse, { type: Request['type'] }>;
   let { error } = result;
-  // A write is refused as it is applied, by which time its keys are encoded.
+  // Decode the key in the error. A write fails when it is applied, by which time its keys are encoded.
   if (error.type === 'KeyNotInRegion' && isBlindWrite(request))
     error = { ...error, key: keyOfBound(error.key)?.key ?? error.key };
   throw regionRefusal(error, space, wire);
@@ -74,7 +74,7 @@ async function scan(
     ...(asked.reverse && { reverse: true }),
     ...(asked.keyOnly && { keyOnly: true }),
   });
-  // A client treats a short response as the end of the Region, and would skip the rest.
+  // Reject a truncated scan, because the client would take the short response for the end of the Region and skip keys.
   if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
     throw new RequestRefusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
   return pairsOnWire(pairs);

@@ -30,7 +30,7 @@ const NOTHING = Buffer.alloc(0);
 const putOf = ({ context }: StoreRoute, value: string): Uint8Array =>
   asOnlyField(15, running.client.codec.encode('RawPutRequest', { context, key: 'k', value }));
 
-/** The error of each command, or null if its answer names no command. */
+/** Sends a batch, and returns each command's error, or null where the response is empty. */
 async function errorsOf(
   { address }: StoreRoute,
   commands: Uint8Array[],

@@ -1,5 +1,5 @@
-// Converts the playground's refusals to gRPC responses. Clients retry a call that fails as a whole, and nearly every
-// Region error, so a refusal goes into the response field that makes them stop and report it.
+// Converts the playground's errors to gRPC responses. Clients retry on a gRPC failure and on nearly every Region error,
+// so a permanent error goes into the response field that makes them stop and report it.
 
 import { status } from '@grpc/grpc-js';
 import { errorText } from '../../base/assert.ts';
@@ -15,7 +15,7 @@ interface RefusedCall {
   readonly isBatched: boolean;
 }
 
-/** client-go reads only the Region error of these responses, and would treat any other refusal as a success. */
+/** Responses in which client-go checks only the Region error, and would mistake any other error for success. */
 const ERROR_UNREAD: ReadonlySet<MessageName> = new Set([
   'CheckSecondaryLocksResponse',
   'PessimisticRollbackResponse',
@@ -28,7 +28,7 @@ const kindOf = (response: MessageName, name: string): string | undefined =>
 export const hasRegionError = (response: MessageName): boolean =>
   kindOf(response, 'regionError') !== undefined;
 
-/** The answer that reports an error. Null if the call has to fail as a whole. */
+/** Builds a response that carries the error, or returns null if the call must fail with a gRPC status instead. */
 export function answerFor(error: unknown, refused: RefusedCall): object | null {
   if (error instanceof RegionRefusal) return hasRegionError(refused.response) ? error : null;
   if (error instanceof HeaderRefusal) return { header: error.header };
@@ -47,9 +47,10 @@ function inWords(
   message: string,
   { response, requestBytes, isBatched }: RefusedCall,
 ): object | null {
-  // Python treats any response to a raw scan as a success. Like Rust, it sends no batches and does not retry this call.
+  // Fail an unbatched raw scan with a gRPC status, because the Python client treats any response as success. Like the
+  // Rust client, it sends no batches and does not retry this call.
   if (response === 'RawScanResponse' && !isBatched) return null;
-  // This is the only Region error at which Go, Rust and Python all stop, and each of them reports its message.
+  // Use RaftEntryTooLarge, the only Region error that the Go, Rust and Python clients all report instead of retrying.
   const final = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
   const own = inOwnField(message, response);
   if (own === null) return hasRegionError(response) ? final : null;
@@ -63,7 +64,7 @@ function inOwnField(message: string, response: MessageName): object | null {
   return kind === 'string' ? { error: message } : inKeyErrors([{ abort: message }]);
 }
 
-/** As in TiKV, a scan or a batch get repeats the error in a pair. Rust and Python would otherwise read no keys. */
+/** As in TiKV, also put the error in `pairs`, or the Rust and Python clients would see an empty scan or batch get. */
 const inKeyErrors = (errors: readonly object[]): object => ({
   errors,
   error: errors[0],
@@ -79,7 +80,7 @@ export function grpcStatusOf(error: unknown): { code: status; details: string } 
   return { code: status.INTERNAL, details: `This is a bug in Loom: ${details}` };
 }
 
-/** The terminal message for an error. Null for errors that any cluster produces, such as a conflict or a new leader. */
+/** Returns the terminal message for an error, or null for routine errors such as a conflict or a leader change. */
 export function noticeOf(error: unknown): string | null {
   if (error instanceof RegionRefusal) return error.notice;
   if (error instanceof KeyRefusal || error instanceof Unavailable) return null;

@@ -12,19 +12,19 @@ export interface QueuedRequest {
   readonly size: CommandSize;
 }
 
-/** Work is counted in written keys. This many bytes, or keys of a scan, cost about as much as one. */
+/** Work is measured in written keys. These are the bytes, and the scanned keys, that cost about as much as one written key. */
 const BYTES_PER_KEY = 400;
 const SCANNED_PER_KEY = 16;
 const SMALL_WORK_MAX = 32;
 const WORK_PER_ROUND = 256;
-/** A write is applied about this long after it enters. Until then its cost does not show as lag. */
+/** The approximate time until a write is applied. Its cost does not show up as lag before then. */
 const WRITE_TIME: Micros = 5000;
-/** Time for the calls that piled up behind a full share, so that they do not wait for the next one too. */
+/** A pause after a full batch, so that the calls that piled up behind it need not wait for the next batch too. */
 const REST: Micros = 6000;
 
 function workOf({ request: { message }, size }: QueuedRequest): number {
   const scanned = 'request' in message && 'limit' in message.request ? message.request.limit : 0;
-  // A scan often finds far fewer keys than its limit, so one alone does not fill a round.
+  // Cap a scan's cost at half a round, because scans often find far fewer keys than their limit.
   const scanning = Math.min(scanned / SCANNED_PER_KEY, WORK_PER_ROUND / 2);
   return requestKeys(message).length + size.bytes / BYTES_PER_KEY + scanning;
 }
@@ -36,7 +36,7 @@ class Lane<Item> {
   #opensAt: Micros = 0;
   #needsRest = false;
 
-  /** Takes the oldest requests. After a full share, the lane stays closed until that work is done, plus a short pause. */
+  /** Takes a batch of the oldest requests. After a full batch, nothing is taken until it is done and a short pause has passed. */
   takeShare(now: Micros, due: Micros): Item[] {
     if (now < this.#opensAt) return [];
     if (this.#needsRest) {
@@ -82,7 +82,7 @@ export class RequestQueue<Item extends QueuedRequest> {
     return this.#toPd.splice(0);
   }
 
-  /** One round's share. `due` is where the next round will end. */
+  /** Takes the store requests for one simulation round. `due` is the time at which the next round will end. */
   takeForStores(now: Micros, due: Micros): Item[] {
     return [...this.#small.takeShare(now, due), ...this.#large.takeShare(now, due)];
   }

@@ -16,7 +16,7 @@ const current = ({ housekeeping }: ServerCall, which: SafePointKind): RelativeSa
     ? BigInt(housekeeping[which])
     : housekeeping.services.reached[which];
 
-/** One of PD's safe points, as programs see it. */
+/** Returns one of PD's safe points, converted to the clients' timestamps. */
 export const safePointOf = (call: ServerCall, which: SafePointKind): bigint =>
   onWire(call, current(call, which));
 
@@ -30,7 +30,7 @@ async function advanceTxnSafePoint(call: ServerCall, ts: bigint): Promise<bigint
   return safePointOf(call, 'txnSafePoint');
 }
 
-/** `ts` must not be past the transaction safe point. */
+/** Advances the GC safe point to `ts`, which must not be past the transaction safe point. */
 async function advanceGcSafePoint(call: ServerCall, ts: bigint): Promise<bigint> {
   const { reached } = call.housekeeping.services;
   const point = pointOf(call, ts);
@@ -54,7 +54,7 @@ export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
     const gcSafePoint = safePointOf(call, 'gcSafePoint');
     return { gcState: { keyspaceScope: { keyspaceId: NO_KEYSPACE }, txnSafePoint, gcSafePoint } };
   }),
-  // Clients that use this call know only one safe point, so it moves both.
+  // Advance both safe points, because clients that use this call do not distinguish between them.
   UpdateGCSafePoint: leaderMethod(
     ['UpdateGCSafePointRequest', 'UpdateGCSafePointResponse'],
     async ({ safePoint }, call) => {

@@ -1,4 +1,5 @@
-// Tests what the judges (invariant checkers) report for a segment that begins in the middle of transactions.
+// Tests what the invariant checkers report for a segment of a playground's recording that starts with transactions in
+// progress.
 
 import { expect, test } from 'vitest';
 import { canonicalJson, canonicalPieces } from '../../lab/recording/recording-format.ts';
@@ -23,7 +24,7 @@ test('a transaction that began in an earlier segment raises no alarm, and a late
     segment = await nextSegment(segment, (records) => found.push(...monitor.observe(records)));
   }
   expect(found.map(({ text }) => text)).toEqual([]);
-  // The last rollover may have left a lock, which has to expire.
+  // Wait for any lock left over from the previous segment to expire.
   await run('wait 4s', 'mutate txn/write-conflict on', 'begin', 'put a 2');
   await run('c2: begin', 'c2: put a 3', 'c2: commit', 'wait 100ms', 'commit', 'wait 100ms');
   expect(found.map(({ name }) => name)).toContain('no-lost-update');

@@ -25,15 +25,15 @@ export interface PlaygroundSegment {
 
 export type OnRecords = (records: readonly JournalRecord[]) => void;
 
-/** The time that a new cluster gets to elect its leaders, and that a restarted one gets to bring them back. */
+/** The time limits for electing leaders in a new cluster, and for re-electing them after a restart. */
 const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
-/** At the usual intervals, every store has reported a resolved timestamp by then. */
+/** The time that every store needs to report a resolved timestamp, with the default intervals. */
 const FIRST_ROUNDS: Micros = 5_000_000;
-/** Without faults, the stores have registered with a single PD by then. */
+/** The time that the stores need to register with a single PD, if there are no faults. */
 const STORE_START: Micros = 10_000;
 
-/** `hosts` must hold the plan's disks. */
+/** Starts the cluster for one recording segment. `hosts` must already hold the plan's disks. */
 export async function startSegment(
   plan: ClusterStart,
   onRecords: OnRecords,
@@ -46,7 +46,7 @@ export async function startSegment(
     lab.take(records);
     onRecords(records);
   };
-  // A node reads its whole disk when it boots, so each gets a turn of its own.
+  // Yield before each node boots, because booting reads the node's whole disk.
   let beforeBoot = (): Promise<void> => breaks.take();
   const inTurns: Hosts = {
     ...hosts,
@@ -71,7 +71,7 @@ export async function getReady({ lab: { conductor, world } }: PlaygroundSegment)
     Object.keys(world.pd.stores).length >= world.cluster.stores &&
     Object.keys(world.regions).length > 0 &&
     Object.keys(world.regions).every((region) => pdKnowsLeader(world, Number(region)));
-  // A program's first stale read should find a safe-ts at any replica.
+  // Also wait for resolved-ts, so that a client's first stale read finds a safe-ts on any replica.
   const isResolved = (): boolean =>
     !world.settings['resolved-ts.enable'] ||
     (world.pd.minResolvedTs > 0 && replicasOf(world, 1).every(({ safeTs }) => safeTs > 0));
@@ -105,7 +105,7 @@ async function nextPlan(
   return { ...planOf(recording), cluster, base };
 }
 
-/** A store counts all its data when it starts, which is slow but produces few records, so each store gets its own turn. */
+/** Starts the stores, yielding after each one, because a starting store is slow to count all its data. */
 async function startStores({ conductor, journal }: ClusterLab): Promise<void> {
   const end = conductor.now + STORE_START;
   const started = (): number => journal.ofType('raftstore/store-started').length;
@@ -118,9 +118,8 @@ async function startStores({ conductor, journal }: ClusterLab): Promise<void> {
 }
 
 /**
- * Starts the next segment. Every node restarts from its disk, and the old leaders campaign first. This runs faster than
- * the wall clock while the programs' requests wait, so they see no election. The old segment gives up its disks, and must
- * not run again.
+ * Starts the next recording segment. Every node restarts from its disk, and the old leaders campaign first. This is
+ * fast-forwarded while requests wait, so clients see no election. The old segment loses its disks and must not run again.
  */
 export async function nextSegment(
   segment: PlaygroundSegment,
@@ -163,7 +162,7 @@ async function restoreLeaders(
   const end = conductor.now + REELECTIONS;
   let waiting = leaders.filter(([, node]) => conductor.nodes.get(node) === 'up');
   const isBack = ([region]: [RegionId, NodeId]): boolean => pdKnowsLeader(world, region);
-  // A store takes part only once it has registered with PD, so the first campaign may come too early.
+  // Retry with backoff, because a store cannot take part in an election until it has registered with PD.
   for (let pause = 5000; waiting.length > 0 && conductor.now < end; pause *= 2) {
     const until = Math.min(end, Math.max(votesFrom, conductor.now + pause));
     const areBack = (): boolean => waiting.every(isBack);

@@ -12,10 +12,10 @@ export const GC_WORKER = 'gc_worker';
 const FOREVER: Micros = Number.MAX_SAFE_INTEGER;
 const ID_BYTES_MAX = 256;
 
-/** A safe point, counted from the playground's start. It is often negative, because programs subtract a life time. */
+/** A safe point relative to the playground's start. It is often negative, because clients subtract the GC life time. */
 export type RelativeSafePoint = bigint;
 
-/** Before any timestamp that a program can name. */
+/** A sentinel that is lower than any timestamp that a client can send. */
 const UNSET: RelativeSafePoint = -(2n ** 64n);
 
 export const maxPoint = (a: RelativeSafePoint, b: RelativeSafePoint): RelativeSafePoint =>
@@ -31,10 +31,10 @@ export interface ServiceSafePoint {
 }
 
 export class ServiceSafePoints {
-  /** How far programs have moved PD's safe points. PD itself treats all points before the start as equal. */
+  /** How far clients have advanced PD's safe points. Kept here because PD cannot tell apart times before its start. */
   readonly reached = { txnSafePoint: UNSET, gcSafePoint: UNSET };
   readonly #services = new Map<Bytes, ServiceSafePoint>();
-  /** The highest safe point that any collection has aimed at. It may not have reached PD yet. */
+  /** The highest safe point that garbage collection has been allowed to use. It may not have reached PD yet. */
   #allowed = UNSET;
 
   #alive(now: Micros): ServiceSafePoint[] {
@@ -43,7 +43,7 @@ export class ServiceSafePoints {
     return [...this.#services.values()];
   }
 
-  /** How far a collection that wants to reach `target` may go. */
+  /** Returns how far garbage collection may advance toward `target` without passing a service's safe point. */
   allowPoint(target: RelativeSafePoint, now: Micros): RelativeSafePoint {
     let point = target;
     for (const { safePoint } of this.#alive(now)) if (safePoint < point) point = safePoint;
@@ -56,7 +56,10 @@ export class ServiceSafePoints {
     return inCluster(this.allowPoint(BigInt(target), now));
   }
 
-  /** An expired safe point is removed. One that arrives too late is dropped, which its program learns from `oldest`. */
+  /**
+   * Sets a service's safe point, or removes it if it has expired. One that GC has already passed is ignored, which the
+   * client learns from `oldest`.
+   */
   set(service: ServiceSafePoint, now: Micros): void {
     const { id, safePoint, until } = service;
     if (until <= now) return void this.#services.delete(id);
@@ -68,7 +71,7 @@ export class ServiceSafePoints {
       this.#services.set(id, { ...service, until: Math.min(until, FOREVER) });
   }
 
-  /** The service that holds collection back the most. `txnSafePoint` is PD's, which the console can move too. */
+  /** Returns the service with the oldest safe point. `txnSafePoint` is PD's own, which the console can also advance. */
   oldest(txnSafePoint: RelativeSafePoint, now: Micros): ServiceSafePoint {
     const safePoint = maxPoint(this.#allowed, txnSafePoint);
     const holder = this.#alive(now).find((each) => each.safePoint === safePoint);

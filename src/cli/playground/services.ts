@@ -18,7 +18,7 @@ import { unsupported, type Decoded, type Encodable, type MessageName } from './w
 /** Methods by their service's full name, and then by method name. */
 export type ServiceTable = Readonly<Record<string, Readonly<Record<string, RpcMethod>>>>;
 
-/** Clients retry a call that fails as a whole, so these are refused inside the response, where the message gets through. */
+/** Declares an unsupported method. The error goes inside the response, because clients would just retry a gRPC failure. */
 const refused = (response: MessageName, batch?: number): RpcMethod => ({
   request: null,
   response,
@@ -33,14 +33,14 @@ const HEALTH = {
   }),
 };
 
-/** The score is the one in the store's last heartbeat. A store measures it only while PD looks for slow stores. */
+/** Reports the slow score from the store's last heartbeat. It is measured only while PD's slow-store detection is on. */
 export function healthFeedbackOf({ live, node }: ServerCall): Encodable<'HealthFeedback'> {
   const storeId = parseNodeId(node)?.number ?? 0;
   const slowScore = live.lab.world.pd.stats[storeId]?.slowScore ?? SLOW_SCORE.well;
   return { storeId, feedbackSeqNo: live.now, slowScore };
 }
 
-/** client-go asks every store every two seconds, so the answer comes from the journal and adds nothing to the recording. */
+/** Answers from the known cluster state, because client-go polls every two seconds and would bloat the recording. */
 async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   const startKey = startInEngine('txn', keyRange.startKey);
@@ -91,7 +91,7 @@ export const PD_SERVICES: ServiceTable = {
   'grpc.health.v1.Health': HEALTH,
 };
 
-/** Decodes a request and carries it out. */
+/** Decodes a request and calls its handler. */
 export const handle = async (
   called: RpcMethod,
   bytes: Uint8Array,

@@ -1,7 +1,7 @@
-// Guesses whether a raw or a transactional client is calling PD, which the call does not say. Every guess is checked when
-// the client's request reaches a store, because the request shows its kind. Most Regions lie in one key space, so a
-// request from the other is clearly misrouted. One Region may reach into both, with different bounds in each. For that
-// Region, PD encodes its guess in the peers' ids, which a client sends back unchanged.
+// Guesses whether a raw or a transactional client is calling PD, which the call does not say. Each guess is checked when
+// the client's request reaches a store, where its kind is clear. Most Regions lie in one key space, so a request from the
+// other is obviously misrouted. One Region may span both, and for that one PD encodes its guess in the peer ids, which
+// clients send back unchanged.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../../tikv/kv/memcomparable.ts';
@@ -11,7 +11,7 @@ import { hasTwoViews, reachesInto, type Connection } from './key-spaces.ts';
 
 export interface KeySpaceGuess {
   readonly space: KeySpace;
-  /** True if nothing suggests the other space, in which case the peers keep their ids. */
+  /** True if nothing suggests the other key space, in which case the guess need not be encoded in the peer ids. */
   readonly isTrusted: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface KeySpaceGuess {
 export interface RoutedRequest {
   readonly space: KeySpace;
   readonly peerId: number;
-  /** The keys that its client may have looked up. */
+  /** Returns the keys that the client may have looked up in PD to route this request. */
   readonly keys: () => readonly Bytes[];
 }
 
@@ -33,7 +33,7 @@ const MARK_STEP = 1_000_000_000;
 const MARKS = { raw: MARK_STEP, txn: 2 * MARK_STEP } as const;
 export const OTHER = { raw: 'txn', txn: 'raw' } as const;
 
-/** The offset that PD has added to this peer id. */
+/** Extracts the offset that PD added to a peer id to encode its guess of the key space. */
 export const markIn = (peerId: number): number =>
   peerId < MARKS.txn + MARK_STEP ? peerId - (peerId % MARK_STEP) : 0;
 
@@ -42,12 +42,12 @@ export const markFor = ({ space, isTrusted }: KeySpaceGuess, region: Region): nu
 
 export const marked = (peer: Peer, mark: number): Peer => ({ ...peer, id: peer.id + mark });
 
-/** Only a raw client can have asked for such a key. */
+/** Checks whether a key is not memcomparable-encoded, in which case it can only come from a raw client. */
 export const isUnencoded = (key: Bytes): boolean => key !== '' && decodeBytes(key) === null;
 
 export class SpaceGuesses {
   readonly #isUsed = { raw: false, txn: false };
-  /** The newest lookup of each key that either kind of client could have asked for, oldest first. */
+  /** The latest lookup of each ambiguous key (one that could be raw or transactional), oldest first. */
   readonly #lookups = new Map<Bytes, Lookup>();
 
   noteTimestamp(connection: Connection): void {
@@ -70,7 +70,7 @@ export class SpaceGuesses {
     return lookup;
   }
 
-  /** Guesses for a Region that was looked up by its id. */
+  /** Guesses the client's key space when it looks a Region up by id. */
   forRegion(connection: Connection, region: Region): KeySpaceGuess {
     const likely = this.#likelySpace(connection);
     const space = connection.space ?? (reachesInto(likely, region) ? likely : OTHER[likely]);
@@ -78,8 +78,8 @@ export class SpaceGuesses {
   }
 
   /**
-   * Whether the request was routed by a correct guess. If not, its client's next lookup gets the other answer. `region`
-   * is undefined if the request's version of it is unknown, in which case the store refuses the request anyway.
+   * Checks whether the request was routed by a correct guess. If not, the client's next lookup uses the other key space.
+   * `region` is undefined if the requested version is unknown, in which case the store rejects the request anyway.
    */
   check(routed: RoutedRequest, region: Region | undefined): boolean {
     const { space } = routed;
@@ -100,19 +100,22 @@ export class SpaceGuesses {
     if (region === undefined) return false;
     if (!reachesInto(space, region)) return true;
     if (space === 'txn' || !this.#isUsed.txn || !hasTwoViews(region)) return false;
-    // The first raw client looked its key up while PD still trusted every encoded key to be transactional.
+    // The first raw client is misrouted if it looked its key up while PD still took all encoded keys for transactional.
     return keys().some((key) => key !== '' && this.#lookups.get(key)?.isTrusted === true);
   }
 
   /**
-   * A client that has just reconnected may ask before it takes a timestamp. In doubt it counts as transactional, because
-   * such a client cannot decode plain bounds, whereas a raw one is corrected by the store and asks again.
+   * Guesses a connection's key space before it has requested a timestamp. When in doubt, assume transactional: such a
+   * client cannot decode plain bounds, whereas a raw client just gets a Region error and asks again.
    */
   #likelySpace(connection: Connection): KeySpace {
     return connection.space ?? (this.#isUsed.txn ? 'txn' : 'raw');
   }
 
-  /** Another program may use the same bytes in the other space, so a correction does not override its known key space. */
+  /**
+   * Returns an earlier correction for this key. One from another client does not override this client's known key space,
+   * because the two may use the same bytes in different spaces.
+   */
   #correctionFor(connection: Connection, key: Bytes): KeySpace | null {
     const last = this.#lookups.get(key);
     if (last?.isCorrected !== true) return null;

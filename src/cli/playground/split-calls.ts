@@ -21,10 +21,10 @@ import { regionRefusal } from './store-errors.ts';
 import { checkSpace, contextOf, checkedKeys } from './store-request.ts';
 import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
-/** A split or a report to PD that takes longer has run into a fault. */
+/** A split or a report to PD that takes longer than this is assumed to have hit a fault. */
 const TIMEOUT: Micros = 2_000_000;
 const POLL_MS = 5;
-/** A Region may split by its size, or change its leader, just when PD asks it to split. */
+/** Splits are retried, because a Region may split by itself or change its leader just as PD asks it to split. */
 const SPLIT_ATTEMPTS = 3;
 
 async function issue({ live }: ServerCall, command: Command) {
@@ -51,7 +51,7 @@ const regionOn = (call: ServerCall, isIt: (region: Region) => boolean): Region |
     .flatMap(({ described }) => described ?? [])
     .find(isIt);
 
-/** Why the called store cannot split this version of the Region. Null if it can. */
+/** Returns the Region error that keeps the called store from splitting this version of the Region, or null. */
 function splitError(call: ServerCall, regionId: number, version: number): RegionError | null {
   const replica = replicasOn(call)[regionId];
   if (!replica?.described) return { type: 'RegionNotFound', regionId };
@@ -67,7 +67,7 @@ async function splitAt(call: ServerCall, bounds: readonly Bytes[]): Promise<bool
   for (let i = 0; i < bounds.length; i += SPLIT_KEYS_MAX) {
     const keys = bounds.slice(i, i + SPLIT_KEYS_MAX);
     const holder = () => regionOn(call, (region) => regionHolds(region, keys[0]!))?.id ?? 0;
-    // The rest of the keys may be in a new Region, which has to elect its leader first.
+    // Wait for a leader, because the remaining keys may now be in a newly created Region.
     if (!(await waitUntil(call, () => replicasOn(call)[holder()]?.role === 'leader'))) return false;
     const request = { type: 'split', policy: 'usekey', keys } as const;
     const region = holder();
@@ -114,7 +114,7 @@ export const SPLIT_REGION = method('SplitRegion', split);
 const knownToPd = ({ live }: ServerCall, bound: Bytes): RegionAndLeader | undefined =>
   Object.values(live.lab.world.pd.regions).find(({ region }) => regionHolds(region, bound));
 
-/** Returns the id of the Region that starts at this bound, once PD knows both parts. Null if a fault interferes. */
+/** Splits at the bound, and returns the id of the Region that starts there once PD knows both halves. Null on a fault. */
 async function splitForPd(call: ServerCall, bound: Bytes): Promise<number | null> {
   const isDone = (): boolean =>
     knownToPd(call, bound)?.region.startKey === bound &&
@@ -135,7 +135,7 @@ async function splitSpace(
   keys: readonly Bytes[],
 ): Promise<number[]> {
   const ids: number[] = [];
-  // The last key comes first, so that no Region is split again after its id was noted.
+  // Go from the last key to the first, so that no Region is split again after its id is recorded.
   for (const key of keys.toSorted().toReversed()) {
     const id = await splitForPd(call, startInEngine(space, key));
     if (id === null) break;
@@ -146,7 +146,10 @@ async function splitSpace(
 
 const KINDS = { raw: 'raw', txn: 'transactional' } as const;
 
-/** The program may have received its response long ago, so the outcome is only printed in the terminal. */
+/**
+ * Splits at the same keys in the other key space. The client may have had its response long ago, so the outcome is only
+ * printed.
+ */
 async function splitOtherSpace(
   call: ServerCall,
   space: KeySpace,
@@ -179,7 +182,7 @@ async function splitRegions(
   return { finishedPercentage: Math.floor(100 * share), regionsId };
 }
 
-/** False if PD cannot scatter the Region now. */
+/** Asks PD to scatter the Region. Returns false if it cannot do so now. */
 async function scatter(call: ServerCall, region: number): Promise<boolean> {
   const result = await issue(call, { type: 'pd', request: { type: 'scatter-region', region } });
   return result.ok || result.detail === 'already-scattered';
@@ -203,7 +206,7 @@ export const PD_SPLIT_CALLS: Readonly<Record<string, RpcMethod>> = {
       const ids = regionsId.length > 0 ? regionsId : [regionId];
       checkCount(ids.length);
       await leaderPdState(call);
-      // A program asks right after the split, before the new Regions have reported to PD.
+      // Wait for the new Regions to report to PD, because clients call this right after a split.
       const isKnown = (id: number): boolean => id in call.live.lab.world.pd.regions;
       await waitUntil(call, () => ids.every(isKnown));
       const failed = [];

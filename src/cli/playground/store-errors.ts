@@ -15,7 +15,7 @@ type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 /** Ends a call with a Region error, which makes the client look the Region up or back off, and try again. */
 export class RegionRefusal extends Error {
   readonly regionError: WireRegionError;
-  /** The message to print in the terminal, if the program's author should know. */
+  /** A message to print in the terminal, or null if the error is routine. */
   readonly notice: string | null;
 
   constructor(regionError: WireRegionError, notice: string | null = null) {
@@ -89,7 +89,7 @@ function detailOf(
   }
 }
 
-/** The plain form of an answer lets every number be "max", but only timestamps ever are. */
+/** Narrows a count to a number. Its type also allows "max", but only timestamps ever have that value. */
 export const plainCount = (plain: number | 'max'): number => (plain === 'max' ? 0 : plain);
 
 export const lockOnWire = (lock: PlainLock): Encodable<'LockInfo'> => ({
@@ -99,7 +99,7 @@ export const lockOnWire = (lock: PlainLock): Encodable<'LockInfo'> => ({
   txnSize: plainCount(lock.txnSize),
 });
 
-/** @throws RegionRefusal for the one refusal that TiKV reports as a Region error. */
+/** Converts a transaction error to a KeyError. @throws RegionRefusal for MaxTimestampNotSynced, a Region error in TiKV. */
 export function keyErrorOnWire(error: PlainTxnError): Encodable<'KeyError'> {
   switch (error.kind) {
     case 'KeyIsLocked':

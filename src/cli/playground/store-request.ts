@@ -14,7 +14,7 @@ import { markIn, type RoutedRequest } from './space-guesses.ts';
 import { RegionRefusal } from './store-errors.ts';
 import { unsupported, RequestRefusal, type Decoded } from './wire/codec.ts';
 
-/** Refuses a request that is meant for another cluster, or for another kind of cluster. */
+/** Rejects a request with the wrong cluster id, or one that uses keyspaces or an API other than V1. */
 export function checkContext(call: ServerCall, wire: Decoded<'Context'>): void {
   if (wire.apiVersion !== 'V1') throw unsupported(`API ${wire.apiVersion}. Use API V1`);
   checkKeyspace(wire);
@@ -39,7 +39,7 @@ export function contextOf(
 function readPathOf({ live }: ServerCall, wire: Decoded<'Context'>, kind: RequestKind) {
   const { settings } = live.lab.world;
   if (wire.staleRead) {
-    // TiKV would let any replica answer such a request, however far behind it is.
+    // Reject stale reads without a timestamp, because TiKV would let any replica answer them, however far behind it is.
     if (kind !== 'snapshot-read')
       throw unsupported('stale_read outside KvGet, KvBatchGet and KvScan');
     if (settings['resolved-ts.enable']) return 'stale';
@@ -56,14 +56,14 @@ const MISTAKEN = {
   txn: 'PD took a transactional client for a raw one. The client will ask PD again.',
 } as const;
 
-/** The Region in the version that a request names. Its bounds are the same wherever that version is known. */
+/** Finds the Region at the version that the request specifies, in either the store's or PD's metadata. */
 function regionNamed({ live, node }: ServerCall, wire: Decoded<'Context'>): Region | undefined {
   const { replicas, pd } = live.lab.world;
   const known = [replicas[node]?.[wire.regionId]?.described, pd.regions[wire.regionId]?.region];
   return known.find((each) => each?.epoch.version === wire.regionEpoch.version) ?? undefined;
 }
 
-/** Rejects a request if PD guessed its key space wrongly. Otherwise a store would clip a range to the Region and answer. */
+/** Rejects a request if PD misjudged its client as raw or transactional. Otherwise the store would silently clip the range. */
 export function checkSpace(
   call: ServerCall,
   wire: Decoded<'Context'>,
@@ -77,13 +77,13 @@ export function checkSpace(
   throw new RegionRefusal({ message: 'KeyNotInRegion', keyNotInRegion }, MISTAKEN[space]);
 }
 
-/** A client may look up either end of a range. */
+/** Returns the keys that the client may have used for routing, including a range's end key. */
 export function keysLookedUp(message: Exclude<OutsideMessage, { type: 'pd-request' }>): Bytes[] {
   const endKey = 'endKey' in message.request ? message.request.endKey : null;
   return requestKeys(message).concat(endKey || []);
 }
 
-/** Python and Rust send 2^64 − 1 for "large". */
+/** Caps a count, because the Python and Rust clients send 2^64 − 1 to mean “very large”. */
 export const capped = (count: number): number => Math.min(count, OUTSIDE_COUNT_MAX);
 
 /** Checks a range's bound. It may be one byte longer than a key, because clients append a byte to get past that key. */
@@ -97,7 +97,7 @@ export const checkedRange = ({ startKey, endKey }: Decoded<'KeyRange'>): Decoded
   endKey: checkedBound(endKey),
 });
 
-/** The empty key is valid. The Java client writes it while it warms up. */
+/** Checks a key's length. The empty key is allowed, because the Java client writes it during warm-up. */
 export function checkedKey(key: Bytes): Bytes {
   if (key.length > KEY_BYTES_MAX) throw tooLarge();
   return key;

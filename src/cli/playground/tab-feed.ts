@@ -14,10 +14,10 @@ import type { Conductor } from '../../sim/conductor.ts';
 import { planOf } from '../../sim/recording.ts';
 import type { PlaygroundControl } from './playground-control.ts';
 
-/** A chunk ends after this many commands, or once it has this many characters. */
+/** The limits on one batch of recorded commands sent to a tab. */
 const CHUNK_COMMANDS = 500;
 const CHUNK_CHARACTERS = 512 * 1024;
-/** Nothing more is sent to a tab, or read from it, while this many bytes wait for it. */
+/** Backpressure limit: while more bytes than this are buffered for a tab, nothing is sent to it or read from it. */
 const UNSENT_MAX = 1024 * 1024;
 
 const WATCH_ONLY =
@@ -27,9 +27,9 @@ export class TabFeed {
   readonly #socket: WebSocket;
   readonly #playground: PlaygroundControl;
   readonly #mayCommand: boolean;
-  /** Weak, so that a frozen tab does not keep an old segment in memory. */
+  /** The recording segment that the tab is following. The reference is weak, so a frozen tab cannot keep it in memory. */
   #segment: WeakRef<Conductor> | null = null;
-  /** The number of that segment's commands that were sent, and the number it had when last seen. */
+  /** How many of the segment's commands have been sent to the tab, and how many it had in total when last checked. */
   #sent = 0;
   #known = 0;
   #place = '';
@@ -43,11 +43,11 @@ export class TabFeed {
     this.#playground = playground;
     this.#mayCommand = mayCommand;
     socket.on('message', (data: Buffer) => this.#hear(data.toString()));
-    // `ws` closes the connection itself, with a code that says why.
+    // Ignore errors, because `ws` closes the connection itself with a suitable close code.
     socket.on('error', () => undefined);
   }
 
-  /** Sends what is new, if the tab has asked for it. The `last` call does not wait to be asked. */
+  /** Sends the next batch if the tab has requested one. With `last`, sends it even without a request. */
   async feed(last = false): Promise<void> {
     if (this.#socket.bufferedAmount > UNSENT_MAX) return;
     if (this.#orders === 0) this.#socket.resume();
@@ -94,7 +94,7 @@ export class TabFeed {
     const message = readFromTab(text);
     if (message === null) return this.#socket.close(1008, 'This is not a message of Loom’s page.');
     if (message.type === 'next') return void (this.#asks = true);
-    // Orders are carried out one at a time, and further ones wait in the tab.
+    // Pause the socket, so that requests run one at a time and later ones queue up in the tab.
     this.#orders += 1;
     this.#socket.pause();
     this.#turn = this.#turn.then(async () => {

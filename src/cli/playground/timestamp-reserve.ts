@@ -1,5 +1,5 @@
-// Reserves timestamps for use during a rollover, while PD is down. They are the last ones that PD issued, and no store
-// runs until PD is back, so each is still above every commit.
+// Serves timestamps from a reserved batch while the playground restarts its cluster for a new recording segment. They are
+// the last ones that PD issued, and no store runs until PD is back, so each is still above every commit timestamp.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -16,13 +16,13 @@ export const timestampsAsked = ({ message }: OutsideRequest): number =>
   message.type === 'pd-request' && message.call.type === 'tso' ? message.call.count : 0;
 
 export class TimestampReserve {
-  /** The batch's very first timestamp stays unused, because an async commit may have computed the same one. */
+  /** The first usable timestamp. The one before it is skipped, because an async commit may have computed the same value. */
   readonly first: number;
   readonly #from: NodeId;
   readonly #last: number;
   #given: number;
 
-  /** `last` is the timestamp with which PD answered the `reserveRequest`. */
+  /** `last` is the timestamp that PD returned for `reserveRequest`. */
   constructor(from: NodeId, last: number) {
     this.#from = from;
     this.#last = last;
@@ -30,7 +30,7 @@ export class TimestampReserve {
     this.first = this.#given + 1;
   }
 
-  /** Null if the request has to wait for PD. */
+  /** Answers a TSO request from the reserve, or returns null if the request has to wait for PD. */
   answer(request: OutsideRequest): OutsideAnswer | null {
     const count = timestampsAsked(request);
     if (count === 0 || request.to !== this.#from || this.#given + count > this.#last) return null;

@@ -1,19 +1,20 @@
-// Splits long work into turns, between which the sockets are served. A turn is measured in work, not in time.
+// Splits the playground's long-running work into short turns, so that the event loop can serve sockets in between. Turns
+// are measured by the amount of work, not by time.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Steps } from '../../base/steps.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Counted in journal records or units of other work. Either way, a turn takes a few milliseconds. */
+/** The work per turn, in journal records or similar units. It takes a few milliseconds. */
 export const WORK_PER_TURN = 1000;
 
-/** A gRPC call takes several passes of the event loop, so a single pass would leave it waiting for the next turns. */
+/** The pause between turns. A single event loop pass would not be enough, because a gRPC call needs several. */
 export const BREAK_MS = 1;
 
 export const nextTurn = (): Promise<void> => sleep(BREAK_MS);
 
-/** A client sends its next call only when it has the last answer, and a short break would end before that call comes. */
+/** The ratio of work time to pause time. A pause must be long enough for a client to get a response and send its next call. */
 const WORK_PER_BREAK = 8;
 
 /** Inserts pauses between indivisible pieces of work. The longer a piece has taken, the longer the pause after it. */
@@ -26,7 +27,7 @@ export class Breaks {
   }
 }
 
-/** Gives its callers one turn each, in order. */
+/** Lets callers proceed one at a time and in order, with a short pause before each. */
 export class TurnQueue {
   #last = Promise.resolve();
 
@@ -47,7 +48,7 @@ export async function finishInTurns<Result>(steps: Steps<Result>): Promise<Resul
   }
 }
 
-/** Moves time toward `to` for one turn, or until `isDone`. Returns whether it got there. */
+/** Advances time toward `to` by one turn's worth of work. Returns true if it reached `to` or `isDone` became true. */
 export async function advanceOneTurn(
   conductor: Conductor,
   to: Micros,

@@ -17,7 +17,7 @@ beforeAll(async () => {
   return running.close;
 });
 
-/** The first key is the primary, and each value is its key in capitals. */
+/** Prewrites these keys, with the first as the primary. Each value is its key in uppercase. */
 async function prewrite(keys: string[], fields: Encodable<'PrewriteRequest'> = {}) {
   const startVersion = await client.timestamp();
   const mutations = keys.map((key) => ({ key, value: key.toUpperCase() }));

@@ -100,7 +100,7 @@ async function lock(
   };
 }
 
-/** A request for a forced lock has a result even when it fails. Without one, client-go reports a corrupted response. */
+/** Acquires the locks. A failed ForceLock request still gets a result, or client-go would report a corrupted response. */
 async function lockOrFail(
   asked: Decoded<'PessimisticLockRequest'>,
   call: ServerCall,

@@ -21,7 +21,7 @@ export class KeyRefusal extends Error {
   }
 }
 
-/** @throws KeyRefusal, RegionRefusal, Refusal or Unavailable. */
+/** Sends a transactional request to the store. @throws KeyRefusal, RegionRefusal, RequestRefusal or Unavailable. */
 export async function sendTxn<Request extends TxnRequest>(
   call: ServerCall,
   { context: wire }: { readonly context: Decoded<'Context'> },
@@ -45,14 +45,14 @@ export function checkedStartTs(call: ServerCall, ts: number): number {
   throw new RequestRefusal('A transaction needs a start timestamp from this playground’s PD.');
 }
 
-/** Converts a timestamp that is only used in comparisons. One beyond the end of virtual time becomes `max`. */
+/** Converts a timestamp that is only used in comparisons. Values beyond the range of virtual time become `max`. */
 export const plainTsOf = (ts: number): PlainTs => (ts > OUTSIDE_TS_MAX ? 'max' : ts);
 
-/** Validates a read timestamp, which the store remembers as its newest read. */
+/** Validates a read timestamp. It must not be far in the future, because it raises the store's max-ts. */
 export const versionOf = (call: ServerCall, ts: number): PlainTs =>
   ts > OUTSIDE_TS_MAX ? 'max' : checkedTs(call, ts);
 
-/** TiKV leaves this check to its clients, and not all of them make it. */
+/** Rejects a timestamp below the transaction safe point. TiKV leaves this check to clients, and some skip it. */
 export function afterSafePoint({ housekeeping }: ServerCall, ts: number): number {
   if (ts >= housekeeping.txnSafePoint) return ts;
   throw new RequestRefusal(
@@ -85,7 +85,7 @@ export function mutationsOf(call: ServerCall, asked: Decoded<'PrewriteRequest'>)
   );
   if ([...constraints.keys()].some((index) => index >= asked.mutations.length))
     throw new RequestRefusal('An entry of for_update_ts_constraints has no mutation.');
-  // The Rust client sends the actions of the whole transaction to each Region, so there may be too many.
+  // Do not check the number of actions, because the Rust client sends the whole transaction's to every Region.
   const actions = asked.forUpdateTs === 0 ? [] : asked.pessimisticActions;
   return asked.mutations.map(({ op, key, value, assertion }, i) => {
     if (op !== 'Put' && op !== 'Del' && op !== 'Lock' && op !== 'Insert' && op !== 'CheckNotExists')

@@ -3,8 +3,8 @@
 import type { Micros } from '../../tikv/ids.ts';
 
 /**
- * While a computer sleeps, the monotonic clock stops and the time of day jumps. A jump beyond the maximum means that the
- * clock was reset.
+ * A jump in the system clock within this range means that the computer slept, during which the monotonic clock stops. A
+ * larger jump means that the clock was reset.
  */
 const SLEEP_MS_MIN = 1000;
 const SLEEP_MS_MAX = 30 * 24 * 3_600_000;
@@ -21,7 +21,7 @@ export class WallClock {
     this.#lastDue = now;
   }
 
-  /** The wall clock, as a virtual time. */
+  /** Returns the current wall-clock time, converted to virtual time. */
   read(): Micros {
     const passed = performance.now() - this.#monotonicMs;
     const shown = Date.now() - this.#timeOfDayMs;
@@ -32,7 +32,7 @@ export class WallClock {
     return Math.floor(this.#time);
   }
 
-  /** The instant that the cluster should have reached. A cluster that is ahead after a rollover runs at half speed. */
+  /** Returns the virtual time that the cluster should have reached. A cluster that has got ahead runs at half speed. */
   due(now: Micros): Micros {
     const passed = this.read() - this.#lastDue;
     this.#lastDue += passed;

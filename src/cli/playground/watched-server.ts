@@ -24,7 +24,7 @@ export function watchedServer(options: ServerOptions, { fallback, onUnreadable }
   return server;
 }
 
-/** A handler's status passes through the interceptor, and one that grpc-js sends by itself does not. */
+/** Reports the error statuses that grpc-js sends by itself. Statuses from handlers bypass this patched `sendStatus`. */
 const reportOwnStatus =
   (report: Watcher['onUnreadable']): ServerInterceptor =>
   ({ path }, call) => {

@@ -13,7 +13,7 @@ interface RecordKind {
   readonly functions: readonly string[];
   /** An expression that returns such a record in the sample cluster. Its fields must match those listed. */
   readonly sample: string;
-  /** Meanings by field. Fields that share a meaning are separated by spaces. */
+  /** Descriptions by field name. A key may list several fields, separated by spaces. */
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -250,7 +250,7 @@ function section(title: string, { functions, sample, fields }: RecordKind, world
   return blocks(`### ${title}`, `From ${codes(functions)}.`, table(['Field', 'Meaning'], rows));
 }
 
-/** A cluster in the middle of a commit, with locks, which will soon have an operator too. */
+/** Creates a sample cluster that is in the middle of a commit, so that it has locks, and adds a PD operator. */
 async function sampleLab(): Promise<ClusterLab> {
   const read = readScene(SCENES.find(({ id }) => id === 'txn-two-keys'));
   if (!read.ok) throw new Error(read.problem.message);

@@ -17,7 +17,7 @@ function section({ word, usage, what, aliases, before = [], example }: NamedVerb
     `### ${word}`,
     aliases.length === 0 ? what() : `${what()} Also: ${codes(aliases)}.`,
     fenced('text', usage.split(new RegExp(` \\| (?=${word} )`))),
-    // These need a cluster in the right state and the id of a real message, which that test provides.
+    // The examples need a prepared cluster and a real message id, so they are run by help-examples.test.ts.
     isObvious
       ? ''
       : fenced('loom run-by=src/lab/console/help-examples.test.ts', [...before, example]),

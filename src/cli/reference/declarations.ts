@@ -35,7 +35,7 @@ const sources = new Map<string, Source>();
 export function sourceOf(path: string): Source {
   const known = sources.get(path);
   if (known !== undefined) return known;
-  // Vite comes from the checkout at run time, so that it is not bundled into the command line.
+  // Load Vite from the checkout at run time, so that it is not bundled into the CLI.
   const vite = createRequire(resolve('package.json'))('vite') as { parseSync: typeof parseSync };
   const text = readFileSync(path, 'utf8');
   const source = { path, text, parsed: vite.parseSync(path, text) };
@@ -62,7 +62,7 @@ export function findDeclaration(path: string, name: string): DeclaredType | null
 export const sourceTextOf = (node: ESTree.Span, { text }: Source): string =>
   text.slice(node.start, node.end);
 
-/** The doc comment that ends right before the node, on one line. */
+/** Returns the doc comment directly above the node, joined into one line. */
 function commentOf(node: ESTree.Span, { text, parsed }: Source): string {
   const comment = parsed.comments.findLast(({ end }) => end <= node.start);
   if (comment?.type !== 'Block' || !/^[\s|(]*$/.test(text.slice(comment.end, node.start)))

@@ -27,7 +27,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 /** An object with more alternatives than this is described by its first few. */
 const TYPES_SHOWN = 8;
 
-/** A field that this many events share is described once, at the top of the page. */
+/** A field shared by at least this many events is described only once, at the top of the page. */
 const COMMON_FROM = 6;
 
 export function eventParts(): ManualParts {
@@ -42,7 +42,7 @@ export function eventParts(): ManualParts {
   return { 'common fields': common.join('\n'), events: blocks(...all) };
 }
 
-/** A field name can have several types, and only its most frequent one is described at the top of the page. */
+/** Lists the fields that many events share. If a field name has several types, only the most frequent is listed. */
 function commonLines(fields: readonly DeclaredField[]): string[] {
   const names = [...new Set(fields.map(({ name }) => name))].toSorted();
   return names.flatMap((name) => {
@@ -74,7 +74,7 @@ function section(event: UnionVariant, common: readonly string[]): string {
 const fieldLine = ({ name, optional, type, comment }: DeclaredField): string =>
   `- ${code(name)}: ${describe(type)}${optional ? ', optional' : ''}${comment && `. ${linked(comment)}`}`;
 
-/** Comments cite sections of the manual in parentheses. */
+/** Turns a citation of a manual section, written in parentheses, into a Markdown link. */
 const linked = (comment: string): string => comment.replace(/\([\w-]+\.md#[\w-]+\)/g, '[More]$&');
 
 function describe(type: DeclaredType): string {
@@ -94,7 +94,7 @@ function describe(type: DeclaredType): string {
         .filter((each) => !left.includes(each))
         .join(' or ');
     }
-    // The other generic types, such as `Readonly`, keep the fields of their argument.
+    // For other generic types, such as `Readonly<T>`, describe the type argument instead.
     if (all) return inner(all);
     const target = findDeclaration(source.path, name);
     return ALIASES[name] ?? (target === null ? code(sourceTextOf(node, source)) : describe(target));

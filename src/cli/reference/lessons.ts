@@ -95,7 +95,7 @@ const lessonTable = (sources: readonly SceneSource[]): string =>
     ]),
   );
 
-/** The rules that a lesson's questions teach. A lesson without a question shows its last headline or sentence. */
+/** Returns a lesson's takeaways: the rules that its questions teach or, if it has none, its last headline or sentence. */
 function rulesOf({ script, challenge }: SceneSource): string[] {
   if (challenge !== undefined) return [`Challenge: ${inLanguage(challenge.task)}`];
   const rules = script.flatMap(({ ask }) =>

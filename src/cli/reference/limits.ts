@@ -39,7 +39,7 @@ import { LIST_ITEMS_MAX } from '../playground/wire/codec.ts';
 import { blocks, bytesText, countText, durationText, table, type ManualParts } from './markup.ts';
 
 const characters = (count: number): string => `${countText(count)} characters`;
-/** Uses minutes, the largest unit that a typed duration can have. */
+/** Formats a duration in minutes, the largest unit that the console accepts. */
 const minutes = (micros: number): string => `${micros / 60_000_000} min`;
 
 const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -20,7 +20,7 @@ export const table = (head: MarkdownRow, rows: readonly MarkdownRow[]): string =
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');
 
-/** Formats a value in the largest unit that divides it. `units` holds `[size, name]` pairs in descending order. */
+/** Formats a value in the largest unit that divides it evenly. `units` holds `[size, name]` pairs in descending order. */
 function inUnits(value: number, units: readonly (readonly [number, string])[]): string {
   const [size, name] = units.find(([size]) => value >= size && value % size === 0) ?? [1, ''];
   return `${(value / size).toLocaleString('en-US')} ${name}`.trim();

@@ -1,4 +1,4 @@
-// Generates the manual's table of the playground's gRPC calls, from the tables that serve them.
+// Generates the manual's table of the gRPC calls that the playground supports, from its service definitions.
 
 import { PD_SERVICES, STORE_SERVICES } from '../playground/services.ts';
 import { code, codes, table, type ManualParts } from './markup.ts';

@@ -35,7 +35,7 @@ const row = (name: SettingName): MarkdownRow => [
 
 function values(setting: Setting): MarkdownRow {
   if (setting.unit === 'switch') return [`${setting.teach}`, `${setting.tikv}`, 'true or false'];
-  // A number stays on one line with its unit.
+  // Use a non-breaking space, so that a number stays on the same line as its unit.
   const text = (value: number) => UNITS[setting.unit](value).replace(' ', '\u00a0');
   return [text(setting.teach), text(setting.tikv), `${text(setting.min)} to ${text(setting.max)}`];
 }

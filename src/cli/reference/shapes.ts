@@ -1,5 +1,5 @@
-// Generates a source file that lists every field that a condition can access, for the runtime code, which cannot read
-// type declarations.
+// Generates a source file that lists every field that a condition can access. Runtime code needs this list because it
+// cannot read type declarations.
 
 import type { Shape } from '../../lab/conditions/shape.ts';
 import { RECORDS } from './conditions.ts';
@@ -47,7 +47,7 @@ export function shapesSource(): string {
 const scalarFields = (names: string): Record<string, Shape> =>
   Object.fromEntries(names.split(' ').map((name) => [name, 0]));
 
-/** The fields that are records or lists of records, and those that only some records have. */
+/** Returns the shapes that the manual's field tables do not give: nested records, lists, and optional fields. */
 function extraFields(title: string): Record<string, Shape> {
   if (title === 'Entry') return scalarFields('key value');
   if (title === 'Peer')
@@ -84,7 +84,7 @@ function objectShape(variants: readonly UnionVariant[], depth: number): Shape {
 
 const SCALAR = /^TS(?:String|Number|Boolean|Null|Undefined)Keyword$|^TS(?:Template)?LiteralType$/;
 
-/** Returns null wherever the declarations are not straightforward, so that `check` never rejects a field that exists. */
+/** Converts a declared type to a shape. A complex type gives null (anything goes), so that valid fields are never rejected. */
 function shapeOf(type: DeclaredType, depth: number): Shape {
   const members = membersOf(type);
   const others = members.filter(({ node }) => !SCALAR.test(node.type));

@@ -41,7 +41,7 @@ const GAP = 10;
 const FOOTER_MAX = 72;
 const TICK_WIDTH_MAX = 110;
 
-/** A yes/no measure has its two strips before any run, so that the axes do not move when the runs begin. */
+/** Lists the strips needed above and below the plot. A yes/no measure always has both of its own, so the axes do not jump. */
 function stripsInUse(plotted: PlotData): { above: StripKind[]; below: StripKind[] } {
   const used = new Set(
     plotted.points.flatMap(({ runs }) => runs.map((run) => stripOf(plotted, run))),
@@ -53,7 +53,7 @@ function stripsInUse(plotted: PlotData): { above: StripKind[]; below: StripKind[
   };
 }
 
-/** With `isBare`, no space is reserved for the strips and the legend that the runs will add. */
+/** Lays out the axes. With `isBare`, no space is reserved for the legend or for the strips of off-axis runs. */
 export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = {}): Axes {
   const { experiment, measure, span } = plotted;
   const { width, height } = size;

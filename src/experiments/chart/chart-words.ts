@@ -15,7 +15,7 @@ export const STRIP_NAMES: Readonly<Record<StripKind, () => string>> = {
   failed: () => t('Failed'),
 };
 
-/** A word is clear by itself, but a number needs its label. A long label is truncated, so that the number stays visible. */
+/** Names a series. A numeric value is prefixed with the parameter's label, truncated so that the number stays visible. */
 export function seriesName(series: VariedParam, index: number): string {
   const value = variedWords(series, index);
   if (series.names !== null || typeof series.values[index] === 'string') return value;
@@ -32,7 +32,7 @@ export function scaleWords({ experiment, span }: PlotData): string {
   ]);
 }
 
-/** The page passes a `clickHint`, which an exported file does not have. */
+/** Explains how to read the chart. `clickHint` is given on the page, but not in an exported file. */
 export function readingWords(plotted: PlotData, clickHint: string | null = null): string {
   const { measure, points, series, dotsEach } = plotted;
   const isShare = measure.summary === 'share';

@@ -5,7 +5,7 @@ import { clippedTo, textWidth } from '../../language/text-width.ts';
 import type { VariedParam } from '../experiment.ts';
 import { variedWords } from '../value-words.ts';
 
-/** `even` is for numbers that no scale can keep apart, and `named` for values that are not numbers. */
+/** How columns are spaced. `even` is for numbers that would crowd together on any scale, and `named` for non-numeric values. */
 export type Spacing = 'linear' | 'log' | 'even' | 'named';
 
 export interface ChartColumn {
@@ -22,11 +22,11 @@ export interface ColumnLabel {
   readonly row: number;
 }
 
-/** Columns that are closer than this share of the axis cannot be told apart. */
+/** The minimum distance between columns, as a fraction of the axis. */
 const GAP_MIN = 0.02;
 const WIDTH_MAX = 104;
 const LABEL_GAP = 8;
-/** With more numbers than this, omitting some labels is easier to read than two rows of them. */
+/** Up to this many numeric labels may be staggered over two rows. With more, omitting some is easier to read. */
 const STAGGERED_MAX = 12;
 
 /** Maps each value to a position from 0 to 1. */
@@ -65,7 +65,7 @@ export function chartColumnsOf(varied: VariedParam, left: number, right: number)
   });
 }
 
-/** A label that would touch its neighbor moves to a second row. If that is taken too, it is left out. */
+/** Places the column labels. One that would touch its neighbor moves to a second row, or is dropped if that is full too. */
 export function columnLabels(
   varied: VariedParam,
   columns: readonly ChartColumn[],

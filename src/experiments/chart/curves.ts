@@ -17,7 +17,7 @@ const BAND_OPACITY = 0.12;
 const bySeries = (points: readonly PlacedPoint[]): [number, PlacedPoint[]][] =>
   groups(points, ({ series }) => series);
 
-/** A missing point leaves a gap. */
+/** Builds an SVG path through the positions, leaving a gap at each null. */
 const pathThrough = (positions: readonly (ChartPoint | null)[]): string =>
   line<ChartPoint | null>(
     (position) => position?.x ?? 0,
@@ -26,7 +26,7 @@ const pathThrough = (positions: readonly (ChartPoint | null)[]): string =>
     .defined((position) => position !== null)
     .digits(1)(positions) ?? '';
 
-/** A share has an error bar, and a median that is not part of a line has a box. */
+/** Draws one point's interval: an error bar for a proportion, or a box for a median. */
 function intervalMarks(
   { measure }: PlotData,
   { summary, marker, series, room }: PlacedPoint,
@@ -78,9 +78,9 @@ export function bandMarks(
   }));
 }
 
-/** Where series coincide, their common segment is striped in all of their colors. */
+/** Draws each series' line. Where several coincide, the segment is striped in all their colors. */
 export function seriesLines({ experiment }: PlotData, points: readonly PlacedPoint[]): ChartMark[] {
-  // A few runs often lie right on their line, where a thick line would hide them.
+  // Use a thin line when there are few runs, because their dots often lie on it and would be hidden.
   const strokeWidth = experiment.seeds <= FEW ? LINE_WIDTH / 2 : LINE_WIDTH;
   const segments = bySeries(points).flatMap(([series, own]) =>
     pairs(own).flatMap(([a, b]) =>
@@ -106,7 +106,7 @@ function predicted({ values }: Theory, { index, x }: PlacedPoint, axes: Axes): C
   return value === null ? null : { x, y: axes.value.y(value) };
 }
 
-/** A theory's lines are one path, so that they are no darker where they coincide. */
+/** Draws each theory's prediction as a single path, so that overlapping lines do not look darker. */
 export function theoryLines(
   plotted: PlotData,
   points: readonly PlacedPoint[],
@@ -144,7 +144,7 @@ export function guessMarks(
     return value === null ? null : { x, y: axes.value.y(value) };
   });
   const [first = null] = positions;
-  // A single point would not draw a line, so it is widened.
+  // Widen a single point into a short line, so that it is visible.
   const through =
     positions.length === 1 && first !== null
       ? [-40, 40].map((dx) => ({ ...first, x: first.x + dx }))

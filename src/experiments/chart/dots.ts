@@ -1,5 +1,5 @@
-// Places every run of an experiment as a dot in the chart: in a beeswarm at the height of its value, or in a block on a
-// strip outside the axis.
+// Places each run of an experiment as a dot in the chart: in a beeswarm at the height of its value or, if it has no place
+// on the value axis, in a strip above or below the plot.
 
 import { groups, least, max, range } from 'd3';
 import { must } from '../../base/assert.ts';
@@ -26,7 +26,7 @@ const MANY = 300;
 const SIZE_MIN = 3;
 const STRIP_PITCH_MAX = 8;
 
-/** Picks evenly from sorted runs, so that the dots keep their distribution and both of its ends. */
+/** Samples sorted runs at even intervals, which preserves their distribution and both extremes. */
 function thinned(runs: readonly ExperimentRun[], share: number): readonly ExperimentRun[] {
   const count = Math.max(2, Math.round(runs.length * share));
   if (count >= runs.length) return runs;
@@ -47,7 +47,7 @@ function runsOn(
 const squaredDistance = (a: ChartPoint, b: ChartPoint): number =>
   (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
 
-/** Moves each dot sideways to the first free track. If the tracks are wider than the column, the swarm shrinks. */
+/** Lays out a beeswarm by moving each dot sideways to the first free slot, then squeezes it to fit the column. */
 function swarm(
   dots: readonly Dot[],
   { x, room }: ColumnSlot,
@@ -106,7 +106,10 @@ function swarmDots(
   });
 }
 
-/** All blocks have the same width and pitch, so their heights can be compared. */
+/**
+ * Packs the dots of a yes or no strip into one block per point. All blocks use the same grid, so their heights are
+ * comparable.
+ */
 function stripDots(
   plotted: PlotData,
   points: readonly PlacedPoint[],
@@ -129,7 +132,7 @@ function stripDots(
   );
 }
 
-/** Runs without a value are the exception, so one row holds them. */
+/** Places the runs that have no value in a single row, because there are usually few of them. */
 function rowDots(
   plotted: PlotData,
   points: readonly PlacedPoint[],
@@ -148,7 +151,7 @@ function rowDots(
 }
 
 export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: Axes): Dot[] {
-  // The planned seeds count too, so that the dots keep their size while the runs come in.
+  // Size the dots for the planned number of runs, so that they do not shrink as results arrive.
   const most = Math.min(
     plotted.dotsEach,
     Math.max(plotted.experiment.seeds, ...points.map(({ runs }) => runs.length)),
@@ -161,7 +164,7 @@ export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: 
   return [...swarmDots(plotted, points, axes, most), ...onStrips];
 }
 
-/** A point's dots are one path, because thousands of elements would slow the page down. */
+/** Draws each point's dots as a single path, because thousands of SVG elements would slow the page down. */
 export function dotMarks(dots: readonly Dot[]): ChartMark[] {
   return groups(dots, ({ run, shape, size }) => [run.point, shape, size].join()).map(
     ([, alike]) => {
@@ -178,7 +181,7 @@ export function dotMarks(dots: readonly Dot[]): ChartMark[] {
   );
 }
 
-/** A point's marker looks like a large dot, so pointing at it selects the nearest of its runs. */
+/** Finds the dot under the pointer. A summary marker looks like a large dot, so pointing at one selects its nearest run. */
 export function dotNear(
   { dots, points }: { readonly dots: readonly Dot[]; readonly points: readonly PlacedPoint[] },
   position: ChartPoint,

@@ -1,4 +1,4 @@
-// The chart of any experiment shows each run at its value, and keeps its texts apart and inside.
+// Tests that an experiment's chart plots each run at its value, and that its labels neither overlap nor overflow.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

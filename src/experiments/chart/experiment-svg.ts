@@ -9,7 +9,7 @@ import { svgText } from './svg-text.ts';
 
 const SIZE = { width: 944, height: 600 };
 
-/** A file has no series selector, so by default it shows all series together. */
+/** Renders the chart as SVG text. By default all series are shown, because a file has no series selector. */
 export function experimentSvg(
   experiment: Experiment,
   runs: readonly ExperimentRun[],

@@ -41,7 +41,7 @@ const LEGEND_SIZE = 12;
 const LINE = 18;
 const GAP = 8;
 
-/** A line between two columns would imply values between them, which named categories do not have. */
+/** Whether to join the points with lines. Named categories are not joined, because there are no values between them. */
 export const isContinuous = ({ experiment: { x } }: PlotData): boolean =>
   x.values.length > 1 && spacingOf(x) !== 'named';
 
@@ -87,7 +87,7 @@ export function resultLabels(plotted: PlotData): ChartLabel[] {
   return [...series, ...theories];
 }
 
-/** Text that does not fit into three lines is truncated. */
+/** Wraps a label into at most three lines, truncating the rest. */
 function linesOf(text: string): string[] {
   const room = LABELS_WIDTH - SWATCH - GAP;
   const [first = '', second = '', ...rest] = wrapped(text, SIZE, room - 4);
@@ -119,7 +119,7 @@ function labelMarks(label: ChartLabel, { x, y }: ChartPoint): ChartMark[] {
   return [label.swatch({ x: x + 8, y }), ...lines];
 }
 
-/** Each label gets as close to its wanted `y` as the others and the `bottom` allow. */
+/** Places each label as close to its preferred `y` as possible, without overlapping others or passing `bottom`. */
 export function labelsBeside(
   wanted: readonly { readonly label: ChartLabel; readonly y: number }[],
   left: number,
@@ -135,7 +135,7 @@ export function labelsBeside(
   });
 }
 
-/** The labels flow in rows along the top. */
+/** Lays out the labels as a legend, in rows along the top of the chart. */
 export function legendOf(
   labels: readonly ChartLabel[],
   width: number,

@@ -45,7 +45,7 @@ export interface ChartMarkStyle {
   readonly opacity?: number;
 }
 
-/** `y` is the vertical middle of the text. */
+/** A text label, centered vertically on `y`. */
 export interface TextMark extends ChartPoint {
   readonly kind: 'text';
   readonly text: string;
@@ -57,17 +57,17 @@ export interface TextMark extends ChartPoint {
 
 export type ChartMark =
   | TextMark
-  /** With `at`, the path's origin moves there. */
+  /** `at` translates the path's origin to that position. */
   | (ChartMarkStyle & { readonly kind: 'path'; readonly d: string; readonly at?: ChartPoint })
   | (ChartMarkStyle & ChartPoint & { readonly kind: 'circle'; readonly radius: number })
   | (ChartMarkStyle & ChartPoint & ChartSize & { readonly kind: 'rect'; readonly radius?: number });
 
 export interface Drawing extends ChartSize {
-  /** Later marks cover earlier ones. */
+  /** The shapes to draw, from back to front. */
   readonly marks: readonly ChartMark[];
 }
 
-/** A tenth of a pixel is as exact as anyone can see, and keeps files short. */
+/** Rounds to a tenth of a pixel, which looks exact and keeps files small. */
 export const rounded = (pixels: number): number => Math.round(pixels * 10) / 10;
 
 export const lineMark = (from: ChartPoint, to: ChartPoint, style: ChartMarkStyle): ChartMark => ({
@@ -83,7 +83,7 @@ export function attributesOf(mark: ChartMark, colorOf: (paint: Paint) => string)
   if (mark.kind === 'text')
     return {
       x: rounded(mark.x),
-      // Not every program that opens SVG supports `dominant-baseline`.
+      // Center the text manually, because not every SVG viewer supports `dominant-baseline`.
       y: rounded(mark.y + mark.size * 0.36),
       fill: colorOf(mark.fill),
       fontSize: mark.size,
@@ -124,7 +124,7 @@ function geometryOf(mark: Exclude<ChartMark, TextMark>): Attributes {
 
 export const PILL_HEIGHT = 30;
 
-/** Bold, light text on a dark pill whose middle is at `x`, `y`. */
+/** Draws bold, light text on a dark pill centered at `x`, `y`. */
 export function pillMarks(
   text: string,
   size: number,

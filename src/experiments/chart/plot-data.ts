@@ -19,7 +19,7 @@ export interface ChartView {
   /** The only series to show, or null for all. */
   readonly series: number | null;
   readonly guess: CurveGuess | null;
-  /** The range of the first measure's axis while the learner was guessing. */
+  /** The axis range that was shown for the first measure while the user was drawing a guess. */
   readonly ends: AxisEnds | null;
 }
 
@@ -40,7 +40,7 @@ export interface PlotData {
   readonly guess: CurveGuess | null;
   readonly span: AxisSpan;
   readonly valueOf: (run: ExperimentRun) => number | null;
-  /** A point has at most this many dots. */
+  /** The maximum number of dots to draw for each point. */
   readonly dotsEach: number;
 }
 
@@ -77,7 +77,7 @@ export function plotDataOf(
   const measured = points.flatMap(({ runs, summary: { estimate } }) =>
     measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
   );
-  // Before the first run, an axis scaled to fit a theory would give it away.
+  // Ignore the theories' values until there is a run, because an axis scaled to fit them would give them away.
   const predicted =
     runs.length === 0
       ? []

@@ -34,7 +34,7 @@ const SERIES: readonly SeriesStyle[] = [
 ];
 
 const THEORY_SHAPES = [symbolDiamond2, symbolCross, symbolStar, symbolWye];
-/** The first is wider than a series' line, so that it still shows where the runs agree with it. */
+/** Line styles for theories. The first is wider than a series' line, so that it stays visible where the two overlap. */
 const THEORY_LINES: readonly ChartMarkStyle[] = [
   { stroke: 'muted', strokeWidth: 8, opacity: 0.25 },
   { stroke: 'muted', strokeWidth: 5, dash: [0.1, 8] },

@@ -14,11 +14,11 @@ const MARGIN = 32;
 const TITLE_SIZE = 22;
 const ABOUT_SIZE = 14;
 const LINE = 20;
-/** A title may be Chinese in any language of the page. */
+/** Always include Chinese fonts, because a title may be in Chinese whatever the UI language is. */
 const FONTS =
   "Inter, Helvetica, Arial, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Source Han Sans SC', sans-serif";
 
-/** XML cannot hold control characters or half a surrogate pair, even as entities. */
+/** Escapes text for XML. Control characters and lone surrogates become spaces, because XML cannot represent them. */
 const escaped = (text: string): string =>
   text
     .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, ' ')

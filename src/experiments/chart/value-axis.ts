@@ -8,7 +8,7 @@ export type AxisEnds = readonly [number, number];
 export interface AxisSpan {
   readonly ends: AxisEnds;
   readonly isLog: boolean;
-  /** A logarithmic axis has no place for zero, so it gets a line of its own below the axis. */
+  /** Whether zero gets a separate line below the axis, since a logarithmic scale cannot show it. */
   readonly hasZeroLine: boolean;
   /** Whether all values are integers, in which case the ticks are too. */
   readonly isWhole: boolean;
@@ -44,11 +44,11 @@ const fitsLog = ({ scale, summary }: Measure, values: readonly number[]): boolea
   values.some((value) => value > 0) &&
   values.every((value) => value >= 0);
 
-/** Returns the ends that are known without a run, if there are any. */
+/** Returns the axis range if it is known before any run, or else null. */
 export const givenEnds = (measure: Measure): AxisEnds | null =>
   measure.range ?? (measure.percent ? [0, 1] : null);
 
-/** Returns round ends far enough from a few sample values not to give those away. */
+/** Returns a round axis range with enough padding that it does not give away the sample values. */
 export function paddedEnds(measure: Measure, sample: readonly number[]): AxisEnds {
   if (fitsLog(measure, sample)) {
     const [low = 1, high = 1] = extent(sample.filter((value) => value > 0));
@@ -59,7 +59,7 @@ export function paddedEnds(measure: Measure, sample: readonly number[]): AxisEnd
   return [low < 0 ? -roundUp(-low * 1.4) : 0, high > 0 ? roundUp(high * 1.4) : 0];
 }
 
-/** The axis keeps its `fixed` ends, and grows only where a value lies beyond them. */
+/** Computes the axis range. It keeps the `fixed` ends, and extends only where a value lies beyond them. */
 export function axisSpanOf(
   measure: Measure,
   values: readonly number[],
@@ -99,7 +99,7 @@ function logTicks([low, high]: AxisEnds, most: number): number[] {
   return decades.filter((_, i) => i % Math.ceil(decades.length / most) === 0);
 }
 
-/** Fewer ticks are better than ticks that miss the axis's end. */
+/** Chooses linear ticks, using fewer if that puts one on the end of the axis. */
 function linearTicks({ ends, isWhole }: AxisSpan, fitting: number): number[] {
   const ticksFor = (count: number): number[] =>
     scaleLinear()

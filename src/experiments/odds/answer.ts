@@ -1,4 +1,5 @@
-// Answers “When was it decided?” from the measured odds. The answer describes the sampled runs and claims no certainty.
+// Writes the Odds screen's answer to “When was it decided?” The odds of an outcome come from rerunning a run from many
+// points with new random numbers, so the text describes those samples and claims no certainty.
 
 import { must } from '../../base/assert.ts';
 import { paragraph, rich, t, type TextPart } from '../../language/translate.ts';

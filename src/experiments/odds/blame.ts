@@ -1,17 +1,20 @@
-// Determines which of an input's random draws changed the odds. One input can make several: a candidate draws a timeout,
-// and the time that saving its vote takes. Among the continuations (reruns) from just before the input, those with a
-// similar value for the draw that matters also end like the original run.
+// Determines which random draw changed an outcome's odds when one simulation step made several. For example, a candidate
+// draws both a timeout and a disk write time. If a draw matters, continuations (reruns) that drew a similar value also
+// end like the original run.
 
 import { must } from '../../base/assert.ts';
 import { oddsOf, type OddsStep } from './odds.ts';
 import { drawnValue, type Draw } from './work/draws.ts';
 
-/** A draw stands out if it moves the odds by this many standard errors. */
+/** A draw counts as significant if it moves the odds by this many standard errors. */
 const CLEAR = 2.5;
-/** A draw can matter in a narrow or a wide range of results, so several shares of the continuations count as near. */
+/**
+ * The fractions of reruns to treat as having a similar value. Several are tried, as the range that matters may be narrow
+ * or wide.
+ */
 const NEAR = [0.05, 0.15, 0.4];
 
-/** If no draw stands out, those with the widest ranges come first. */
+/** The fallback order if no draw is significant: kinds with the widest range of values come first. */
 const BY_RANGE: readonly Draw['kind'][] = [
   'timeout',
   'pd-timeout',
@@ -27,7 +30,10 @@ const BY_RANGE: readonly Draw['kind'][] = [
 
 type Change = Pick<OddsStep, 'before' | 'after'>;
 
-/** Returns how far the odds move toward `after` among the continuations whose result is near the run's, or on one side of it, in standard errors. */
+/**
+ * Scores a draw by how far the odds move toward `after`, in standard errors, among reruns that drew a value near the
+ * original, or on one side of it.
+ */
 function influenceOf(
   draw: Draw,
   values: readonly (number | null)[],
@@ -52,7 +58,7 @@ function influenceOf(
   return Math.max(...scores);
 }
 
-/** `redrawn` has a row for each continuation of `before`, and a column for each draw. */
+/** Ranks the draws that caused a jump. `redrawn` has a row for each rerun from `before`, and a column for each draw. */
 export function responsibleDraws(
   draws: readonly Draw[],
   redrawn: readonly (readonly (number | null)[])[],

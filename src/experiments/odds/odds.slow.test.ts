@@ -47,7 +47,7 @@ function said(odds: Odds): string {
   return spaced([headline, ...paragraphs.map(textOfParts), methodWords(odds)].join(' '));
 }
 
-/** Replays the run with the opposite outcome from its text, and checks its hash. */
+/** Exports and replays a run with the opposite outcome, and checks its hash. */
 async function otherRun(odds: Odds): Promise<ClusterLab> {
   const read = readRecording(await recordContinuation(must(oppositeRun(odds), 'another way')));
   if (!read.ok) throw new Error(read.reason);
@@ -94,7 +94,8 @@ function expectSteps(
   }
 }
 
-// Its three steps show only with 400 runs from each moment. The lost write below tries the same search with fewer.
+// Full run only, because the three steps need 400 samples per moment. The lost-write test below covers the same search
+// with fewer.
 if (isWholeMatrix)
   test(
     'a split vote is decided in three steps, the biggest long before the kill',
@@ -148,7 +149,7 @@ test('a lost write is decided before it is made', LONG, async () => {
 });
 
 const STEADY = { 'network.jitter': 0, 'disk.fsync-jitter': 0, 'network.latency': 30 };
-/** The client knows the leader by 2 s. */
+/** A prefix after which the client has cached the leader, by 2 s. */
 const WARM = [...S1_LEADS, 'put a 0', 'wait 400ms'];
 
 describe('a deciding draw that is known by construction', LONG, () => {
@@ -243,7 +244,7 @@ describe('the answer stays honest', LONG, () => {
     expect(draws).not.toContainEqual(expect.objectContaining({ delay: null }));
   });
 
-  // This plays a quarter of an hour several times, which is too slow for the sample.
+  // Full run only, because this simulates 15 minutes several times.
   if (isWholeMatrix)
     test('when the run is long', async () => {
       const lab = await played(['wait 3s', 'kill s1', 'wait 900s']);

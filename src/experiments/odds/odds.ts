@@ -1,4 +1,5 @@
-// Defines the measured odds of an outcome over the course of a run, and helpers that analyze them.
+// Defines the odds of an outcome over the course of a run, and helpers that analyze them. They are measured by
+// continuations: reruns from a given moment with new random numbers.
 
 import { must } from '../../base/assert.ts';
 import { csvRow } from '../../lab/files/csv-row.ts';
@@ -8,36 +9,36 @@ import type { Draw } from './work/draws.ts';
 import type { RunScan } from './work/scan-run.ts';
 import type { DrawPoint } from './work/trace.ts';
 
-/** The continuations (reruns) from the scanned moment with this `index`. `hits` of them had the outcome. */
+/** The reruns from the moment with this `index` in the scanned run. `hits` counts those that produced the outcome. */
 export interface OddsSample {
   readonly index: number;
   readonly hits: number;
   readonly continued: readonly ContinuationResult[];
 }
 
-/** The odds change only at a draw, so a sample holds until the next moment, and several points may share it. */
+/** A sample placed at a time. Several points may share one sample, because the odds change only at a random draw. */
 export interface OddsPoint extends OddsSample {
   readonly at: Micros;
 }
 
-/** A jump in the odds, caused by one input. */
+/** A jump in the odds, caused by a single simulation input. */
 export interface OddsStep {
   readonly at: Micros;
   readonly before: OddsSample;
   readonly after: OddsSample;
-  /** The input's draws that may be responsible, the likeliest first. */
+  /** The random draws that may have caused the jump, most likely first. */
   readonly draws: readonly [Draw, ...Draw[]];
 }
 
 export interface Odds {
   readonly survey: RunScan;
-  /** Each moment was continued this many times. */
+  /** The number of reruns from each sampled moment. */
   readonly runs: number;
   readonly points: readonly OddsPoint[];
   readonly steps: readonly OddsStep[];
 }
 
-/** A smaller change of the odds does not count as a jump. */
+/** The smallest change in the odds that counts as a jump. */
 export const STEP_MIN = 0.125;
 
 export const momentOf = ({ moments }: RunScan, index: number): DrawPoint =>
@@ -45,7 +46,7 @@ export const momentOf = ({ moments }: RunScan, index: number): DrawPoint =>
 
 export const oddsOf = ({ hits, continued }: OddsSample): number => hits / continued.length;
 
-/** The share of continuations that end as the run itself did. */
+/** The fraction of reruns that ended the same way as the original run. */
 export const agreement = ({ happened }: RunScan, sample: OddsSample): number =>
   happened ? oddsOf(sample) : 1 - oddsOf(sample);
 
@@ -61,11 +62,11 @@ export function biggestStep({ survey, steps }: Odds): OddsStep | null {
   );
 }
 
-/** From this point on, every continuation ended as the run did. */
+/** Finds the first point from which every rerun ended like the original run, or null if there is none. */
 export const settledPoint = ({ survey, points }: Odds): OddsPoint | null =>
   points[points.findLastIndex((point) => agreement(survey, point) < 1) + 1] ?? null;
 
-/** Picks a continuation that ended differently. It diverges from the run at the biggest step, or else as late as possible. */
+/** Picks a rerun with the opposite result, preferably one from just before the biggest jump, or else the latest. */
 export function oppositeRun(odds: Odds): Continuation | null {
   const isOther = ({ holds }: ContinuationResult): boolean => holds === !odds.survey.happened;
   const samples = [...odds.points, biggestStep(odds)?.before];

@@ -1,4 +1,4 @@
-// The translated text for an outcome whose odds are measured, for each place that names it.
+// Provides the translated phrases with which the Odds screen names an outcome, such as a split vote.
 
 import { t } from '../../language/translate.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
@@ -68,7 +68,7 @@ export const oddsHeading = (outcome: RunOutcome): { title: string; about: string
   ),
 });
 
-/** Only a unanimous sample reads as 0% or 100%. */
+/** Formats odds as a percentage, never rounding to 0% or 100% unless all reruns agree. */
 export function oddsWords(share: number): string {
   const nearest = Math.round(share * 100);
   const percent = share === 0 || share === 1 ? nearest : Math.min(99, Math.max(1, nearest));

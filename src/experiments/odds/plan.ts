@@ -13,7 +13,7 @@ export const CONTINUATIONS_MAX = 10_000;
 const SPACING: Micros = 250_000;
 const INTERVALS_MAX = 48;
 
-/** Work is counted in records, so that a plan is the same on every computer. */
+/** Work budgets, counted in journal records so that a plan is the same on every computer. */
 const WORK = { start: 100, job: 15_000, usual: 12_000_000, max: 500_000_000 };
 
 export interface GridTime {
@@ -21,7 +21,7 @@ export interface GridTime {
   readonly index: number;
 }
 
-/** The times are 250 ms apart, or a multiple of that in a long run. */
+/** Returns the times to sample first. They are 250 ms apart, or a multiple of that in a long run. */
 export function gridOf({ question, moments, end }: RunScan): GridTime[] {
   const from = question.first.at;
   const spacing = SPACING * Math.max(1, Math.ceil((end.at - from) / SPACING / INTERVALS_MAX));
@@ -40,14 +40,14 @@ const workPerRun = (scan: RunScan): number =>
 export const runsPerJob = (scan: RunScan, index: number): number =>
   Math.ceil(WORK.job / workFrom(scan, index));
 
-/** By default, a long run gets fewer continuations. */
+/** Returns the default number of reruns per moment, which is lower for a long run. */
 export function usualRuns(scan: RunScan): number {
   let runs = USUAL_RUNS;
   while (runs > FEWEST_RUNS && runs * workPerRun(scan) > WORK.usual) runs /= 2;
   return runs;
 }
 
-/** Without a scan of the run, only the fixed upper limit is checked. */
+/** Returns why this many reruns are not allowed, or null. Without `scan`, only the fixed upper limit is checked. */
 export function runsProblem(runs: number, scan?: RunScan): string | null {
   const affordable = scan === undefined ? Infinity : Math.floor(WORK.max / workPerRun(scan));
   const most = Math.min(CONTINUATIONS_MAX, affordable);

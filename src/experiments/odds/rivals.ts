@@ -34,7 +34,7 @@ const isSetByHand = (
       command.timers.some(([node]) => node === drawn.node),
   );
 
-/** Returns the step's own timeout, and then those that it races with, the nearest first. */
+/** Returns the election timeout drawn in this step, followed by the competing stores' timeouts, closest first. */
 function raceAt(scan: RunScan, step: OddsStep): Timeout[] {
   const [own] = step.draws;
   if (own.kind !== 'timeout') return [];
@@ -49,7 +49,7 @@ function raceAt(scan: RunScan, step: OddsStep): Timeout[] {
     const next = changes.find(({ at }) => at > step.at);
     const askedAt = next?.role === 'asking' ? next.at : null;
     const isOut = now?.role === 'leader' || now?.role === 'down' || next?.role === 'leader';
-    // A store that is about to follow the same election will race with a new timeout.
+    // Ignore the timeout of a store that is about to become a follower again, because it will draw a new one.
     const isStale = next?.role === 'follower' && next.at - step.at < step.at - timeout.at;
     const isReplaced = isStale || isSetByHand(scan, timeout, next?.at ?? Infinity);
     return timeout.node !== own.node && (isOut || isReplaced) ? [] : [{ ...timeout, askedAt }];
@@ -59,11 +59,11 @@ function raceAt(scan: RunScan, step: OddsStep): Timeout[] {
   return racing.toSorted((a, b) => distance(a) - distance(b));
 }
 
-/** Returns the step's own timeout and the nearest one of another store, if they exist. */
+/** Returns the election timeout drawn in this step and its closest competitor, if they exist. */
 export const timeoutsAt = (scan: RunScan, step: OddsStep): Timeout[] =>
   raceAt(scan, step).slice(0, 2);
 
-/** Returns the timeout of the race that ran out first, if one did. */
+/** Returns the competing election timeout that expired first, if any did. */
 export const firstToAsk = (scan: RunScan, step: OddsStep): Timeout | undefined =>
   raceAt(scan, step)
     .filter(({ askedAt }) => askedAt !== null)

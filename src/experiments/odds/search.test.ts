@@ -1,4 +1,4 @@
-// The search's thresholds and its answer, on a made-up run whose odds change only at its fourth moment.
+// Tests the thresholds and result of the Odds search, on a fake run whose odds change only at its fourth moment.
 
 import { expect, test } from 'vitest';
 import { thisThread } from '../../base/thread-pool.ts';
@@ -25,7 +25,7 @@ const survey = {
   settings: {},
 } as unknown as RunScan;
 
-/** The first continuations have the outcome, and they also have the fastest disks. */
+/** Runs the search with fake reruns, of which `before` or `after` have the outcome. Those also have the fastest disks. */
 function search(runs: number, before: number, after: number, happened = true) {
   const threads = thisThread<Jobs>({
     ...JOBS,
@@ -76,6 +76,6 @@ test('a long run gets wider intervals and fewer continuations', () => {
   expect([12e6, 12e6 + 1].map((at) => gridOf(long(at))[1]?.at)).toEqual([250_000, 500_000]);
   expect([survey, long(12e6)].map(usualRuns)).toEqual([400, 50]);
   expect([0, 1, 1.5, 10_000, 10_001].filter((runs) => !runsProblem(runs))).toEqual([1, 10_000]);
-  // A continuation of all 49 moments takes almost a million events.
+  // One rerun from each of the 49 moments takes almost a million events in total.
   expect([500, 510].filter((runs) => !runsProblem(runs, long(12e6)))).toEqual([500]);
 });

@@ -1,5 +1,5 @@
-// Measures an outcome's odds at evenly spaced times, and then bisects each interval in which they change, down to one
-// input. The result depends only on the scanned run and the number of continuations, never on the threads.
+// Measures an outcome's odds by rerunning from evenly spaced times, then bisects each interval in which they change, down
+// to a single simulation input. The result depends only on the run and the number of reruns, never on the threads.
 
 import type { Threads } from '../threads.ts';
 import { responsibleDraws } from './blame.ts';
@@ -17,13 +17,13 @@ import { gridOf, runsPerJob } from './plan.ts';
 import type { OddsBatch } from './work/continuations.ts';
 import type { RunScan } from './work/scan-run.ts';
 
-/** Small samples differ by chance. A change must be this many standard errors to be bisected, or to count as a step. */
+/** Significance thresholds in standard errors: for bisecting an interval, and for reporting a jump. */
 const ERRORS = { halve: 2, step: 3 };
 
 export interface OddsProgress {
-  /** The points so far. Steps come only with the result. */
+  /** The points measured so far. Jumps are included only in the final result. */
   readonly odds: Odds;
-  /** Both count continuations. `planned` grows as intervals are halved. */
+  /** The reruns finished and planned so far. `planned` grows as intervals are bisected. */
   readonly done: number;
   readonly planned: number;
 }
@@ -31,7 +31,7 @@ export interface OddsProgress {
 export interface OddsSearchOptions {
   readonly threads: Threads;
   readonly runs: number;
-  /** An earlier search of the same run, whose continuations are reused. */
+  /** An earlier search of the same run, whose reruns are reused. */
   readonly earlier?: Odds | null;
   readonly onProgress?: (progress: OddsProgress) => void;
 }
@@ -50,7 +50,7 @@ class Search {
 
   async run(): Promise<Odds> {
     const indexes = new Set(gridOf(this.#survey).map(({ index }) => index));
-    // Late moments cost the least, so going backward shows the first points soonest.
+    // Sample from the end backward, because late moments are cheapest and give the first results soonest.
     const sampling = [...indexes].toReversed().map((index) => this.#sample(index));
     const samples = await Promise.all(sampling.toReversed());
     return this.#odds(await this.#stepsAmong(samples));
@@ -83,7 +83,7 @@ class Search {
     return sample;
   }
 
-  /** Some draw must settle the outcome, so a change that does needs less evidence, and may be small. */
+  /** Checks whether the odds changed significantly. A change to certainty needs less evidence, since some draw must cause it. */
   #differ(before: OddsSample, after: OddsSample, errors: number): boolean {
     const { runs } = this.#options;
     const change = Math.abs(after.hits - before.hits) / runs;
@@ -121,7 +121,7 @@ class Search {
     };
   }
 
-  /** A step has a point on each side, a microsecond apart, so that any plot of the points shows it as vertical. */
+  /** Builds the result. Each jump gets two points a microsecond apart, so that it is plotted as a vertical line. */
   #odds(steps: readonly OddsStep[]): Odds {
     const grid = gridOf(this.#survey);
     const pointsOf = (sample: OddsSample): OddsPoint[] => {

@@ -1,9 +1,9 @@
-// Chooses the outcome whose odds to measure when a Why explanation leads back to chance.
+// Chooses the outcome whose odds to measure when a “Why?” explanation traces an event back to a random draw.
 
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** The records are consecutive, starting with the one that Why attributes to chance. */
+/** Names the election outcome that follows a random event, given the consecutive records starting with that event. */
 function electionAfter([first, ...later]: readonly JournalRecord[]): string | null {
   if (first === undefined) return null;
   const { event } = first;
@@ -21,8 +21,8 @@ function electionAfter([first, ...later]: readonly JournalRecord[]): string | nu
 }
 
 /**
- * Returns the name of an outcome, or null if chance played too small a part. Every election involves some chance, so an
- * ordinary win counts only if chance is the root cause. `failedOp` is the operation that was asked about, if it failed.
+ * Returns the name of the outcome to measure, or null if chance mattered too little. Every election involves some chance,
+ * so a normal win counts only if chance is the root cause. `failedOp` is the operation being explained, if it failed.
  */
 export function outcomeBehind(
   { brief, chain }: WhyAnswer,

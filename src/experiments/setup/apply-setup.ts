@@ -22,7 +22,7 @@ import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } fro
 
 export type SetupResult =
   | { readonly ok: true; readonly experiment: Experiment }
-  /** `field` is the top field of the file that the problem is in, such as `script`. */
+  /** `field` is the top-level field of the experiment file that has the problem, such as `script`. */
   | { readonly ok: false; readonly field: string; readonly reason: string };
 
 interface Choice {
@@ -59,7 +59,8 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const varied = choicesOf(knobs, setup.varied, 'vary');
   const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
   checkChoices(varied, fixed, namesUsed(original, setup));
-  // A theory still holds for other values of the same names. The author's remarks may not, so they are dropped.
+  // Keep the theory if only the varied values changed. The author's remarks may no longer hold, so they are always
+  // dropped.
   const withoutValues = (each: Setup): unknown => ({
     ...each,
     seeds,
@@ -70,7 +71,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
     : undefined;
   return {
     format: EXPERIMENT_FORMAT,
-    // The id is used to find translations for the texts that a copy shares with its built-in original.
+    // Derive the id from the original's, so that texts shared with a built-in experiment still find their translations.
     id: original.id.replace(/^(?:my-)?/, 'my-').slice(0, 40),
     title: titleOf(setup, must(varied[0], 'an x axis').knob),
     ...aboutOf(varied),
@@ -91,7 +92,7 @@ const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: stri
     return { knob, values: accepted([field], readValues(knob, row.values)).values };
   });
 
-/** A name that nothing uses would give a flat curve, which looks like a finding. */
+/** Validates the form's choices. Varying an unused name is rejected, because its flat curve would look like a real result. */
 function checkChoices(
   varied: readonly Choice[],
   fixed: readonly Choice[],
@@ -126,7 +127,7 @@ function titleOf({ measure }: Setup, x: Knob): string {
   return t('How does “{result}” depend on “{label}”?', { result, label });
 }
 
-/** Someone who opens the link has not seen the form, so the description must explain each setting. */
+/** Describes each varied setting, for people who open the link without having seen the form. */
 function aboutOf(varied: readonly Choice[]): { readonly about?: string } {
   const sentences = varied
     .filter(({ knob }) => knob.kind === 'setting')
@@ -140,7 +141,7 @@ function clusterOf(
   varied: readonly Choice[],
 ): object {
   const { config: settings, mutations, accounts, ...counts } = original;
-  // The constants are rows of the form, so only the placeholders are copied from the original.
+  // Copy only the original's placeholders, because its constant values come from the form's rows.
   const placeholders = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
     Object.fromEntries(
       Object.entries(inlineFixed(fields, fixed)).flatMap(([id, value]) =>
@@ -158,13 +159,13 @@ function clusterOf(
   return { ...sizes, config, ...inlineFixed(Object.fromEntries(lists), fixed) };
 }
 
-/** A placeholder with no name left in it becomes its value, so that the next form shows it as a row. */
+/** Evaluates a placeholder that no longer uses any variable, so that the form next shows it as a plain value. */
 function constantOr(placeholder: string): VariedValue {
   const filled = fill(placeholder, evaluateWith({}));
   return (filled.ok ? settingValue(filled.text) : null) ?? placeholder;
 }
 
-/** Writes the value of each name that is no longer varied into the expressions that use it. */
+/** Replaces each variable that is no longer varied with its fixed value, in every expression that uses it. */
 function inlineFixed<Data>(data: Data, fixed: readonly Choice[]): Data {
   const literal = (name: string): string => {
     const held = fixed.find(({ knob }) => knob.id === name)?.values[0];
@@ -190,7 +191,7 @@ const asWritten = (original: Experiment, words: string): LocalizedText =>
     (text) => ownedText('experiment', original.id, text) === words,
   ) ?? words;
 
-/** Values that span more than this factor would crowd the left end of a linear axis. */
+/** Use a log axis if the values span more than this factor, because they would crowd one end of a linear axis. */
 const LOG_FROM_RATIO = 50;
 
 function axisOf(original: Experiment, { knob, values }: Choice): unknown {
@@ -218,7 +219,7 @@ function measureOf(original: Experiment, { measure }: Setup): object {
       .filter(([, words]) => words !== '')
       .map(([field, words]) => [field, asWritten(original, words)]),
   );
-  // The original's range is left out, because the new results may lie elsewhere.
+  // Keep the original's display options but not its axis range, which the new results may not fit.
   const display = known && { summary: known.summary, scale: known.scale, percent: known.percent };
   return { [name]: { value, ...given, ...display } };
 }

@@ -16,7 +16,7 @@ export interface Knob {
   readonly label: string;
   readonly about: string;
   readonly unit: string;
-  /** The form offers these values for an axis, and `usual` for a knob that stays fixed. */
+  /** The values that the form suggests when this parameter is varied. `usual` is its default when it stays fixed. */
   readonly values: readonly VariedValue[];
   readonly usual: VariedValue;
 }
@@ -27,7 +27,7 @@ export const FREE_NAME = '$x';
 export function knobsOf(experiment: Experiment): Knob[] {
   const own = variedIn(experiment);
   const free = { name: FREE_NAME, label: t('A value in the steps'), unit: '', values: [1, 2, 3] };
-  // The `pds` size knob already covers this setting.
+  // Leave out `pd.members`, because the `pds` parameter already controls it.
   const settings = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name !== 'pd.members');
   return [
     ...[...own, ...(own.some(({ name }) => name === FREE_NAME) ? [] : [free])].map((varied) =>
@@ -42,7 +42,7 @@ export function knobsOf(experiment: Experiment): Knob[] {
 
 const USUAL_STORES = 3;
 
-/** Returns the default for a new cluster, if the name is used as the store count or as a setting's value. */
+/** Returns a new cluster's default for a variable that stands for the store count or a setting. */
 function defaultFor(name: string, { cluster }: Experiment): VariedValue | undefined {
   const placeholder = `{{${name}}}`;
   if (cluster.stores === placeholder) return USUAL_STORES;
@@ -84,7 +84,7 @@ function valuesAround(setting: Setting, usual: number): VariedValue[] {
   return [...new Set(steps.map((value) => Math.min(setting.max, value)))];
 }
 
-/** `network.latency` is varied under the name `$networkLatency`, which also heads its column in the CSV. */
+/** Returns a parameter's variable name, which also heads its CSV column. `network.latency` becomes `$networkLatency`. */
 export const variedName = ({ id, kind }: Knob): string =>
   kind === 'name'
     ? id
@@ -96,7 +96,7 @@ export function readValues(knob: Knob, typed: string): Read<{ readonly values: V
     .normalize('NFKC')
     .replace(/^\s*\[|\]\s*$/g, '')
     .trim();
-  // A comma groups digits only in a list whose other commas are followed by a space.
+  // Treat a comma as a thousands separator only if the list's items are separated by a comma and a space.
   const ungrouped = /,\s/.test(text) ? text.replace(/(?<=\d),(?=\d{3}\b)/g, '') : text;
   const words = ungrouped
     .split(/[,;]/.test(ungrouped) ? /\s*[,;]\s*/ : /\s+(?!m?s\b)/)

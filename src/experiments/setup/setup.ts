@@ -8,7 +8,7 @@ import type { Knob } from './knobs.ts';
 export interface KnobRow {
   readonly knob: Knob['id'];
   readonly values: string;
-  /** These override the knob's label and unit on an axis. */
+  /** Overrides for the label and unit shown on the chart's axis. */
   readonly label?: string;
   readonly unit?: string;
 }
@@ -19,7 +19,7 @@ export interface Setup {
   /** The first row is the x axis, and the optional second row defines the series. */
   readonly varied: readonly KnobRow[];
   readonly fixed: readonly KnobRow[];
-  /** The steps are YAML. */
+  /** The script's steps, as YAML text. */
   readonly steps: string;
   readonly measure: MeasureRow;
   readonly seeds: string;
@@ -46,7 +46,7 @@ export function setupOf(experiment: Experiment): Setup {
   };
 }
 
-/** Returns the row's knob, with the row's label and unit applied. */
+/** Returns the parameter that a form row refers to, with the row's label and unit applied. */
 export function knobOf(knobs: readonly Knob[], row: KnobRow): Knob {
   const knob = must(
     knobs.find(({ id }) => id === row.knob),
@@ -65,7 +65,10 @@ export const fixedRow = ({ id, usual }: Pick<Knob, 'id' | 'usual'>): KnobRow => 
   values: `${usual}`,
 });
 
-/** A name that is still used but no longer varied needs a value, so it gets a fixed row. Varied knobs lose theirs. */
+/**
+ * Returns the form's fixed-value rows. A variable that is used but no longer varied gains one, and a varied parameter
+ * loses its row.
+ */
 export function fixedRowsOf(
   experiment: Experiment,
   knobs: readonly Knob[],
@@ -81,7 +84,7 @@ export function fixedRowsOf(
   return [...held, ...others].filter(({ knob }) => !varied.some((row) => row.knob === knob));
 }
 
-/** A form row overrides a placeholder in the cluster, so the names in that placeholder no longer count as used. */
+/** Lists the variables still in use. Those in a cluster placeholder that a form row overrides do not count. */
 export function namesUsed(
   { cluster }: Experiment,
   { varied, fixed, steps, measure }: Setup,

@@ -1,4 +1,4 @@
-// Unpacks zip archives of hand-ins. Sizes are checked in the zip directory first, and a damaged file does not affect the
+// Unpacks zip archives of student submissions. Sizes are checked before unpacking, and a damaged file does not affect the
 // others.
 
 import { unzipSync, type UnzipFileInfo } from 'fflate';
@@ -14,7 +14,7 @@ export interface ArchiveFile {
   readonly bytes: Uint8Array | null;
 }
 
-/** The bytes and files that an archive, including nested archives, may still unpack to. */
+/** The remaining limits on unpacked bytes and files, shared by an archive and the archives nested in it. */
 export interface UnzipBudget {
   bytes: number;
   files: number;
@@ -28,7 +28,7 @@ export const newUnzipBudget = (): UnzipBudget => ({
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
 
-/** Deducts the archive's size and file count from `budget`. */
+/** Unpacks an archive, and deducts its size and file count from `budget`. */
 export function readZip(
   zip: Uint8Array,
   budget: UnzipBudget,
@@ -70,7 +70,7 @@ export function readZip(
     : { ok: true, files: unpacked(zip, listed, 0) };
 }
 
-/** Bisects the list until each damaged file is isolated and no part contains a duplicate name. */
+/** Unpacks the files, splitting the list in half on an error or a duplicate name, so that bad files are isolated. */
 function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): ArchiveFile[] {
   try {
     if (new Set(files.map(({ name }) => name)).size === files.length) {
@@ -88,10 +88,10 @@ function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number
   ];
 }
 
-/** The letters of the DOS code pages from 0x80 on, in which Windows writes names. */
+/** The characters from 0x80 up in the DOS code pages, which Windows uses for file names in zip archives. */
 const DOS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ';
 
-/** A name that is not marked as UTF-8 arrives as one character for each byte. macOS writes UTF-8 without the mark. */
+/** Decodes a file name. Unflagged names arrive as raw bytes, which may be UTF-8 (from macOS) or a DOS code page. */
 function pathOf(name: string): string {
   const isBytes = !/[\u0100-\uFFFF]/.test(name);
   const bytes = Uint8Array.from(isBytes ? name : '', (char) => char.charCodeAt(0));

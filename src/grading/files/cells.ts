@@ -1,4 +1,4 @@
-// Classifies a table column by its cells, regardless of its heading.
+// Helpers for guessing what a roster column holds from its cells, regardless of its heading.
 // Untranslated file: these words are only parsed, never shown.
 
 import { withoutNotes } from './headings.ts';
@@ -7,7 +7,7 @@ import type { SheetRow } from './table.ts';
 
 export const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
-/** These scripts write the family name first, and no space after it. */
+/** Matches the East Asian scripts in which the family name comes first, with no space after it. */
 export const EAST_ASIAN = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}]+$/u;
 
 export const isFullName = (cell: string): boolean =>
@@ -40,7 +40,7 @@ const ANSWERS = new Set(
     .map((text) => nameWords(text).join(' ')),
 );
 
-/** Whether the cells say Yes and No, or the like. A few such words prove nothing, because some are also names. */
+/** Checks whether most cells are yes/no words. A few matches are not enough, because some of these words are also names. */
 export const areYesOrNo = (cells: readonly string[]): boolean =>
   mostly(
     cells.filter((cell) => /\p{L}/u.test(cell)),

@@ -22,7 +22,7 @@ import type { Location, FilePart } from './location.ts';
 import { readTable, type SheetRow } from './table.ts';
 import { readFailure, type ReadFailure } from './read-failure.ts';
 
-/** `path` has forward slashes. One that ends with a slash is an empty folder. */
+/** An input file. `path` uses forward slashes, and a trailing slash marks an empty folder. */
 export type Source =
   | { readonly path: string; readonly text: string }
   | {
@@ -33,9 +33,9 @@ export type Source =
     };
 
 export type Payload =
-  /** A repaired link without its site, such as `?challenge=…#m=1.…`. The `m` may be any letter. */
+  /** A link, repaired and stripped of its site, such as `?challenge=…#m=1.…`. Any letter may take the place of `m`. */
   | { readonly kind: 'link'; readonly link: string }
-  /** JSON, or a scene as YAML. */
+  /** A file's contents: JSON, or a lesson or challenge in YAML. */
   | { readonly kind: 'file'; readonly text: string }
   | { readonly kind: 'none'; readonly problem: ReadFailure };
 
@@ -108,7 +108,7 @@ const failed = (at: Origin, error: unknown): Submission =>
     t('This file cannot be read: {error}', { error: (error as Error).message }),
   );
 
-/** An error in one file must not abort the rest of its archive. */
+/** Reads one file, turning an error into a failed submission so that the rest of its archive is still read. */
 async function* ofBytes(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   try {
     yield* byKind(at, bytes);
@@ -144,7 +144,7 @@ async function* ofZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submis
   const shown = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
-  // After sorting, a folder's contents come right after the folder.
+  // Drop the entries of non-empty folders. After sorting, a folder's contents come right after it.
   const files = shown.filter(
     ({ path }, i) => !path.endsWith('/') || shown[i + 1]?.path.startsWith(path) !== true,
   );
@@ -183,7 +183,10 @@ async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission
   return yield* ofLinks(at, findLinks(text), 'text', isList(at, text));
 }
 
-/** Whether identical links come from different people. One person may send a link twice, and a reply repeats what it quotes. */
+/**
+ * Whether a text is a list from several people, in which case duplicate links count separately. In one person's text or a
+ * quoted reply, they do not.
+ */
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
@@ -197,7 +200,7 @@ function* ofMarkup(at: ReadContext, markup: string, what: Container): Generator<
     return beside.length > 0 ? yield* ofLinks(at, beside, what, true) : undefined;
   }
   const text = textOfMarkup(markup);
-  // The contents of a file that were pasted into a platform's editor.
+  // Handle a JSON file whose contents were pasted into a learning platform's text editor.
   if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
   return yield* ofLinks(
     at,
@@ -207,7 +210,7 @@ function* ofMarkup(at: ReadContext, markup: string, what: Container): Generator<
   );
 }
 
-/** A sentence has commas too, so a text counts as a table only by its file's name, a header, or tabs in every row. */
+/** Parses text as a table if its file name, a header or tabs in every row suggest one. Commas alone could be prose. */
 function tableIn({ path }: Origin, text: string): SheetRow[] | null {
   if (/\.[ct]sv$/i.test(path)) return readTable(text);
   const rows = readTable(text);
@@ -259,7 +262,7 @@ function* ofLinks(
   what: Container,
   keepsEqual: boolean,
 ): Generator<Submission> {
-  // When there is a run, the link that assigned the task does not count as a second submission.
+  // If the text contains a submitted run, ignore the link that assigned the task.
   const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
   const hasHandIn = found.some(isHandIn);
   const all = found
@@ -287,7 +290,7 @@ async function* ofMailbox(box: ReadContext, text: string): AsyncGenerator<Submis
     const [plain = [], html = []] = mail.texts.map(findLinks);
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
     const hasRun = links.some((link) => link.fragment !== '' && !isAssignment(link));
-    // A logo in an email signature is not a submission.
+    // Skip image attachments, such as a logo in an email signature.
     const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'picture');
     const [body = ''] = mail.texts;
     if (!hasRun && isJson(body)) yield submission(at, { kind: 'file', text: body });

@@ -1,4 +1,4 @@
-// Finds the header of a table of people, and reads each row's person from the columns that it names.
+// Finds the header row in a roster or similar table, and uses it to extract each row's name, email address and ID.
 
 import { areYesOrNo, EAST_ASIAN, EMAIL, filledColumns, isFullName, mostly } from './cells.ts';
 import {
@@ -30,7 +30,7 @@ export interface PersonRow extends SheetRow {
 
 const NAME = /^\p{L}[^:/@#]{0,79}$/u;
 
-/** Columns with these meanings say who a row is about. */
+/** The column roles that identify a person. */
 export const IDENTIFYING: readonly ColumnRole[] = [...NAMING, 'email', 'id'];
 
 /** The maximum number of title rows above the header. */
@@ -38,10 +38,10 @@ const TITLES_MAX = 20;
 
 const hasLink = ({ cells }: SheetRow): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
 
-/** These words never appear in a person's name. */
+/** Matches the word “name” in several languages, which marks a heading because no person's name contains it. */
 const NAME_WORD = /\b(?:name|naam|nombre)\b|姓名|名称|昵称/i;
 
-/** A row that spans the table and has a heading such as `Name on badge` is the header, unless a better one exists. */
+/** Detects a weak header candidate: a row that spans the table and has a heading such as `Name on badge`. */
 function seemsHeader(cells: readonly string[], rows: readonly SheetRow[]): boolean {
   const width = cells.filter(Boolean).length;
   return (
@@ -51,7 +51,7 @@ function seemsHeader(cells: readonly string[], rows: readonly SheetRow[]): boole
   );
 }
 
-/** Scores a row by the kinds of columns it names. A single match may be a coincidence, such as a role or a person's name. */
+/** Scores a row as a header by the kinds of headings in it. A single match may be a coincidence, such as a person's name. */
 function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
   const meanings = cells.map(meaningOf);
@@ -59,7 +59,7 @@ function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): n
     meanings.includes(one),
   );
   if (only === undefined) return seemsHeader(cells, rows) ? 0.5 : 0;
-  // A report may begin with a table about the meeting, which has an ID and an address but no names.
+  // Favor a row with a name heading, because a meeting report may start with a table that has only an ID and an address.
   if (more.length > 0) return more.length + (NAMING.includes(only) ? 1.5 : 1);
   const at = meanings.indexOf(only);
   const heading = cells[at] ?? '';
@@ -71,7 +71,7 @@ function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): n
   return Number(!isRole && !isName);
 }
 
-/** Returns the row above the first link that names the most columns, or null if there is none. */
+/** Finds the header: the row with the most recognized headings above the first row with a link. Null if there is none. */
 export function headerOf(rows: readonly SheetRow[]): SheetRow | null {
   let best: SheetRow | null = null;
   let most = 0;
@@ -94,7 +94,10 @@ export function peopleTableOf(rows: readonly SheetRow[], header = headerOf(rows)
   return { header, meanings: meaningsOf(header?.cells ?? [], body), body };
 }
 
-/** The cells disambiguate a heading: `Guest` may contain Yes and No, and `User name` may contain full names. */
+/**
+ * Determines each column's role, using its cells if the heading is ambiguous: `Guest` may hold Yes and No, and
+ * `User name` may hold full names.
+ */
 function meaningsOf(headings: readonly string[], body: readonly SheetRow[]): (ColumnRole | null)[] {
   const columns = filledColumns(body);
   const said = headings.map(meaningOf);
@@ -119,9 +122,9 @@ function columnScore(
 ): number {
   if (meaning === null) return new Set(cells).size;
   if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
-  // An address or ID that all rows share is the host's or the meeting's.
+  // Rank an address or ID column low if all rows share one value, which then belongs to the host or the meeting.
   if (meaning === 'email' || meaning === 'id') return Number(new Set(cells).size > 1);
-  // People make up their display names.
+  // Rank display names lower, because people make them up.
   return Number(!/display/i.test(heading));
 }
 
@@ -151,7 +154,7 @@ function encloses({ body }: PeopleTable, whole: number, part: number): boolean {
   return pairs.filter(([a, b]) => a !== b && a.includes(b)).length > pairs.length / 2;
 }
 
-/** The columns that make up a name according to their headings, with the first name first. */
+/** Returns the columns that make up a person's name according to their headings, starting with the first name. */
 export function headedNames(table: PeopleTable): number[] {
   const [first, middle, last, secondLast, named, person] = NAMING.map(
     (meaning) => columnsOf(table, meaning)[0],
@@ -167,7 +170,7 @@ export function headedNames(table: PeopleTable): number[] {
 
 const tidy = (name: string): string => name.normalize('NFC').replace(/\s+/g, ' ').trim();
 
-/** A meeting adds a role to a name, as in `Bo Kim (Guest)`, or a second name if the heading has one in brackets too. */
+/** Returns the alternative forms of a name with a note in parentheses: a role, as in `Bo Kim (Guest)`, or a second name. */
 function formsOf(name: string, heading: string): string[] {
   const [, main, note = ''] = /^([^(]+)\(([^(]+)\)$/.exec(name.normalize('NFKC')) ?? [];
   if (main === undefined) return [];

@@ -19,7 +19,7 @@ const WORDS = {
   name: `name, names, full name, display name, name first last, name last first, nome e cognome, imię i nazwisko,
     vollständiger name, vor nachname, nom complet, nombre completo, nome completo, naam, volledige naam, namn, navn, nimi,
     фио, полное имя, họ và tên, الاسم الكامل, 姓名, 全名, 氏名, 名前, お名前, 성명`,
-  /** A column with such a heading may also hold numbers or answers. */
+  /** Ambiguous headings: such a column may hold the students' names, but also their ID numbers or answers. */
   person: `student, learner, participant, attendee, registrant, guest, member, who,
     teilnehmer, teilnehmerin, étudiant, élève, estudiante, alumno, participante, aluno, studente, студент, 学生, 學生,
     学员, 参会者, 参会人, 参与者, 参加者`,
@@ -40,7 +40,7 @@ const WORDS = {
   assignment:
     'assignment, assignments, assignment name, assignment title, aufgabe, aufgaben, devoir, tarea, 作业, 作业名称',
   date: 'date, due, due date, datum, fecha, fecha de entrega, data, дата, 日期, 日付, 날짜',
-  /** The cells in these columns could be mistaken for names. */
+  /** Recognize these headings so that the cells below them are not mistaken for student names. */
   group: `team, team name, group, groups, section, role, job title, status, company, company name, organization,
     institution, department, city, gruppe, abteilung, groupe, grupo, institución, departamento, département,
     instituição, istituzione, dipartimento, instituut, afdeling, 班级, 机构, 部门`,
@@ -65,7 +65,7 @@ const FILLERS = [
   /^(?:(?:sis)?user|sis|benutzer|用户)$/,
 ];
 
-/** These fillers are written without a space after them. */
+/** Matches filler words that may be joined to the next word without a space, as in `StudentName`. */
 const JOINED =
   /请输入|请填写|[你您]的|真实|学生|學生|学员|成员|用户|参[会与加][者人]|\b(?:students?|teilnehmers?|attendee|participant|(?:sis)?user|sis)(?=\p{L})/giu;
 const NOTE = /\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】/g;
@@ -95,13 +95,13 @@ function combinedMeaning(meanings: readonly (ColumnRole | undefined)[]): ColumnR
     : undefined;
 }
 
-/** The meaning of two known phrases in a row, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
+/** Recognizes a heading made of two known phrases, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
 function compound(words: readonly string[]): ColumnRole | undefined {
   const limited = lookUp([words.join('').replace(HIGHEST, '')]);
   if (limited === 'grade' || limited === 'points') return 'maximum';
   const text = words.filter((word) => word !== 'e').join('');
   return Array.from({ length: text.length }, (_, at) => {
-    // A doubled syllable, as in Tenten, indicates a person's name.
+    // Reject two identical halves, as in Tenten, because such a word is a person's name rather than a heading.
     const halves = [text.slice(0, at), text.slice(at)];
     return halves[0] === halves[1]
       ? undefined
@@ -125,7 +125,7 @@ export const withoutNotes = (cell: string): string =>
     .replace(/^Q?\d+[.):、]/, '')
     .trim();
 
-/** Case, accents, spaces, punctuation and notes do not matter. */
+/** Returns the column role that a heading names, ignoring case, accents, spaces, punctuation and bracketed notes. */
 export function meaningOf(cell: string): ColumnRole | null {
   if (cell.length >= 160) return null;
   const notes = cell.normalize('NFKC').match(NOTE)?.join(' ') ?? '';
@@ -134,7 +134,7 @@ export function meaningOf(cell: string): ColumnRole | null {
   if (text === cell) return main;
   const part = main === 'name' ? phraseMeaning(notes) : null;
   if (part === 'first' || part === 'last') return part;
-  // A note with a number marks an assignment, as in `Names (101)`.
+  // A number in brackets, as in `Names (101)`, means that the heading is an assignment's title, so it gets no role.
   return phraseMeaning(cell) ?? (/\d/.test(notes) || isAboutOthers(cell) ? null : main);
 }
 

@@ -8,9 +8,9 @@ import { normalizeLines } from '../../lab/files/decode.ts';
 export interface FoundLink {
   /** The query without the `?`, still percent-encoded. */
   readonly query: string;
-  /** From the `#` on, such as `#m=1.…` or `#m=1.…&s=1.…`. Empty if the link was cut before it. */
+  /** The URL fragment, such as `#m=1.…` or `#m=1.…&s=1.…`. Empty if the link was truncated before the `#`. */
   readonly fragment: string;
-  /** Whether it only repeats the link before it, as in `text <target>`. */
+  /** True if this link merely repeats the previous link, as in an email's `text <target>`. */
   readonly isEcho: boolean;
 }
 
@@ -49,7 +49,7 @@ export function findLinks(sent: string): FoundLink[] {
   return links;
 }
 
-/** The link as it was copied, without the site. */
+/** Returns the link's query and fragment, without the site's address. */
 export const linkText = ({ query, fragment }: FoundLink): string =>
   `${query === '' ? '' : `?${query}`}${fragment}`;
 
@@ -58,7 +58,7 @@ interface Span {
   readonly end: number;
 }
 
-/** A run may be followed by its challenge, as `&s=` and a second body. */
+/** Reads the encoded run in a link's fragment, plus the encoded challenge that may follow it after `&s=`. */
 function bodiesAt(text: string, start: number): Span {
   const first = bodyAt(text, start);
   const [mark] = /^&[a-z]=(?=\d+\.)/.exec(text.slice(first.end, first.end + 12)) ?? [];
@@ -68,8 +68,8 @@ function bodiesAt(text: string, start: number): Span {
 }
 
 /**
- * A single-line input turns a wrapped link's line breaks into spaces, which the browser encodes. Word turns two hyphens
- * into a dash.
+ * Reads a link's encoded payload and repairs common damage: line breaks that a text field turned into spaces (possibly
+ * percent-encoded), and double hyphens that Word turned into a dash.
  */
 function bodyAt(text: string, start: number): Span {
   const from = (pattern: RegExp) => {
@@ -100,7 +100,10 @@ const charOf = (hex: string): string => String.fromCharCode(Number.parseInt(hex,
 const unescaped = (text: string): string =>
   text.replace(/%([2-7][\da-f])/gi, (all, hex: string) => (hex === '20' ? all : charOf(hex)));
 
-/** Safe Links, Google and most other scanners wrap the URL in a query parameter. Proofpoint has two encodings of its own. */
+/**
+ * Unwraps URLs that email scanners have rewritten. Safe Links, Google and most others put the URL in a query parameter,
+ * while Proofpoint has two encodings of its own.
+ */
 function undoScanners(scanned: string): string {
   let text = scanned
     .replace(
@@ -115,7 +118,7 @@ function undoScanners(scanned: string): string {
           .replace(/\*(?=[\dA-F]{2})/g, '%')
           .replaceAll('*', '+')} `,
     );
-  // Google leaves the colon and the slashes as they are.
+  // Handle Google's redirects separately, because they do not percent-encode the colon and slashes.
   text = text.replace(/(?<=[?&]q=)https?:\/\/[^\s&"<>#]*/g, (address) => ` ${unescaped(address)}`);
   for (let round = 0; round < 3; round++)
     text = text.replace(/https?%(?:25)*3A[^\s&"<>]*/gi, (address) => ` ${unescaped(address)}`);

@@ -12,7 +12,7 @@ export interface FilePart {
 export interface Location {
   /** The file's path, including any archives and emails: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
   readonly path: string;
-  /** The parts of the file that contain the submission, outermost first. Empty if the file has only one. */
+  /** The position within the file, outermost part first. Empty if the file is not divided into parts. */
   readonly place: readonly FilePart[];
 }
 

@@ -23,11 +23,11 @@ export function isMail(text: string): boolean {
   );
 }
 
-/** Splits a mailbox into messages. A single message gives a list of one. */
+/** Splits a mailbox into messages. Also accepts a single message. */
 export const messagesOf = (text: string): string[] =>
   text.split(ENVELOPE).filter((message) => message.trim() !== '');
 
-/** Throws if the message cannot be parsed. */
+/** Parses one email into its sender, text and attachments. Throws if the message is malformed. */
 export async function readMail(message: string | Uint8Array): Promise<Mail> {
   const {
     from,

@@ -23,9 +23,12 @@ const targetOf = (tag: string): string => {
 const ANCHORS =
   /(<a\s[^<>]*>)((?:[^<]|<(?!\/?a[\s>])|<\/a>(?:<\/?(?:b|i|u|em|strong|span|font|wbr|w:proofErr|w:bookmark\w+)\b[^<>]*>)*\1)*)<\/a>/gi;
 
-/** Each anchor counts once. Its target is used if complete, since the text may be shortened; otherwise its text is used. */
+/**
+ * Converts markup to plain text. Each anchor becomes its target if that is a complete Loom link, because the visible text
+ * may be shortened. Otherwise, a link in the visible text is used.
+ */
 export function textOfMarkup(markup: string): string {
-  // A page that redirects to a link repeats the link in its head.
+  // Skip the head if the body has the link, because a redirect page contains the same link in both.
   const [, body = ''] = markup.split(/<\/head>/i);
   const text = (COMPLETE_LINK.test(body) ? body : markup)
     .replace(ANCHORS, (_, tag: string, shown: string) =>
@@ -42,10 +45,10 @@ const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).tr
 
 const ROW = /<(tr|w:tr|table:table-row)(?=[\s>])[^]*?(?=<\1[\s>]|<\/\1>|<\/table>|$)/gi;
 
-/** A sheet's last cell may be repeated over thousands of empty columns. */
+/** Caps the expansion of a repeated cell, because a row's last cell may repeat over thousands of empty columns. */
 const REPEATS_MAX = 100;
 
-/** OpenDocument stores equal neighbors, empty ones included, as one cell with a count. */
+/** Expands a repeated cell. OpenDocument stores identical adjacent cells, even empty ones, as one cell with a count. */
 function repeatedCell(cell: string): string[] {
   const [, times = 1] = /^<[^<>]*\btable:number-columns-repeated="(\d+)"/.exec(cell) ?? [];
   const text = textOfMarkup(cell).trim();
@@ -89,7 +92,7 @@ function anchorOfField(field: string, code: string, shown: string): string {
 export function documentMarkup(files: readonly ArchiveFile[]): string | null {
   const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
   if (body === null) return null;
-  // Word stores a link's target separately, and splits it at the `#`.
+  // Look up the link targets, which Word stores in a separate file, without the part after the `#`.
   const targets = new Map(
     (partOf(files, 'word/_rels/document.xml.rels')?.match(TAG) ?? []).map((tag) => [
       /\bId="([^"]*)"/.exec(tag)?.[1],
@@ -101,7 +104,7 @@ export function documentMarkup(files: readonly ArchiveFile[]): string | null {
     const target = targets.get(/r:id="([^"]*)"/.exec(tag)?.[1]) ?? '';
     return openingTag(target, anchor);
   });
-  // Word stores a text box twice, the second time for older programs.
+  // Drop the fallback copy of each text box, which Word stores for older programs.
   return anchored
     .replace(/<mc:Fallback[\s>][^]*?(?:<\/mc:Fallback>|$)/g, '')
     .replace(FIELD, anchorOfField)
@@ -113,7 +116,7 @@ export function documentMarkup(files: readonly ArchiveFile[]): string | null {
 export function workbookSheets(files: readonly ArchiveFile[]): SheetRow[][] {
   if (partOf(files, 'mimetype')?.endsWith('.spreadsheet') === true)
     return (partOf(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
-  // A Japanese name is followed by its pronunciation, which the sheet does not show.
+  // Drop the pronunciation guide (`rPh`) that Excel stores after a Japanese name but does not display.
   const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '')
     .split('</si>')
     .map((string) => inner(string.split('<rPh')[0] ?? ''));

@@ -1,10 +1,10 @@
 // Identifies the student behind a submission from the file and folder names that learning platforms use.
 
-/** Unknown fields are empty. */
+/** A student's identity. Unknown fields are empty strings. */
 export interface Person {
   readonly name: string;
   readonly email: string;
-  /** The platform's number for the person, or a user name. */
+  /** The student's numeric ID or user name on the learning platform. */
   readonly id: string;
 }
 
@@ -32,10 +32,16 @@ const PLATFORMS = [
   /_(?<name>(?<id>[^_]+))_attempt_\d{4}-/,
 ];
 const FOLDER = /^(?<name>.+?)_(?<id>\d+)_(?:onlinetext|file|submission)_?$/;
-/** File names chosen by a teacher, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, can look like Canvas names. */
+/**
+ * Excludes a teacher's own file names, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, that would otherwise match the
+ * Canvas pattern.
+ */
 const NOBODY = /^(?:hw|homework|assignment|submission|lab|week|run)s?\d*_|^[^_]*_20\d\d_\d\d?_/i;
 
-/** The outermost name wins, because the platform chose it, while the student chose the inner ones. */
+/**
+ * Identifies the student from a submission's path. The outermost match wins, because the platform names the outer folder
+ * while the student names the files inside.
+ */
 export function personOfPath(path: string): Person | null {
   const parts = path.normalize('NFC').split('/');
   const matches = [

@@ -4,9 +4,12 @@ import type { Read } from '../../lab/recording/recording-format.ts';
 
 export interface ReadFailure {
   readonly ok: false;
-  /** `nothing` means intact but without work that Loom can read. `assignment` means that the assignment itself was sent. */
+  /**
+   * `nothing` means that the file is intact but contains no readable work. `assignment` means that the student sent back
+   * the assignment instead of their work.
+   */
   readonly kind: 'cut' | 'damaged' | 'picture' | 'nothing' | 'assignment';
-  /** A function, because the page shows the reason in the user's language while saved tables use English. */
+  /** Returns the message. It is a function because the page shows it in the user's language, while exports use English. */
   readonly reason: () => string;
 }
 

@@ -20,7 +20,7 @@ export function rawRows(saved: string): SheetRow[] {
   const text = normalizeLines(saved).replace(DECLARATION, '');
   const options = { delimiter: separatorOf(saved), newline: '\n' };
   const { data, errors } = papa.parse(text, options);
-  // A quote that is never closed would swallow the rows below it.
+  // After a quoting error, parse each line separately, so that an unclosed quote cannot swallow the rows below.
   const rows = errors.some(({ type }) => type === 'Quotes')
     ? text.split('\n').map((line) => papa.parse(line, options).data[0] ?? [])
     : data;
@@ -51,10 +51,10 @@ export function separatorOf(saved: string): string {
 export const writeRaw = (rows: readonly (readonly string[])[], delimiter = ','): string =>
   `${papa.unparse(rows, { delimiter, newline: '\r\n', escapeFormulae: false })}\r\n`;
 
-/** Writes CSV for programs, without a byte order mark. Every row ends its line, so output can be concatenated. */
+/** Writes machine-readable CSV, without a byte order mark. Every row ends in a newline, so outputs can be concatenated. */
 export const writeTable = (rows: readonly (readonly string[])[], separator = ','): string =>
   rows.map((row) => `${csvRow(row, separator)}\r\n`).join('');
 
-/** Writes CSV for a file. Excel recognizes UTF-8 only if there is a byte order mark. */
+/** Writes CSV with a byte order mark, which Excel needs to recognize UTF-8. */
 export const writeSpreadsheet = (rows: readonly (readonly string[])[], separator = ','): string =>
   `\uFEFF${writeTable(rows, separator)}`;

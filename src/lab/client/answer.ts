@@ -13,7 +13,7 @@ export type RequestResult =
       readonly ok: true;
       readonly client: NodeId;
       readonly outcome: ClientOutcome | null;
-      /** Why the request failed and, if it partly succeeded, why the rest failed. */
+      /** Error messages for the request and, if it partly succeeded, for the part that failed. */
       readonly message?: string;
       readonly restMessage?: string;
     }
@@ -34,17 +34,17 @@ export interface ClientError {
 
 /** Maps each error type to advice on how a program should handle it. */
 const REMEDIES = {
-  /** Another transaction came first. This one certainly did not happen. (client-go: ErrWriteConflict, ErrDeadlock) */
+  /** The transaction lost to another one and definitely did not commit. (client-go: ErrWriteConflict, ErrDeadlock) */
   conflict: 'Begin a new transaction and do everything again.',
-  /** Another transaction holds a key. (client-go: ErrLockAcquireFailAndNoWaitSet, ErrLockWaitTimeout) */
+  /** Another transaction holds a lock on a key. (client-go: ErrLockAcquireFailAndNoWaitSet, ErrLockWaitTimeout) */
   locked: 'Try again later, or wait longer for the lock.',
-  /** (client-go: ErrKeyExist) */
+  /** An inserted key already exists. (client-go: ErrKeyExist) */
   exists: 'Read the key, then decide whether to overwrite it with set.',
   /** The write may or may not have happened. (client-go: ErrResultUndetermined) */
   undetermined: 'Read the key before you write it again.',
   /** The cluster did not respond, and the request had no effect. (client-go: ErrRegionUnavailable, ErrPDServerTimeout) */
   unavailable: 'Try again when the cluster answers.',
-  /** The versions that a read needs are too old or not written yet. (client-go: ErrTxnAbortedByGC) */
+  /** The read timestamp is older than the GC safe point or in the future. (client-go: ErrTxnAbortedByGC) */
   'no-snapshot': 'Read at a newer timestamp that PD has issued.',
   /** The request is invalid in the current state. */
   misuse: 'Change the program: the message says why.',

@@ -1,11 +1,12 @@
-// Tracks which of a program's client calls should advance virtual time. After a wait, only calls that the program awaits
-// do, so it can write a file or take a screenshot in the middle of a commit.
+// Tracks which of a user program's pending client calls should advance virtual time. Once the program has finished an
+// explicit wait, pending calls are parked: they advance time only when awaited. This lets the program write a file or
+// take a screenshot in the middle of a commit.
 
 import type { Answer } from './answer.ts';
 import { RawClient } from './raw-client.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
-/** Detects being awaited. `await` calls `then` only on instances of a Promise subclass. */
+/** A promise that reports when it is awaited. It must be a subclass, because `await` skips `then` on native promises. */
 class WatchedPromise<T> extends Promise<T> {
   static override readonly [Symbol.species] = Promise;
   onAwaited?: () => void;

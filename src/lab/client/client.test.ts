@@ -49,7 +49,7 @@ test('RawKV: scan with a limit, then page by page', async () => {
     const page = await got(raw.scan(from, '', 4));
     found.push(...page.map(([key]) => key));
     if (page.length < 4) break;
-    // The next key after this one.
+    // Continue from the smallest key after the last one returned.
     from = `${page.at(-1)?.[0]}\0`;
   }
   expect(found).toEqual(keys);
@@ -126,7 +126,7 @@ test('TxnKV: without `wait`, lockKeys waits for the lock’s holder', async () =
   await got(holder.lockKeys(['held']));
   await got(holder.set('held', 'new'));
 
-  // These round trips let the waiter's request meet the lock before the commit begins.
+  // Delay the commit with a few reads, so that the waiter's request reaches the lock first.
   const commitLater = async () => {
     for (const key of ['k1', 'k2', 'k3']) await got(holder.get(key));
     await got(holder.commit());
@@ -172,7 +172,7 @@ test('every other error says what it is', async () => {
   const dying = await got(client.begin());
   await lab.run('kill c1');
   expect(await errorOf(dying.get('a'))).toBe('misuse');
-  // Another client joins and goes on.
+  // Another client joins and takes over from the dead one.
   expect(await got(client.raw.get('a'))).toBeNull();
   await lab.run('kill c2 at before-answer');
   const unheard = await got(client.begin());

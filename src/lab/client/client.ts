@@ -19,11 +19,11 @@ export type SendRequest = (
 ) => Promise<RequestResult>;
 
 export interface BeginOptions {
-  /** Locks keys before it writes them. */
+  /** Acquires pessimistic locks on keys before writing them. */
   readonly pessimistic?: boolean;
   /** Each read gets a fresh timestamp, and so sees the newest commits. This implies `pessimistic`. */
   readonly readCommitted?: boolean;
-  /** Counts as committed once every key is locked, if the transaction is small enough. */
+  /** Uses async commit: a small enough transaction counts as committed once all of its keys are prewritten. */
   readonly asyncCommit?: boolean;
   /** Commits with a single request, if all keys are in one Region. */
   readonly onePc?: boolean;
@@ -47,11 +47,11 @@ export class Client {
     this.raw = new RawClient((request, isPart) => send(request, null, isPart), sendsPartsSingly);
   }
 
-  /** Each transaction occupies one of the cluster's clients until it ends, so only four can be open at a time. */
+  /** Begins a transaction. It occupies one of the cluster's client nodes until it ends, so at most four can be open. */
   async begin(options: BeginOptions = {}): Promise<Answer<Transaction>> {
     const problem = optionsRefusal('begin', options ?? {}, BEGIN_OPTIONS);
     if (problem !== null) return problem;
-    // A request names only the modes that are on.
+    // Include only the enabled options in the request.
     const given = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
     const implied = options?.readCommitted && options.pessimistic !== false;
     return this.#begin({ ...(implied && { pessimistic: true }), ...Object.fromEntries(given) });
@@ -100,7 +100,7 @@ export class Client {
     }));
   }
 
-  /** A new timestamp from PD. In a recording, this is an empty transaction that is rolled back. */
+  /** Gets a new timestamp from PD. The recording shows this as an empty transaction that is rolled back. */
   async currentTimestamp(): Promise<Answer<number>> {
     const begun = await this.begin();
     if (!begun.ok) return begun;

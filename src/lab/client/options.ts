@@ -28,7 +28,7 @@ export function optionsRefusal(
   return null;
 }
 
-/** `until` only warns, because programs that pass it something else have to keep running. */
+/** Returns a warning for invalid `until` options. They are not an error, so that existing programs keep running. */
 export function untilWarning(given: unknown): string | null {
   const options = given ?? {};
   const remedy = "To limit the wait, pass an object such as { within: '5s' }.";
@@ -58,7 +58,7 @@ const PARAMETERS = {
   pairs: { fits: isListOf(isPair), expected: 'an array of [key, value] strings' },
 };
 
-/** A method that ends in `options` checks those itself. */
+/** A method's parameter names. A trailing `options` parameter is validated by the method itself. */
 type Signature = readonly (keyof typeof PARAMETERS | 'options')[];
 
 /** Returns null if the arguments are valid. Extra non-option arguments are allowed, since `map` and `forEach` add some. */

@@ -30,13 +30,13 @@ export interface PageLab {
    * started, without waiting for that operation to end. `wait` advances time and returns when it is over.
    */
   run(line: string): Promise<RunAnswer>;
-  /** Advances time one input at a time, and stops right after the input that makes the expression true. */
+  /** Advances the simulation one input (such as a message or timer) at a time, until the expression becomes true. */
   until(expression: string, options?: UntilOptions): Promise<UntilAnswer>;
-  /** Milliseconds of virtual time. */
+  /** Returns the current virtual time in milliseconds. */
   now(): Promise<number>;
-  /** Runs exactly one input. */
+  /** Processes exactly one simulation input, such as a message or timer. */
   step(): Promise<StepAnswer>;
-  /** The current world state from which the screen is drawn, as plain data. `flights` is a list, oldest first. */
+  /** Returns the cluster state that the UI renders, as plain data. `flights` lists in-flight messages, oldest first. */
   state(): Promise<World>;
   /** The records from number `since` onward, or all retained records for 0. `first` is the oldest retained record's number. */
   events(since?: number): Promise<EventsAnswer>;
@@ -46,7 +46,7 @@ export interface PageLab {
   idle(): Promise<IdleAnswer>;
   /** The recording as canonical JSON text. */
   export(): Promise<string>;
-  /** Reads, writes and transactions for programs, in the shape of TiKV's own clients (library.md in the manual). */
+  /** A client for reads, writes and transactions, modeled on TiKV's own clients (library.md in the manual). */
   readonly client: Client;
   /**
    * Opens a recording, given as JSON text or as data. Any error rejects the whole recording, with its location and a

@@ -1,5 +1,5 @@
-// The cluster's side of a user program (program.ts). Starts the program's calls without advancing time, and buffers their
-// answers until the next reply to the program.
+// Handles a user program's calls (program.ts) on the cluster's side. Starts each call without advancing time, and buffers
+// the results until the next reply to the program.
 
 import type { LabCore } from '../core/lab-core.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
@@ -19,17 +19,17 @@ export type ProgramCall =
   | { readonly type: 'step' }
   | { readonly type: 'ask'; readonly asked: Parameters<SendRequest> };
 
-/** `type` says what the call was waiting for, if anything. */
+/** A finished call and its result. `type` says what the call was waiting for, if anything. */
 export interface EndedCall {
   readonly id: number;
   readonly type: StartedCall<unknown>['type'];
   readonly answer: unknown;
 }
 
-/** A refusal means that the cluster is gone. */
+/** The calls that have finished, or `Refused` if the cluster no longer exists. */
 export type ProgramProgress = { readonly ok: true; readonly ended: readonly EndedCall[] } | Refused;
 
-/** The page loads the console only when it needs it. */
+/** Starts a console line. It may be asynchronous, because the page loads the console code lazily. */
 type BeginLine = (line: string | null) => StartedCall<RunAnswer> | Promise<StartedCall<RunAnswer>>;
 
 export class ProgramCalls {
@@ -54,7 +54,7 @@ export class ProgramCalls {
     if (begun.type === 'answered') end(begun.answer);
     else if (begun.type === 'again') end(null);
     else lab.waits.add(begun, end);
-    // A command can satisfy a condition or end a request, and the next command could undo that.
+    // Check pending waits right away, because the next command could undo a condition that this one has just satisfied.
     if (call.type === 'run' || lab.waits.ownsTime) lab.waits.sweep();
     return this.news();
   }

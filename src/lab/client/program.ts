@@ -1,5 +1,5 @@
-// Alternates between a user program and its cluster, in Node and in the page. The program's calls start one at a time, in
-// order. Time advances only when the program has nothing left to do, and only until a wait ends.
+// Schedules a user program's calls to the simulated cluster, in Node and in the page. Calls start one at a time, in
+// order. Virtual time advances only while the program is idle, and only until one of its waits ends.
 // (library.md#when-time-moves)
 
 import type { RunAnswer, StepAnswer, UntilAnswer, UntilOptions } from '../verbs/answers.ts';
@@ -20,7 +20,7 @@ export interface ProgramHost {
   isStuck?(): boolean;
   /** If true, a client call does not advance time until the program awaits it. */
   readonly isLazy?: boolean;
-  /** If true, the requests of a long batch are sent one after another. The hashes of the page's programs depend on this. */
+  /** If true, a large batch's requests are sent sequentially. The journal hashes of programs run in the page depend on this. */
   readonly sendsPartsSingly?: boolean;
 }
 
@@ -32,7 +32,7 @@ interface OpenCall {
   readonly lost: (refused: Refused) => unknown;
 }
 
-/** A program that reads this many times in a row is polling, and would wait forever for time to advance. */
+/** After this many consecutive reads, assume that the program is polling and advance time, or it would wait forever. */
 const READS_MAX = 1000;
 
 export const textOrNull = (text: unknown): string | null =>
@@ -48,7 +48,7 @@ export class Program {
   #calls = 0;
   #reads = 0;
   #holds = 0;
-  /** Counts the scheduled checks for the next turn. Only the latest check can find the program idle. */
+  /** Incremented by each `#goOn` call, so that only the most recently scheduled idle check takes effect. */
   #changes = 0;
   #isInTurn = false;
   #isMoving = false;
@@ -83,7 +83,7 @@ export class Program {
   readonly step = (): Promise<StepAnswer> =>
     this.#call<StepAnswer>({ type: 'step' }, () => ({ moved: false, at: 0 }));
 
-  /** Reads the cluster after the calls before it have started. */
+  /** Queues a read of the cluster's state, to run once all earlier calls have started. */
   read<T>(work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.hasOpenCalls && ++this.#reads > READS_MAX) {
@@ -95,7 +95,10 @@ export class Program {
     });
   }
 
-  /** Stops time, but not other calls, while `work` runs. The work may have to end a stuck call, or may itself be slow. */
+  /**
+   * Freezes virtual time while `work` runs. Other calls are not blocked, because `work` may be slow or may need to end a
+   * stuck call.
+   */
   hold<T>(work: () => Promise<T>): Promise<T> {
     this.#holds += 1;
     const held = new Promise<T>((resolve, reject) => {

@@ -25,13 +25,13 @@ export function combineAnswers<T>(answers: readonly Answer<T>[]): Answer<T[]> {
   return { ok: true, value: values };
 }
 
-/** A request holds at most `KEYS_MAX` keys, so a longer batch becomes several. */
+/** Splits a batch into chunks of at most `KEYS_MAX` keys, the limit for one request. */
 const inRequests = <T>(items: readonly T[]): T[][] =>
   Array.from({ length: Math.ceil(items.length / KEYS_MAX) }, (_, i) =>
     items.slice(i * KEYS_MAX, (i + 1) * KEYS_MAX),
   );
 
-/** One request's answer, and how many of its `keys` were certainly written. */
+/** Returns a write request's result and the number of keys that were definitely written. */
 function writtenBy(
   response: RequestResult,
   type: 'put' | 'delete',
@@ -48,7 +48,10 @@ function writtenBy(
   return [answer, answer.ok ? keys : 0];
 }
 
-/** An error that says "nothing happened" must not hide a write of the batch that did happen, or may have. */
+/**
+ * Combines the results of a batch's requests. The error reports any writes that succeeded or may have succeeded, so that
+ * the caller does not assume that nothing happened.
+ */
 function allWritten(parts: readonly [Answer<void>, number][], keys: number): Answer<void> {
   const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));
   const unknown = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
@@ -87,7 +90,7 @@ export class RawClient {
     this.#sendsPartsSingly = sendsPartsSingly;
   }
 
-  /** Returns the answer to each request of a batch, with its number of keys. */
+  /** Sends a batch as one or more requests, and returns each response with its number of keys. */
   async #askInParts<T>(
     items: readonly T[],
     requestOf: (part: T[]) => RawClientRequest,
@@ -104,7 +107,7 @@ export class RawClient {
     for (const part of parts) {
       const response = await this.#ask(requestOf(part));
       answers.push([response, part.length]);
-      // The wait was abandoned, perhaps because the cluster was replaced, and a new cluster must not get the rest.
+      // Stop if the request was abandoned. The cluster may have been replaced, and the new one must not receive the rest.
       if (response.ok && response.outcome === null) break;
     }
     return answers;
@@ -115,7 +118,7 @@ export class RawClient {
     return answerOf(response, 'put', () => undefined);
   }
 
-  /** The value is null if the key does not exist. */
+  /** Reads a key. The value is null if the key does not exist. */
   async get(key: string): Promise<Answer<string | null>> {
     const response = await this.#ask({ type: 'get', key: bytesOf(key) });
     return answerOf(response, 'get', ({ value }) => textOfValue(value));
@@ -172,7 +175,7 @@ export class RawClient {
     );
   }
 
-  /** The pairs that exist, in the order of `keys`. */
+  /** Returns the key-value pairs for the keys that exist, in the order of `keys`. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     const parts = await this.#askInParts(keys.map(bytesOf), (part) => ({
       type: 'batch-get',

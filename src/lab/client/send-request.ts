@@ -20,7 +20,7 @@ import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 /** The timeout, in virtual time. Only a lock that is never released takes this long. */
 const WITHIN = '10m';
 
-/** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
+/** Sends a request through `client` or, if that is null, through any client with no open transaction, adding one if needed. */
 export async function beginRequest(
   lab: LabCore,
   request: ClientRequest,
@@ -34,7 +34,7 @@ export async function beginRequest(
   if (issued.kind !== 'command' || issued.command.type !== 'request' || issued.op === null)
     return { type: 'again' };
   const { op, command } = issued;
-  // An operation is null once it has been evicted by newer ones.
+  // Also stop waiting if newer operations have evicted this one, which makes `op()` null.
   // Untranslated: This is an expression.
   const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, WITHIN);
   assert(typeof goal !== 'string', 'the end of an operation is a valid condition');
@@ -46,7 +46,7 @@ export async function beginRequest(
   return { type: isPart ? 'part' : 'request', goal, answer };
 }
 
-/** Messages are built here, so that the page's client does not have to load the text for every failure. */
+/** Builds error messages on the cluster's side, so that the page's client need not load the text for every failure. */
 function messagesOf(outcome: ClientOutcome | null, hiddenCause: HiddenCause | null) {
   if (outcome === null || outcome.status === 'ok') return {};
   const say = (failed: typeof outcome): string =>

@@ -1,4 +1,4 @@
-// Turns the options of `client.staleRead` into a read path.
+// Validates the options of `client.staleRead` and converts them to a stale read's target store and staleness.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import type { StalePath } from '../../tikv/client/request.ts';

@@ -1,4 +1,5 @@
-// Transactions and snapshots, as a program sees them. (client-go: txnkv/transaction/txn.go, txnkv/txnsnapshot)
+// The transaction and snapshot classes of the client API for user programs. (client-go: txnkv/transaction/txn.go,
+// txnkv/txnsnapshot)
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf, textOf } from '../../base/bytes.ts';
@@ -35,7 +36,7 @@ export class Transaction {
   }
 
   readonly #client: (request: ClientRequest) => Promise<RequestResult>;
-  /** Tracked here because the client node may have begun another transaction since. */
+  /** Set after commit or rollback, so that later calls cannot reach a newer transaction on the same client node. */
   #isOver = false;
   /** The start timestamp from PD. All reads use it, except under read committed. */
   readonly startTs: number;
@@ -64,7 +65,7 @@ export class Transaction {
     return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
-  /** Returns the pairs that exist. */
+  /** Returns the key-value pairs for the keys that exist. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     const response = await this.#ask({ type: 'read', keys: keys.map(bytesOf), at: null });
     return answerOf(response, 'read', ({ pairs }) => pairsOf(pairs));
@@ -77,7 +78,7 @@ export class Transaction {
     return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
-  /** Nothing is sent before the commit. */
+  /** Buffers a write until the transaction commits. */
   async set(key: string, value: string): Promise<Answer<void>> {
     const response = await this.#ask({
       type: 'txn-put',
@@ -156,13 +157,13 @@ export class Snapshot {
     this.#begin = begin;
   }
 
-  /** The value is null if the key did not exist. */
+  /** Reads a key. The value is null if the key did not exist at the snapshot's timestamp. */
   async get(key: string): Promise<Answer<string | null>> {
     const found = await this.batchGet([key]);
     return found.ok ? { ok: true, value: found.value[0]?.[1] ?? null } : found;
   }
 
-  /** Returns the pairs that existed. */
+  /** Returns the key-value pairs for the keys that existed at the snapshot's timestamp. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     return answerOf(await this.#read(keys), 'read', ({ pairs }) => pairsOf(pairs));
   }

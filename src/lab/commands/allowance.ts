@@ -8,7 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import { printCommand } from './print-command.ts';
 
 export interface Allowance extends Permit {
-  /** The rule that is switched off. */
+  /** The safety rule that the user has switched off, if any. */
   readonly rule: string | null;
   readonly actionsLeft: number;
   /** The reason that the attempt is over, or null while it continues. */
@@ -22,7 +22,7 @@ export type AllowanceViolation =
 
 /** The word that a challenge's `allow` list uses for this command. */
 export function verbOf(command: Command): string {
-  // Only the first client's lines start with their verb.
+  // Print the command as client c1, because other clients' lines start with a prefix such as `c2:` instead of the verb.
   const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
   return allowWord(line.split(' ')[0] ?? '');
 }

@@ -1,5 +1,5 @@
-// Schemas for the smallest parts of a recording: numbers, bytes, node names and labels. Each error message is worded to
-// follow the field's name: "`store` must be a whole number from 1 to 9999".
+// Validation schemas for the basic values in recorded commands: numbers, bytes, node names and labels. Each error message
+// is worded to follow the field's name: "`store` must be a whole number from 1 to 9999".
 
 import * as v from 'valibot';
 import { isBytes } from '../../base/bytes.ts';
@@ -49,7 +49,7 @@ export const node = v.pipe(
     () => t('must name a node, such as s1, pd1 or c1'),
   ),
 );
-/** The nodes whose hosts died during a command. */
+/** The nodes that missed a command because their host thread died while it ran. */
 export const missed = v.exactOptional(v.array(node));
 
 export const bytes = v.pipe(
@@ -72,7 +72,7 @@ export const labelValue = labelWord(63);
 export const label = v.strictObject({ key: labelWord(31), value: labelValue });
 export const labels = listOf(label, 16);
 
-/** The position of an input in the global input order. */
+/** A sort key that gives a simulation input's position in the global processing order. */
 export const inputKey = v.strictTuple([
   time,
   integer(-1, 1_000_000),

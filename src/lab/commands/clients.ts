@@ -1,4 +1,4 @@
-// Defines the stored form and console line of each client command: reads, writes, transactions and workloads.
+// Defines, validates and executes the commands for clients: reads, writes, transactions and workloads.
 
 import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';
@@ -169,7 +169,7 @@ const request = unionSpec<ClientRequest>(
 /** Prints a request without its client, as in `get a`. */
 export const printRequest = (req: ClientRequest): string => request.line(req, null);
 
-/** The names that a load writes have this form. */
+/** Matches the person names that a `load names` workload writes as keys. */
 export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
 
 const load = v.pipe(
@@ -203,7 +203,7 @@ const load = v.pipe(
   ),
 );
 
-/** The prefix of a line for any client other than the first. */
+/** Returns the prefix, such as `c2: `, that a console line needs for any client but the default, c1. */
 export const clientPrefix = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
 
 export const clients: SpecTable<Command, Exclude<ClientsCommand['type'], 'outside'>> = {

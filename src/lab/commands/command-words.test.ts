@@ -1,4 +1,4 @@
-// From a console line to its sentence in the event list and its mark on the timeline.
+// Tests how a console command is described in the event list and marked on the timeline.
 
 import { expect, test } from 'vitest';
 import { LONE_PD } from '../../projections/state/format.ts';

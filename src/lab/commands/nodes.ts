@@ -56,7 +56,7 @@ export const nodes: SpecTable<Command, NodesCommand['type']> = {
     const drift = command.ppm === 0 ? '' : ` drift ${command.ppm}`;
     return `skew ${command.node} ${printDuration(command.offset)}${drift}`;
   }),
-  // These two cannot be typed, so they are printed as comments.
+  // Users cannot type `power-cut` or `crash`, so both are printed as console comments.
   'power-cut': entry(
     { kept: v.array(v.strictTuple([node, inputKey])), missed },
     () => '# power cut: the cluster was closed or lost its power',

@@ -1,4 +1,4 @@
-// UnsafeDestroyRange and RawChecksum in virtual time: what the stores do, and what the judges and the views make of it.
+// Tests UnsafeDestroyRange and RawChecksum: what the stores do, and how the invariant checkers and the views handle it.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -118,7 +118,7 @@ test('a checksum covers the pairs in its range, and no deleted ones', async () =
   await program.ask('s1', { type: 'raw-batch-put', pairs });
   await program.ask('s1', { type: 'raw-delete', key: '15' });
   await program.ask('s1', { type: 'raw-checksum', startKey: '1', endKey: '2' });
-  // This is the published check value of CRC-64/XZ, which is that of "123456789".
+  // This is the standard CRC-64/XZ check value, the checksum of "123456789".
   expect(await program.run('calls')).toContain('checksum from 1: 1 key, checksum 995dc9bbdf1939fa');
   expect(brokenIn(program.records)).toEqual([]);
 });

@@ -1,5 +1,5 @@
-// The stored form of a request from an outside program. These schemas are also the last check before such a request
-// reaches a node, so they allow only what a node can handle.
+// Schemas for recorded requests that external programs send over gRPC. They are also the last validation before such a
+// request reaches a node, so they allow only what a node can handle.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
@@ -12,12 +12,12 @@ import { bytes, count, node, oneOf, integer } from './atoms.ts';
 import { clientPrefix } from './clients.ts';
 import { unionSpec, entry, type SpecTable } from './table.ts';
 
-/** Later than the end of virtual time, and far enough below 2^53 that a store can still add to it. */
+/** The largest accepted timestamp. It is past the end of virtual time, but leaves room below 2^53 for a store to add to it. */
 export const OUTSIDE_TS_MAX = 8e15;
 /** The maximum TTL, size or limit. */
 export const OUTSIDE_COUNT_MAX = 2 ** 32 - 1;
 
-/** The line shows the whole message as JSON, so its parts print nothing themselves. */
+/** Defines a message part that prints nothing, because the console line shows the whole message as JSON. */
 const part = <Fields extends v.ObjectEntries>(fields: Fields) => entry(fields, () => '');
 
 const ts = integer(0, OUTSIDE_TS_MAX);
@@ -73,7 +73,7 @@ const readAt = {
 };
 const range = { startKey: key, endKey: v.nullable(key), limit: amount };
 
-/** A store fills these fields in as it walks through a Region. A request arrives without them. */
+/** A field that must be null in an incoming request, because the store fills it in while scanning a Region. */
 const unset = <T>() =>
   v.custom<T | null>(
     (given) => given === null,

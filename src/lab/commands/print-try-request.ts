@@ -37,7 +37,7 @@ export function printTry(request: TryRequest): string {
   if (request.type === 'write' && request.restartsStores) return 'try write --restart';
   if (request.type === 'split' && request.key !== undefined) {
     const word = wordOf(request.key);
-    // Without quotes, a key such as r1 would name a Region.
+    // Quote a key such as r1, which would otherwise be parsed as a Region.
     return `try split ${/^r\S*\d$/i.test(word) ? `"${word}"` : word}`;
   }
   if (request.type === 'split' && request.region !== undefined)

@@ -1,4 +1,5 @@
-// Commands for elections, timers and single replicas: leadership, membership, the log and splits.
+// Defines the recorded form and console line of each Raft command: elections, timers, leader transfers, membership
+// changes, log compaction and splits.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';

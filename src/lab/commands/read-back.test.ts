@@ -1,5 +1,5 @@
-// Whatever commands a cluster got, its recording can be read back and replays to the same journal. A command that a
-// recording cannot hold is refused before it is recorded.
+// Tests that a cluster's recording can always be read back and replays to the same journal. A command that cannot be
+// recorded is rejected up front.
 
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';

@@ -1,4 +1,4 @@
-// Commands that apply to every node: settings, the seed, and rules that are switched off.
+// Defines the recorded form and console line of cluster-wide commands, which change a setting, the seed or a safety rule.
 
 import * as v from 'valibot';
 import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';

@@ -18,7 +18,7 @@ type FieldsOf<Union extends Typed, Type> = Union extends Typed
 type Frozen<T> = { readonly [Name in keyof T]: Frozen<T[Name]> };
 type DeepRequired<T> = { readonly [Name in keyof T]-?: DeepRequired<T[Name]> };
 
-/** `Context` is the data that the line needs from the enclosing command. */
+/** Defines how one command type is validated and printed. `Around` is data that `line` needs from the enclosing command. */
 export interface CommandSpec<Fields, Around = unknown, All = DeepRequired<Fields>> {
   readonly fields: v.ObjectEntries;
   readonly line: (command: Fields & Typed, context: Around) => string;

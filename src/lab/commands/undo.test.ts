@@ -13,7 +13,7 @@ async function newLab(): Promise<ClusterLab> {
   return lab;
 }
 
-/** Returns the state that faults change. */
+/** Returns the parts of the cluster's state that faults can change. */
 function faultState({ world }: ClusterLab): unknown {
   const links = Object.values(world.links).map(({ from, to, cut, latency, jitter, changed }) => {
     return { from, to, cut, latency, jitter, changed };

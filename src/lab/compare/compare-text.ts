@@ -1,4 +1,4 @@
-// The text of a comparison of the three commit protocols, for the console and the screen.
+// Formats the result of running one transfer with two-phase, async and one-phase commit, for the console and the UI.
 
 import { t } from '../../language/translate.ts';
 import { duration, listed, shown } from '../../projections/state/format.ts';

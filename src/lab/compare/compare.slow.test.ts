@@ -1,4 +1,4 @@
-// One transfer, three ways to commit it, played by the real engine.
+// Tests the comparison that commits one transfer with each of the three protocols, on the real engine.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -36,7 +36,7 @@ export interface ProtocolRun {
   readonly keys: readonly Bytes[];
   /** The trace ends when the client learns that it committed, or dies. */
   readonly trace: Trace;
-  /** From here on the transfer can no longer fail. */
+  /** The time of the commit point, after which the transfer can no longer fail. */
   readonly committedAt: Micros;
   readonly reader: FollowUpRead | null;
 }
@@ -61,16 +61,19 @@ const MODES: Readonly<Record<CommitPath, TxnMode>> = {
   '1pc': { onePc: true },
 };
 const SEED = 3;
-/** Longer than any election and any wait for a lock. */
+/** A timeout longer than any election or lock wait. */
 const TIMEOUT: Micros = 60_000_000;
 const SETTLE_TIME: Micros = 1_000_000;
 
-/** Thrown when the settings keep the transfer from finishing, because no leader is elected or everything times out. */
+/** Thrown when the cluster's settings prevent the transfer from finishing, for example because no leader can be elected. */
 class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Uses the cluster's settings without jitter or zones, so that the three runs are comparable. Returns a message on failure. */
+/**
+ * Runs the transfer with each commit protocol. Jitter and zones are disabled so that the runs are comparable. Returns an
+ * error message on failure.
+ */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
@@ -109,9 +112,9 @@ async function runProtocol(
   };
   await run.ask('c1', { type: 'begin', name: 'open' });
   await run.ask('c1', await write('open', [balance, balance]));
-  // One-phase commit requires keys that a single log entry can write, so its Region is not split.
+  // Put the accounts in separate Regions, except for one-phase commit, which must write all keys in one log entry.
   if (path !== '1pc') await run.split(must(both[1], 'two accounts'));
-  // Warm up, so that both clients know where the keys are and the leaders have their leases.
+  // Warm up, so that both clients have the Regions cached and the leaders hold their leases.
   for (const client of ['c1', 'c2']) await run.ask(client, { type: 'read', keys: both, at: null });
   await run.ask('c1', { type: 'begin', name: 'A', ...MODES[path] });
   await run.ask('c1', { type: 'read', keys: both, at: null });
@@ -134,7 +137,7 @@ async function runProtocol(
   return { path, keys: both, trace: run.trace(op), committedAt, reader };
 }
 
-/** A cluster in memory, and its records. */
+/** Drives an in-memory cluster and collects its journal records. */
 class Run {
   readonly records: JournalRecord[];
   readonly #conductor: Conductor;
@@ -205,7 +208,7 @@ class Run {
   }
 }
 
-/** Whether these records of a commit have reached its commit point. */
+/** Checks whether the records show that the transaction has reached its commit point. */
 function isDecided(
   records: readonly JournalRecord[],
   path: CommitPath,

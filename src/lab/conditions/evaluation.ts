@@ -22,12 +22,12 @@ export type Evaluation =
   /** `parts` lists the subexpressions that made the result false, and is empty if it is true. */
   { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] } | Refused;
 
-/** An answer lists at most this many parts. */
+/** The maximum number of subexpressions reported for a false result. */
 const PARTS_MAX = 6;
 const LONGEST_VALUE = 80;
 /**
- * The maximum size of a value, in characters and items. Lists can share items, so one built in forty steps can be
- * enormous when printed.
+ * The maximum printed size of a value, in characters and items. Lists can share items, so a short expression can produce
+ * exponentially large output.
  */
 const LARGEST_VALUE = 20_000;
 
@@ -100,8 +100,8 @@ function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] 
 }
 
 /**
- * Looks for an explanation: `op(2).reason` next to `op(2).ok`, the available fields if one does not exist, or a similar
- * name for an event that did not happen.
+ * Returns extra detail for a false subexpression: `op(2).reason` for `op(2).ok`, the available fields if a field does not
+ * exist, or similar events if an event never happened.
  */
 function reasonOf(
   part: Expression,

@@ -1,4 +1,4 @@
-// Completions for conditions: functions, their fields, and event names.
+// Provides console autocompletion inside conditions, as in `wait until {…}`: functions, their fields, and event names.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -57,7 +57,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   choose: () => t('the number of ways to pick k of n things'),
 };
 
-/** Events worth waiting for, by name. */
+/** Descriptions of the events that are most useful to wait for, keyed by event name. */
 const EVENTS: Readonly<Record<string, () => string>> = {
   'raft/became-leader': () => t('a store becomes leader'),
   'raft/became-candidate': () => t('a store asks for votes'),

@@ -1,6 +1,6 @@
-// Implements a condition that Loom waits for while advancing time. It is checked after every input, and settles when it
-// holds, cannot be evaluated or times out. Whatever advances time checks it: the lab at full speed, or the page at
-// playback speed.
+// Implements a goal: a condition that Loom waits for while advancing virtual time. It is checked after every simulation
+// input, and settles when it holds, fails to evaluate or times out. The caller that advances time does the checking,
+// whether at full speed or at playback speed.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
@@ -20,7 +20,7 @@ export const WITHIN: Micros = 30_000_000;
 interface GoalOptions {
   readonly vocabulary: Vocabulary;
   readonly now: Micros;
-  /** Milliseconds, or a duration. */
+  /** The timeout, in milliseconds or as a duration such as `5s`. */
   readonly within: number | string | undefined;
 }
 
@@ -81,7 +81,10 @@ export class Goal {
     return this.#settled;
   }
 
-  /** Checks for a timeout after a frame. The condition is not evaluated otherwise, because frames end at arbitrary instants. */
+  /**
+   * Checks after an animation frame whether the wait is over. Evaluates the condition only at the time limit, because
+   * frames end at arbitrary instants.
+   */
   isOverAt(now: Micros): boolean {
     return now >= this.limit ? this.lookAt(now) : this.#settled;
   }

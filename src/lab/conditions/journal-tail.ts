@@ -11,7 +11,7 @@ const KEPT = 50_000;
 /** The combined limit for the per-type lists. The longest list is trimmed first, so rare types are retained longer. */
 export const KEPT_BY_TYPE = 150_000;
 
-/** A record as conditions see it: the event's own fields, and `n`, `t` (ms), `node`. */
+/** A journal record as exposed to conditions: the event's fields, plus its number `n`, time `t` (ms) and `node`. */
 export type EventView = { readonly [field: string]: Value };
 
 interface OfType {
@@ -38,7 +38,7 @@ export interface Matches {
 export class JournalTail {
   #newest: JournalRecord[] = [];
   readonly #byType = new Map<string, OfType>();
-  /** Keyed by the predicate's node in its expression, then by event type. */
+  /** Cached predicate results, keyed by the predicate's syntax tree node and then by event type. */
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
@@ -57,7 +57,7 @@ export class JournalTail {
     for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
   }
 
-  /** After `load`, copies the earlier records that another tail of the same journal still has. */
+  /** Refills the records after `load`, by copying whatever another `JournalTail` of the same journal still retains. */
   recall(other: JournalTail): void {
     const before = (records: readonly JournalRecord[]): JournalRecord[] =>
       records.slice(
@@ -144,7 +144,7 @@ export class JournalTail {
     return null;
   }
 
-  /** The events of a type that match. Without a predicate, this covers all that ever happened. */
+  /** Counts the events of a type that match, and returns the first and last. With no predicate, discarded events count too. */
   matches(type: string, predicate: PredicateArg | null): Matches {
     const ofType = this.#byType.get(type);
     if (ofType === undefined) return { count: 0, first: null, last: null };

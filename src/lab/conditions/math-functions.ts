@@ -1,5 +1,5 @@
-// The arithmetic functions of expressions. They use only + - * and /, which every JavaScript engine rounds alike.
-// (determinism.md#integers)
+// Arithmetic functions for conditions. They use only +, -, * and /, so that results are identical in every JavaScript
+// engine. (determinism.md#integers)
 
 import { BadArgument, type CallArgument, type VocabularyFunction } from '../../base/expression.ts';
 import { t } from '../../language/translate.ts';
@@ -28,7 +28,7 @@ export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
 
 type Operation = (a: number, b: number) => number;
 
-/** A function that takes numbers, or one list of them. */
+/** Defines an aggregate function that accepts either several numbers or one list of numbers. */
 function overNumbers(name: string, start: number, combine: Operation): VocabularyFunction {
   const usage = `${name}(numbers)`;
   return {
@@ -82,7 +82,8 @@ function binomial(n: number, k: number): number {
   if (k < 0 || k > n) return 0;
   const fewer = Math.min(k, n - k);
   let ways = 1;
-  // Each round at least doubles the result, so even a huge n overflows within about a thousand rounds.
+  // The loop is short even for a huge n, because each step at least doubles `ways`, which overflows within about 1,000
+  // steps.
   for (let i = 1; i <= fewer && ways < Infinity; i++) ways = (ways * (n - fewer + i)) / i;
   return Math.round(ways);
 }

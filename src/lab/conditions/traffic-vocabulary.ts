@@ -1,4 +1,5 @@
-// Exposes traffic measures to conditions. They match those in the picture, with times in milliseconds.
+// Implements `traffic()` and `cpu()` for conditions. They return the same measurements as the Traffic view, with times in
+// milliseconds.
 
 import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
 import { t } from '../../language/translate.ts';
@@ -7,7 +8,7 @@ import type { World } from '../../projections/state/world.ts';
 import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
-/** Short queues come and go by chance, so a single second says little. */
+/** The default measurement window. Queues fluctuate randomly, so a single second would be too noisy. */
 const USUAL_SECONDS = 5;
 
 function secondsArgument(given: CallArgument | undefined, example: string): number {

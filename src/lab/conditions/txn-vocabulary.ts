@@ -37,7 +37,7 @@ function viewOf(world: World, txn: TrackedTxn): Value {
     name,
     client,
     phase: txnState(txn),
-    // A transaction that only reads has no commit point.
+    // Also check the phase, because a read-only transaction has no commit time.
     committed: txn.committedAt !== null || txn.phase === 'committed',
     held: txn.heldAt ?? null,
     ended: txn.endedAt !== null,
@@ -52,7 +52,7 @@ function viewOf(world: World, txn: TrackedTxn): Value {
   };
 }
 
-/** Null if the key is not locked. */
+/** Implements `lock(k)`: returns the key's lock, or null if it is not locked. */
 export function lockView(world: World, key: CallArgument | undefined): Value {
   const wanted = bytesOf(keyArgument(key, 'lock'));
   const held = heldLocks(world).find((each) => each.key === wanted);
@@ -75,7 +75,7 @@ const heldView = ({ key, region, lock, txn, isExpired, waiting }: LockedKey): Va
 export const versionViews = (world: World, key: CallArgument | undefined): Value =>
   committedOf(rowsOf(world, bytesOf(keyArgument(key, 'versions'))));
 
-/** A timestamp as the screen and the console number it: its position among those that PD has issued. */
+/** Implements `position(ts)`: a timestamp's rank among those that PD has issued, which is how the UI and console show it. */
 export function positionView(world: World, ts: CallArgument | undefined): Value {
   if (typeof ts !== 'number')
     throw new BadArgument(t("Give a timestamp, such as position(txn('A').commitTs)."));
@@ -111,7 +111,7 @@ const committedOf = (rows: KeyVersions | null): Version[] =>
       return { value: writeType === 'Delete' ? null : textOf(value ?? ''), startTs, commitTs };
     });
 
-/** `name` is the function that takes the key. */
+/** Validates a key argument. `name` is the calling function's name, for the error message. */
 export function keyArgument(key: CallArgument | undefined, name: string): string {
   if (typeof key !== 'string')
     throw new BadArgument(t("A key must be in quotes: {name}('ann').", { name }));

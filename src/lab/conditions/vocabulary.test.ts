@@ -1,4 +1,4 @@
-// The fields of manual/conditions.md, each in a state in which it differs from its neighbors.
+// Tests the fields documented in manual/conditions.md, each in a state that distinguishes it from similar fields.
 
 import { expect, test } from 'vitest';
 import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
@@ -6,7 +6,7 @@ import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 const STEADY = { 'network.latency': 20, 'network.jitter': 0, 'disk.fsync-jitter': 0 };
 
-/** The lines begin at 2700 ms. S1 leads in term 6, and its empty entry has index 6. */
+/** Runs the lines starting at 2700 ms, when S1 leads term 6 and its empty entry has index 6. */
 const after = (lines: string, settings: Parameters<typeof labAfter>[2] = {}): Promise<ClusterLab> =>
   labAfter(lines.split('; '), [], { ...STEADY, ...settings });
 
@@ -184,7 +184,7 @@ test('versions come newest first, with long values and deletes but without the l
   expectValues(lab, {
     "key('ann')": { exists: true, value: long, region: 1 },
     "txn('B')": { phase: 'failed', conflict: 'A', waits: null, committed: false, ended: true },
-    // The leader took the first timestamp, for its max_ts.
+    // Positions start at 2, because the leader took the first timestamp to sync its max_ts.
     "[txn('A').startTs, txn('B').startTs, txn('A').commitTs].map(ts => position(ts))": [2, 3, 4],
     "versions('ann').map(v => [position(v.startTs), position(v.commitTs)])": [[2, 4]],
   });

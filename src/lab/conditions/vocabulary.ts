@@ -1,5 +1,5 @@
-// The names and functions that conditions can use to ask about a cluster's state and journal, in `wait until`,
-// `lab.until`, scenes and goals.
+// Defines the names and functions, such as `leader()` and `seen()`, with which conditions query a cluster's state and
+// journal. Conditions appear in `wait until`, `lab.until`, lesson scripts and challenge goals.
 
 import { pdLeader, pdNode } from '../../projections/topics/cluster/pd-group.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
@@ -58,7 +58,7 @@ import {
 export interface ConditionContext {
   readonly world: World;
   readonly journal: JournalTail;
-  /** The edition that a script named. The default is the newest. */
+  /** The engine version that a script asked for. Defaults to the newest. */
   readonly edition?: number;
   now(): Micros;
 }
@@ -176,7 +176,7 @@ function journalFunctions({ journal }: ConditionContext): Record<string, Vocabul
   };
 }
 
-/** Lists the events with the same prefix (chapter) that did happen. */
+/** If an event type never occurred, lists the types with the same prefix (such as `raft/`) that did, as a hint. */
 function othersOf(journal: JournalTail, type: Value): { text: string; value: string } | null {
   if (typeof type !== 'string' || journal.types().includes(type)) return null;
   const chapter = type.replace(/\/.*/, '/');
@@ -225,7 +225,7 @@ const noSuchNode = (kind: string, name: string): string =>
         name,
       });
 
-/** Only the prefix (chapter) is checked, because an event that has not happened yet may still come. */
+/** Validates only the prefix of an event name, because a valid event may not have appeared in the journal yet. */
 const EVENT =
   /^(?:raft|raftstore|pd|client|network|disk|cpu|node|command|world|mvcc|txn|resolved-ts)\/./;
 
@@ -242,10 +242,10 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
 
 const peerStore = (replica: Replica) => replica.store;
 
-/** Up to this edition `stores` counted every replica that a store ever had, and scripts may wait for that number. */
+/** Up to this engine version, `region().stores` included removed replicas on dead stores, and old scripts may rely on that. */
 const LAST_EDITION_WITH_GHOSTS = 2;
 
-/** A store that never runs again cannot learn that its replica was removed, so the world still holds that replica. */
+/** Checks for a removed replica that is still in the state, because its store is gone for good and never learned of it. */
 function isGhost(world: World, { store, region }: Replica): boolean {
   const id = parseNodeId(store)?.number ?? 0;
   const isGone =
@@ -300,7 +300,7 @@ function storeView(world: World, id: NodeId): Value {
   if (node === null) return null;
   const replicas = Object.values(world.replicas[id] ?? {});
   const pd = world.pd.stores[parseNodeId(id)?.number ?? 0];
-  // The referee calls this after every input, and object spread is many times slower than `Object.assign`.
+  // Use `Object.assign`, which is many times faster than object spread, because goal checks call this after every input.
   return Object.assign(node, {
     leads: replicas.filter((replica) => replica.role === 'leader').map((replica) => replica.region),
     regions: replicas.map((replica) => replica.region),
@@ -384,7 +384,7 @@ function operationsOf(world: World, id: CallArgument | undefined): Value {
     .map(operationView);
 }
 
-/** A read of several keys has only pairs. */
+/** Returns the value that a single-key read found. Multi-key reads return null, because they expose `pairs` instead. */
 function valueRead(request: ClientRequest, result: ClientResult): Bytes | null {
   if ('value' in result) return result.value;
   if (!('keys' in request) || request.keys.length !== 1) return null;
@@ -392,14 +392,14 @@ function valueRead(request: ClientRequest, result: ClientResult): Bytes | null {
   return pairs[0]?.[1] ?? null;
 }
 
-/** Like a `read`, a `lock` leaves out the keys that are missing. */
+/** Returns a result's key-value pairs. Missing keys are omitted from a `lock` result, to match `read`. */
 function pairsIn(result: ClientResult | null): readonly (readonly [Bytes, Bytes])[] | null {
   if (result?.type === 'lock')
     return result.values.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]));
   return result !== null && 'pairs' in result ? result.pairs : null;
 }
 
-/** Keys and values are strings, even if a value looks like a number. */
+/** Exposes a client operation to conditions. Keys and values are strings, even if they look like numbers. */
 function operationView(operation: Operation | null): Value {
   if (operation === null) return null;
   const { op, client, request, attempts, to, outcome, waiting } = operation;
@@ -504,6 +504,6 @@ const operatorView = ({ plan, step, createdAt }: OperatorState): Value => ({
   since: createdAt / 1000,
 });
 
-/** Region 1, unless it was merged away. Integer keys come in ascending order. */
+/** Returns the lowest Region ID, which is 1 unless it was merged away. Relies on integer keys being iterated in order. */
 const oldestRegion = ({ regions }: World): number =>
   1 in regions ? 1 : Number(Object.keys(regions)[0] ?? 1);

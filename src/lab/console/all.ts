@@ -76,7 +76,7 @@ export function whyVerbForbidden(verb: string, words: readonly string[] = []): s
 const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
   whyVerbForbidden(verb, words) === null;
 
-/** Returns a verb's help entry without the parts that the challenge forbids, or null if nothing is left. */
+/** Adapts a command's help entry to the current challenge by removing forbidden uses. Returns null if none are allowed. */
 export function advised(verb: NamedVerb): NamedVerb | null {
   const limit = adviceLimit();
   if (limit === null) return verb;
@@ -127,13 +127,13 @@ export function unknownWord(word: string): string {
   return paragraph([t('`{word}` is not a command.', { word: shown }), meant]);
 }
 
-/** Describes what a verb does and how its stores may be named. */
+/** Returns a command's description, plus a tip about `leader` if the command takes a store. */
 export const whatOf = ({ usage, what }: Verb): string =>
   /\b(?:NODE|STORE)\b/.test(usage)
     ? paragraph([what(), t('You can write leader, or leader of r2, instead of a store.')])
     : what();
 
-/** The output of `help` and `help WORD`. If a world is given, the example uses its current names. */
+/** Builds the output of `help` and `help WORD`. Given the cluster's state, examples use its real leader and message IDs. */
 export function helpText(word: string | null, world: World | null = null): string {
   if (word === null) return overview();
   const known = verbOf(word.toLowerCase());
@@ -147,7 +147,7 @@ export function helpText(word: string | null, world: World | null = null): strin
   return [verb.usage, whatOf(verb), ...also, ...first, example].join('\n');
 }
 
-/** The example, with a real message and the real leader instead of made-up ones. */
+/** Returns a command's example, with the placeholder message ID and leader replaced by real ones from the cluster. */
 export function exampleNow({ example }: Verb, world: World | null): string {
   if (world === null) return example;
   const message = world.flights.find(

@@ -42,14 +42,14 @@ export interface Completions {
   readonly to: number;
   /** The most likely option comes first. */
   readonly options: readonly Completion[];
-  /** Whether more text may follow without a space, as in a list or an expression. */
+  /** True if no space should be added after the completion, as inside a list or an expression. */
   readonly open: boolean;
 }
 
-/** A longer list would not be useful. */
+/** The maximum number of completions to offer. */
 const OPTIONS_MAX = 60;
 
-/** The completions at the cursor of a line. */
+/** Returns the completions for the cursor's position in a console line. */
 export function completions(line: string, cursor: number, world: World): Completions {
   const before = line.slice(0, cursor);
   const inBraces = /\{([^}]*)$/.exec(before) ?? /\buntil\s+((?!.*\bwithin\b)[^{]*)$/i.exec(before);
@@ -72,7 +72,7 @@ export function completions(line: string, cursor: number, world: World): Complet
   };
 }
 
-/** Whether the text or one of its parts begins with what was typed: `balance` finds `client.…-balance`. */
+/** Checks whether `text` or one of its segments starts with `typed`, so that `balance` matches `client.…-balance`. */
 function fits(text: string, typed: string): boolean {
   const all = text.toLowerCase();
   const part = typed.toLowerCase();
@@ -109,7 +109,7 @@ export function expectedAt(before: string, world: World): ArgSlot[] {
   return withVerb(before, expected);
 }
 
-/** Attaches the verb, so that only nodes that it can act on are offered. */
+/** Tags node arguments with the command's verb, so that completion offers only nodes that the command can act on. */
 function withVerb(before: string, expected: readonly ArgSlot[]): ArgSlot[] {
   const word = verbOf(/^\s*(?:c\d+\s*:\s*)?(\S+)/i.exec(before)?.[1]?.toLowerCase() ?? '')?.word;
   return expected.map((slot) =>
@@ -117,7 +117,7 @@ function withVerb(before: string, expected: readonly ArgSlot[]): ArgSlot[] {
   );
 }
 
-/** Returns the names for parsing a line before it runs. An expression in braces resolves, unevaluated, to an arbitrary store. */
+/** Returns a name resolver for parsing a line without running it. Expressions in braces yield a placeholder store. */
 export function namesOf(world: World): ConsoleNames {
   return {
     ...consoleNamesIn(world),
@@ -246,7 +246,7 @@ function nodesFor(
     .filter(({ kind, id }) => slot.kinds.includes(kind) && (again || !named.has(id)))
     .filter((node) => can(node, world));
   const leader = found.find(({ id }) => id === leaderOf(world, 1)?.store);
-  // Leadership is never transferred to the leader itself.
+  // Do not offer `leader` if the line already contains that word, as in `transfer-leader`, where it would be pointless.
   const offersLeader = leader !== undefined && !before.includes('leader');
   return [
     ...found.map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
@@ -343,7 +343,7 @@ function durationOptions(): Completion[] {
   ];
 }
 
-/** Keys that need no quotes of their own. */
+/** Returns completions for the keys that need no quoting. */
 const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.startsWith("'"));
 
 /** Completions for each function's quoted argument. Other functions take an event name. */

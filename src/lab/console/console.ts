@@ -24,14 +24,14 @@ export type LineRead =
       readonly ok: true;
       readonly action: LineAction;
       readonly background: boolean;
-      /** A warning that later editions reject the line or interpret it differently. */
+      /** Set if later editions (engine versions) reject the line or interpret it differently. */
       readonly warning?: string;
     }
   | Omit<LineRefused, 'at'>;
 
 export const LINE_LENGTH_MAX = 100_000;
 
-/** TiKV's tools and their server options, which may precede a line that was pasted from its documentation. */
+/** Matches a prefix such as `pd-ctl -u ADDRESS`, so that commands pasted from TiKV's documentation work. */
 const TOOLS =
   /^\s*(?:(?:tiup|tikv-ctl|pd-ctl|ctl)(?::\S*)?\s+)+(?:(?:pd|tikv)\s+)*(?:(?:-u|--pd|--host|--data-dir|--config)\s+\S+\s+)*/i;
 
@@ -63,7 +63,7 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
   return { ...meant, reason };
 }
 
-/** An input method that produces full-width characters also produces curly quotes. */
+/** Parses a line with full-width characters. Retries with straight quotes, because CJK input methods also type curly ones. */
 function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
   const readFrom = (typed: string): LineRead =>
     readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
@@ -72,7 +72,10 @@ function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
   return again.ok ? again : read;
 }
 
-/** A line that edition 1 accepted keeps its meaning. Any other line means what it means today. */
+/**
+ * Parses a line as engine version 1 did, so that old scripts keep their meaning. Falls back to today's result if version
+ * 1 rejects the line.
+ */
 function asFirstEdition(line: string, names: ConsoleNames, today: LineRead): LineRead {
   const then = readAsTyped(line, names, { isFirstEdition: true });
   if (!then.ok) return today;
@@ -92,7 +95,10 @@ function asFirstEdition(line: string, names: ConsoleNames, today: LineRead): Lin
 const commandLine = (action: LineAction): string | null =>
   action.type === 'command' ? printCommand(action.command) : null;
 
-/** `typed` is the line before its full-width characters were corrected. Keys and values take their bytes from it. */
+/**
+ * Parses a line without attempting corrections. `typed` is the original input, from which keys and values are taken so
+ * that they keep any full-width characters.
+ */
 function readAsTyped(
   line: string,
   names: ConsoleNames,
@@ -123,8 +129,8 @@ function readAsTyped(
 const CONDITION = /^\s*(?:c\d+\s*:\s*)?(?:wait|sleep)\s+until\s+(?=[^{\s])/i;
 
 /**
- * `wait until x == 1` may omit the braces; the expression then runs to the end of the line, or to `within`. `typedAt`
- * maps a position in the new text back to the line.
+ * Adds the optional braces to `wait until x == 1`, whose expression runs to `within` or the end of the line. `typedAt`
+ * maps a position in the result back to the original line.
  */
 export function withBraces(line: string): { text: string; typedAt: (at: number) => number } {
   const from = CONDITION.exec(line)?.[0].length;
@@ -166,7 +172,7 @@ export function readClientPrefix(words: Token[], names: ConsoleNames): NodeId {
   words.shift();
   const rest = parts[2] as string;
   if (rest !== '') words.unshift({ ...first, text: rest, from: name.to + 1 });
-  // A step starts its client if that is missing.
+  // `try step` may name a client that does not exist yet, because it starts that client itself.
   const isStep = words[0]?.text === 'try' && words[1]?.text === 'step';
   return nodeOf(name, ['client'], isStep ? { ...names, nodes: ALL_CLIENTS } : names);
 }

@@ -13,7 +13,7 @@ import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
 import { consoleNamesIn } from './world-names.ts';
 
-/** The effects of an offer, as far as they are known in advance. */
+/** What a suggested action would do, as far as that is known in advance. */
 export interface OfferEffects {
   readonly commands?: readonly Command[] | undefined;
   /** A console line, which may be incomplete. */
@@ -60,7 +60,7 @@ function whyLineForbidden(world: World, line: string): string | null {
 
 function whyTryForbidden(world: World, request: TryRequest): string | null {
   const offer = offerOf(world, request);
-  // Without a plan, there is no way to tell whether its commands would be allowed.
+  // Treat an action that cannot be planned as forbidden, because its commands cannot be checked.
   if (!offer.ok) return offer.reason;
   const { commands, clients, setup } = offer;
   const statuses = clients.map((client) => world.nodes[client]?.status);

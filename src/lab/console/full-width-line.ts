@@ -7,17 +7,17 @@ import type { LineRefused } from '../verbs/refusals.ts';
 
 type Refused = Omit<LineRefused, 'at'>;
 
-/** Each correction reads the whole line again. */
+/** Limits the number of corrections, because each one reparses the whole line. */
 const CORRECTIONS_MAX = 32;
 
-/** Quoted text and option values may be data. Everything else is matched one character at a time. */
+/** Matches either user data that must stay as typed (quoted text or an option's value), or one character to convert. */
 const DATA_OR_CHARACTER =
   /(["']).*?(?:\1|$)|[‘“].*?(?:[’”]|$)|(?<=^[-－]{2}[^=＝]{1,40}[=＝]).+|(.)/gs;
 
 const corrected = (words: string): string =>
   words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? toHalfWidth(char) : all));
 
-/** Adds the first full-width character of the rejected words to the error, which otherwise quotes them in ASCII. */
+/** Prefixes a parse error with the full-width character that was converted, because the error quotes only the ASCII form. */
 function withCause(read: Refused, typed: string, line: string): Refused {
   for (let at = read.from ?? 0; at < (read.to ?? 0); at++) {
     if (typed[at] === line[at]) continue;

@@ -1,4 +1,4 @@
-// Lines, conditions and rules as a Chinese input method types them.
+// Tests console lines, conditions and rules typed with the full-width characters of a Chinese input method.
 
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -13,7 +13,7 @@ export interface LineVerb {
 
 const WORD = /"[^"]*"?|'[^']*'?|\{[^}]*\}?|\S+/g;
 
-/** Null if the line does not begin with a verb. */
+/** Returns a line's verb and the words after it, or null if the line does not begin with a verb. */
 export function verbIn(line: string): LineVerb | null {
   const bare = withoutTools(toHalfWidth(line)).replace(/^\s*c\d+:/i, '');
   const [first = '', ...words] = bare.match(WORD) ?? [];
@@ -21,17 +21,17 @@ export function verbIn(line: string): LineVerb | null {
   return verb === null ? null : { verb, words };
 }
 
-/** The part of the usage that the line has not reached: `[at STEP]` after `kill s1`. It is empty if that is unclear. */
+/** Returns the part of the usage still to be typed, such as `[at STEP]` after `kill s1`, or an empty string if unclear. */
 export function usageLeft({ verb, words }: LineVerb): string {
   const typed = words.map((word) => word.toLowerCase());
   const usage = usageFor(verb.usage, typed);
   const partsOf = (form: string): string[] => form.split(' ').slice(1);
   if (words.length === 0) return partsOf(usage).join(' ').replace(/^\| /, '');
   const forms = usage.split(' | ').map(partsOf);
-  // Among several forms, only a keyword tells which one is meant.
+  // If the command has several forms, pick one by the first keyword typed.
   const meant = forms.length === 1 ? forms : forms.filter(([first]) => first === typed[0]);
   const [parts = []] = meant;
-  // An optional or repeated part may stand for any number of the words.
+  // Give up after an optional or repeated part, because it could match any number of the typed words.
   const isClear = meant.length === 1 && !/[[…]/.test(parts.slice(0, words.length).join());
   return isClear ? parts.slice(words.length).join(' ') : '';
 }

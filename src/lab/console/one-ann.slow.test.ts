@@ -1,5 +1,5 @@
-// Tests that no control creates a key as both raw and transactional, and that a typed line that would do so gets a
-// suggested alternative.
+// Tests that no control creates a key as both raw and transactional, and that the console suggests an alternative to a
+// command that would.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// The options and defaults of the commands that print-command.test.ts does not generate.
+// Tests the options and defaults of the commands that print-command.test.ts does not generate.
 
 import { expect, test } from 'vitest';
 import { printCommand } from '../commands/print-command.ts';

@@ -1,4 +1,4 @@
-// Tests that the console and `lab.run` record the lines in the shared table, which the page tests also use.
+// Tests that the console and `lab.run` record the lines listed in fixtures/same-line.ts, which the page tests also use.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -56,7 +56,7 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
   expect(pressed.lab.export()).toBe(typed.lab.export());
 });
 
-/** Only hosts issue these commands. */
+/** Commands that Loom normally issues itself, so they need no row in `SAME_LINES`. */
 const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade', 'outside'];
 
 test('every command that people can give has a row', async () => {

@@ -4,12 +4,15 @@
 import { verbOf } from './all.ts';
 
 const VERB = String.raw`(?<![\p{L}_])(?:[rwlids]|[xsrw]l|read|write)(?:_item)?`;
-/** `r1(`, `R_1[` or `w_{2}(`. With a space before the bracket, `S1` is a store. */
+/** Matches a numbered step such as `r1(`, `R_1[` or `w_{2}(`, but not `S1 (`, which refers to a store. */
 const NUMBERED = String.raw`(?!s\d+ )${VERB} ?_?\{?T?\d+\}? ?[(\[]`;
-/** A step needs no number after `T1:`, or in a column under `T1`. */
+/** Matches an unnumbered step that follows `T1:` or a `T1` column heading. */
 const OWNED = String.raw`\bT_?\d.*?${VERB} ?[(\[]`;
 
-/** A question may mention one step, so a single one counts only at the start, or after a name or a start value. */
+/**
+ * Matches two steps anywhere, or one step at the start or after a label or initial value. A single step elsewhere does
+ * not count, because a question may mention one.
+ */
 const SHAPE = new RegExp(
   String.raw`^(?:\S+ ?[:=].*?|[bca]\d+\W+|\W*)(?:${NUMBERED}|${OWNED})|(?:${NUMBERED}|${OWNED}).*${VERB}[ _{}\d]*[(\[]`,
   'isu',
@@ -18,7 +21,7 @@ const SHAPE = new RegExp(
 /** Only this many characters are checked, because the pattern would be slow on long text. */
 const SEARCHED = 400;
 
-/** Returns false for a comment and for any line that begins with a console verb. */
+/** Checks whether text looks like a transaction schedule. Comments and lines that begin with a console verb never do. */
 export function looksLikeSchedule(text: string): boolean {
   const start = text
     .normalize('NFKC')

@@ -23,7 +23,7 @@ export interface LineSuggestion {
   /** Null if no single line does what the user intended. */
   readonly line: string | null;
   readonly reason: string;
-  /** What the typed line does instead. An ordinary read has none, because its result says what it missed. */
+  /** A warning about what the typed line actually does. Omitted for plain reads, whose result already explains the miss. */
   readonly effect?: string;
 }
 
@@ -62,7 +62,7 @@ const allKeysWords = (kind: KeySpace): string =>
 
 const otherThan = (space: KeySpace): KeySpace => (space === 'raw' ? 'txn' : 'raw');
 
-/** The key exists, but not as this kind. */
+/** Checks whether the key is missing from this key space (raw or transactional) but exists in the other. */
 const isMissed = (world: World, space: KeySpace, key: Bytes): boolean =>
   kindOfKey(world, key) === otherThan(space) && valueIn(world, space, key) === null;
 
@@ -141,7 +141,7 @@ function lineFor(world: World, client: NodeId, request: ClientRequest): string |
     case 'move':
       if (keys.some((each) => isMissed(world, 'txn', each) && !world.samples.raw.includes(each)))
         return null;
-      // `try move` has no modes, so such a transfer has to be typed again after the conversion.
+      // `try move` takes no commit modes, so only suggest converting the keys. The user can then retype the transfer.
       return request.pessimistic || request.asyncCommit || request.onePc
         ? printTry({ type: 'prepare' })
         : printTry({ type: 'move', client, payment: request });

@@ -1,4 +1,4 @@
-// Creates shareable links to the current or a past moment of a lab's run.
+// Creates shareable links that reopen a cluster's run at the current or an earlier point in time.
 
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';

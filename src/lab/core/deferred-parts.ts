@@ -1,4 +1,4 @@
-// Re-exports the code that a lab needs only for conditions and PD's refusals, so that the page can load it after the
+// Re-exports the code for evaluating conditions and formatting PD's errors, so that the page can lazy-load it after the
 // first screen.
 
 export {

@@ -62,7 +62,7 @@ interface Supervisor {
 export interface LabOptions {
   readonly loom: string;
   readonly build: string;
-  /** The edition that a script named, which determines how console lines are parsed. The default is the newest. */
+  /** The engine version that a script asked for, which affects how console lines are parsed. Defaults to the newest. */
   readonly edition?: number;
   /** Extra functions for conditions. */
   readonly functions?: Vocabulary['functions'];
@@ -90,7 +90,7 @@ export class LabCore {
   readonly world: World = newWorld();
   readonly journal = new JournalTail();
   readonly waits: Waits = new Waits(this);
-  /** Carries out the console lines about histories. Null if the cluster has only one. */
+  /** Handles console commands for histories (alternative timelines). Null if this cluster does not support them. */
   histories: {
     run(request: HistoryRequest): Promise<Read<{ text: string }>>;
     copyOfLab(): Promise<LabCore | null>;
@@ -98,12 +98,12 @@ export class LabCore {
   /** Whether the page should get the records of the current call in a single batch. */
   isUnseen = false;
   upstream: Upstream | null = null;
-  /** The edition that determines how console lines are parsed. */
+  /** The engine version, which affects how console lines are parsed. */
   readonly edition: number;
   readonly #options: LabOptions;
   readonly #parts: () => typeof labParts;
   #known: Vocabulary | null = null;
-  /** The values bound to names, in addition to the built-in names. */
+  /** Variables such as `$term` that expressions can use, in addition to the built-in names. */
   readonly #bound: Record<string, () => Value> = {};
   #gate = new CommandValidator();
   #supervisor: Supervisor | null = null;
@@ -147,7 +147,7 @@ export class LabCore {
     }
   }
 
-  /** Discards all records and cancels pending waits, so that the lab can load another history. */
+  /** Discards all records and cancels pending waits, so that another history can be loaded. */
   reset(): void {
     this.cancel();
     Object.assign(this.world, newWorld());
@@ -155,7 +155,7 @@ export class LabCore {
     this.#gate = new CommandValidator();
   }
 
-  /** Starts the history from these disks. Call this before the first record. */
+  /** Initializes the state from existing disk contents. Call this before the first record. */
   begin(disks: NonNullable<Recording['base']>): void {
     Object.assign(this.world, worldOnDisks(disks));
   }
@@ -276,8 +276,8 @@ export class LabCore {
   }
 
   /**
-   * Issues a command from a button, a line, a script, a scene or `undo`. Only replayed commands and host reports bypass
-   * this method. Pass a function if the command depends on the state at the time that it runs.
+   * Issues a command from a button, a console line, a script, a scene or `undo`. Replayed commands and host reports
+   * bypass this method. Pass a function if the command depends on the state at the time that it runs.
    */
   async give(requested: Command | (() => Command), options: IssueOptions = {}): Promise<RunAnswer> {
     const made = (): Command => (typeof requested === 'function' ? requested() : requested);
@@ -290,14 +290,14 @@ export class LabCore {
     const { mark, inLanguage = (write) => write() } = options;
     const unfit = inLanguage(() => this.#unfit(command));
     if (unfit !== null) return lineRefused(unfit, this.now());
-    // Only edition 1 gets here with a command that exceeds a limit.
+    // Engine version 1 accepts commands that exceed a limit, so prepare a warning. Later versions rejected them above.
     const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
     const { refused } = this.world.pd;
     const before = this.journal.total;
     const issued = await this.conductor.give(command, { mark });
     const at = this.now();
     const { pd } = this.world;
-    // PD received the command and refused it. That is its answer, so the command stays in the recording.
+    // Report a rejection by PD. The command stays in the recording, because PD did receive it.
     if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
       return this.#pdRefused(pd.refused.reason);
     if (!issued.ok) {
@@ -306,7 +306,7 @@ export class LabCore {
         inLanguage(() => refusalWords(issued.refusal)),
       );
     }
-    // An upgrade command may have been recorded first.
+    // Find the command's record by type, because an automatic `upgrade` command may have been recorded before it.
     const commandRecord = this.journal
       .since(before)
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
@@ -331,7 +331,7 @@ export class LabCore {
     return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
   }
 
-  /** The simulation cannot look into a client, so it would record a `continue` that does nothing. */
+  /** Rejects `continue` if the client has no paused commit. The simulator cannot check this, and would record a no-op. */
   #nothingHeld(command: Command): Refused | null {
     if (command.type !== 'continue-commit') return null;
     const { client } = command;
@@ -358,7 +358,7 @@ export class LabCore {
     return this.waits.finish(() => this.beginStep((answer) => answer));
   }
 
-  /** `move` returns false if nothing can happen any more. */
+  /** Begins a single simulation step. `move` performs it, and returns false if nothing is left to run. */
   async beginStep<Answer>(
     answerOf: (step: StepAnswer, isCanceled: boolean) => Answer,
     move = (): Promise<boolean> | boolean => this.conductor.step(),
@@ -381,7 +381,8 @@ export class LabCore {
   /** Binds a value to a name, such as `$term`, for use in later expressions. */
   bind(name: string, value: Value): void {
     assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');
-    // V8 keeps a closure that is assigned directly to a property in its old generation, and the whole lab with it.
+    // Do not inline `read`. V8 allocates a closure assigned directly to a property in the old generation, which would
+    // keep the whole lab alive.
     const read = (): Value => value;
     this.#bound[name] = read;
   }
@@ -404,7 +405,7 @@ export class LabCore {
       : { type: 'condition', goal, answer: () => goal.answer(this.now()) };
   }
 
-  /** Whether the lab has nothing left to wait for. A caller may know of calls that have yet to reach it. */
+  /** Reports whether nothing is pending. `hasOpenCalls` lets the caller account for calls that have not arrived here yet. */
   idle(hasOpenCalls = false): IdleAnswer {
     if (hasOpenCalls || this.#waiting > 0 || !this.waits.isEmpty)
       return {
@@ -431,7 +432,7 @@ export class LabCore {
     return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
   }
 
-  /** Returns the current data from which figures are drawn. */
+  /** Returns the state and records needed to draw figures (diagrams of the run). */
   figureRun(): FigureRun {
     const records = this.journal.since(0).filter(isDrawnFrom);
     return { world: this.world, records, now: this.conductor.now };
@@ -441,7 +442,7 @@ export class LabCore {
     return { value: (expression) => this.#nameMeant(expression), ...consoleNamesIn(this.world) };
   }
 
-  /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */
+  /** Resolves an expression to a name, as in `kill {leader('r1')}`. Only the resolved name is recorded. */
   #nameMeant(expression: string): NameMeant {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;

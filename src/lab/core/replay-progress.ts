@@ -10,7 +10,7 @@ interface Watcher<Place> {
   readonly isCanceled: () => boolean;
 }
 
-/** Returns null if the replay was canceled. */
+/** Runs `work` with a progress callback. Returns null if it was canceled. */
 export async function withProgress<Place, Result>(
   { onProgress, isCanceled }: Watcher<Place>,
   work: (report: (place: Place) => Promise<void>) => Promise<Result>,

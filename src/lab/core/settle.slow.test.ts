@@ -1,4 +1,4 @@
-// After settling, time alone changes nothing until a lock expires.
+// Tests that after `settle`, waiting changes nothing until a lock expires.
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -78,7 +78,7 @@ test.each(seeds(30))(
       const lines = [line, ...fault, 'settle within 10s'];
       given.push(`${lab.now()} ${line} ${fault.join()}`);
       await runAll(lab, lines);
-      // Settling does not wait for an election that no client needs.
+      // After a fault, wait for the election explicitly, because `settle` ignores elections that no client needs.
       if (hasFault) await runAll(lab, ['wait 4s', 'settle']);
       if (below(rng, 2) === 0) continue;
       const before = factsOf(world);

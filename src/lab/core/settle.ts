@@ -1,4 +1,4 @@
-// Advances time until the clients have done all that they can, and no longer. (determinism.md#settling)
+// Implements `settle`, which advances virtual time just until every client is idle or blocked. (determinism.md#settling)
 
 import { isSettled } from '../../projections/topics/clients/client-status.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
@@ -7,7 +7,10 @@ import { WITHIN } from '../conditions/goal.ts';
 import type { LabCore } from './lab-core.ts';
 import { answered, type StartedCall } from './waits.ts';
 
-/** This is one window at the default latency, so polling costs the workers no extra round. Scripts' hashes depend on it. */
+/**
+ * Equals one simulation window at the default latency, so polling adds no worker round trips. Changing it would change
+ * the journal hashes of existing scripts.
+ */
 const POLL_INTERVAL: Micros = 20_000;
 
 type SettleEnd = 'done' | 'timed-out' | 'canceled';
@@ -31,7 +34,10 @@ export function beginSettle<Answer>(
     : answered(answer(false));
 }
 
-/** Settles for a caller that is already inside `serve`, or whose lab follows a playground. Returns false on timeout. */
+/**
+ * Waits until the clients are idle, for a caller already inside `serve` or a lab that mirrors a remote playground.
+ * Returns false on timeout.
+ */
 export async function settleInTurn(
   lab: LabCore,
   within: Micros = WITHIN,

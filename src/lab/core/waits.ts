@@ -8,14 +8,14 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { Goal } from '../conditions/goal.ts';
 import type { Upstream } from '../recording/feed.ts';
 
-/** `answer` is called at the instant at which the wait ends. */
+/** A pending wait for virtual time. `answer` computes its result at the instant that it ends. */
 export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } &
   /** A `part` is one of several requests for one batch. */
   (
     | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
-    /** The duration starts over for as long as `repeats` answers true at its end. */
+    /** The wait restarts whenever `repeats` returns true at the end of the duration. */
     | { readonly type: 'duration'; readonly micros: Micros; repeats?(): boolean }
-    /** `take` moves time no further than the next input. */
+    /** `take` advances the simulation by at most one input. */
     | { readonly type: 'step'; take(): Promise<void> }
   );
 
@@ -39,13 +39,16 @@ interface WaitingLab {
 interface Pending {
   readonly wait: TimeWait<unknown>;
   readonly end: () => void;
-  /** A duration gets its limit when time first moves for it, because a frame may still be under way before that. */
+  /**
+   * The time at which the wait ends. For a duration, it is set only when time starts to advance, because an animation
+   * frame may still be running before then.
+   */
   limit: Micros;
   isCanceled: boolean;
   isTaken: boolean;
 }
 
-/** How many inputs run before another call gets its turn. */
+/** The number of simulation inputs to process before yielding to other calls. */
 const SLICE = 256;
 
 export class Waits {
@@ -54,8 +57,8 @@ export class Waits {
   readonly #lab: WaitingLab;
   readonly #pending = new Set<Pending>();
   /**
-   * The parts of a batch take turns, one slice each, and only the last two to start or have a turn can end. A batch may
-   * therefore finish a few inputs after its last request, and programs' hashes depend on how many.
+   * The two batch requests that most recently started or ran a slice. Requests take turns, and only these two may end, so
+   * a batch can finish a few inputs late. Programs' journal hashes depend on this exact behavior.
    */
   #lastParts: readonly Pending[] = [];
   #ended = 0;
@@ -69,7 +72,7 @@ export class Waits {
     return this.#pending.size === 0;
   }
 
-  /** Whether frames must not advance time, because they could overshoot the instant that a caller is waiting for. */
+  /** True while animation frames must not advance time, because they could overshoot an instant that a caller is waiting for. */
   get ownsTime(): boolean {
     return [...this.#pending].some(({ wait }) => wait.type !== 'request' && wait.type !== 'part');
   }
@@ -123,7 +126,7 @@ export class Waits {
     }
   }
 
-  /** Ends the waits that are over, oldest first. A slice that is under way does this when it stops. */
+  /** Ends all finished waits, oldest first. Does nothing during a slice of inputs, which calls this itself when it stops. */
   sweep(): void {
     if (this.#isInSlice) return;
     for (const pending of this.#pending) {
@@ -159,10 +162,10 @@ export class Waits {
   #isOver({ wait, limit, isTaken }: Pending): boolean {
     const { conductor, upstream } = this.#lab;
     const { now } = conductor;
-    // At the end of time, no later limit can be reached.
+    // Force a timeout once virtual time reaches its maximum, because a later limit could never be reached.
     if ('goal' in wait) return wait.goal.lookAt(now < TIME_MAX ? now : Infinity);
     if (wait.type === 'step') return isTaken;
-    // A duration includes the inputs of its last instant.
+    // A duration is over only after all inputs at its final instant have been processed.
     return now >= limit && (upstream !== null || (conductor.nextAt() ?? Infinity) > limit);
   }
 
@@ -195,7 +198,10 @@ export class Waits {
     return part;
   }
 
-  /** Runs some inputs, one at a time. Most of them leave no record, and then only the clock can change a condition. */
+  /**
+   * Runs a slice of inputs, checking the goals after each. Skips the check if the input wrote no record, unless a
+   * condition reads the clock.
+   */
   async #watch(goals: readonly Goal[], limit: Micros): Promise<void> {
     const { conductor } = this.#lab;
     const { size } = this.#pending;

@@ -59,7 +59,7 @@ export async function runExplainAction(lab: LabCore, action: Question): Promise<
 
 function subjectIn(world: World, subject: WhySubject | null): WhySubject {
   if (subject === null) return newestSubject(world, []) ?? { type: 'client', client: 'c1' };
-  // `why KEY` accepts any key, so `traffic` refers to the workloads only while some are running.
+  // Treat `why traffic` as a question about a key named `traffic` unless a workload is running.
   const isKey = subject.type === 'traffic' && world.traffic.demand.rate === 0;
   return isKey ? { type: 'key', key: 'traffic' } : subject;
 }

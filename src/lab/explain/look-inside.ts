@@ -11,10 +11,10 @@ import { DiskInspector, type InspectorOptions } from '../../sim/disk-inspector.t
 import type { Cut } from '../../sim/replay.ts';
 import type { LabCore } from '../core/lab-core.ts';
 
-/** Each history has its own conductor, and therefore its own inspector. */
+/** One disk inspector per conductor (simulation driver), and therefore one per history. */
 const inspectors = new WeakMap<Conductor, DiskInspector>();
 
-/** A host that keeps savepoints passes them here before its first inspection. */
+/** Returns the cached disk inspector. `options`, such as savepoints, take effect only on the first call. */
 export function inspectorOf({ conductor }: LabCore, options?: InspectorOptions): DiskInspector {
   const inspector = inspectors.get(conductor) ?? new DiskInspector(options);
   inspectors.set(conductor, inspector);
@@ -27,7 +27,7 @@ export async function lookInside(
   cut: Cut | null = null,
 ): Promise<ReplicaDisk> {
   const inspector = inspectorOf(lab);
-  // A recording is complete only between two calls, because a command is recorded before it is carried out.
+  // Read the recording between calls, because during a call it may contain a command that has not run yet.
   const { recording, isPast } = await lab.serve(() => {
     const { conductor } = lab;
     const { at = Infinity, records = null } = cut ?? {};

@@ -1,5 +1,5 @@
-// Builds the context for a `why` query from a lab's state. A lab has no judges (invariant checkers), so they are run only
-// if something could have violated an invariant.
+// Builds the context for the `why` command from a lab's state. The invariant checkers do not normally run in a lab, so
+// they are run here on demand, and only if an injected fault could have broken an invariant.
 
 import type { World } from '../../projections/state/world.ts';
 import { lastCommand, type Query } from '../../projections/topics/journal/search.ts';
@@ -19,7 +19,7 @@ export function queryOf(world: World, journal: JournalTail, now: Micros): Query 
         ['rule', 'clock'].includes(faultOf(command)?.kind ?? '') ||
         (command.type === 'disk' && command.fault.type === 'lying'),
     ) !== null;
-  // The judges need the journal from its first record.
+  // Skip the invariant checkers if early records have been discarded, because they need the complete journal.
   if (!isAtRisk || journal.first > 0) return asked;
   return { ...asked, violations: new InvariantMonitor().observe(journal.since(0)) };
 }

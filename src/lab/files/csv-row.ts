@@ -2,7 +2,7 @@
 
 import papa from 'papaparse';
 
-/** A spreadsheet would run text that begins like a formula. A negative number is safe, and null is an empty cell. */
+/** Formats a cell, with an apostrophe before text that a spreadsheet would run as a formula. Numbers are never escaped. */
 function cellText(cell: Cell): string {
   if (typeof cell !== 'string') return `${cell ?? ''}`;
   return /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
@@ -10,6 +10,6 @@ function cellText(cell: Cell): string {
 
 type Cell = string | number | boolean | null;
 
-/** The row has no line ending. */
+/** Formats one CSV row, without a line ending. */
 export const csvRow = (cells: readonly Cell[], delimiter = ','): string =>
   papa.unparse([cells.map(cellText)], { delimiter, newline: '\r\n', escapeFormulae: false });

@@ -10,7 +10,7 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array): string };
 
 export interface DecodedText {
-  /** Without a byte order mark, and with `\n` at the end of each line. */
+  /** The text, with any byte order mark removed and line endings normalized to `\n`. */
   readonly text: string;
   /** The name of the encoding, if it had to be guessed. */
   readonly guess: string | null;
@@ -59,11 +59,11 @@ export function decodeText(bytes: Uint8Array): DecodedText {
 export function normalizeLines(text: string): string {
   const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
   const whole = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
-  // The first line is kept as an empty line, so that line numbers in errors match the editor's.
+  // Leave an empty line in place of the opening fence, so that line numbers in errors still match the file.
   return /^```[\w-]*(\n[^]*\n)```\s*$/.exec(whole)?.[1] ?? whole;
 }
 
-/** Null if the bytes are not in this encoding, or if the host does not know it. */
+/** Decodes bytes, or returns null if they are invalid in this encoding or the runtime does not support it. */
 export function decodeAs(encoding: string, bytes: Uint8Array, fatal = true): string | null {
   try {
     return new TextDecoder(encoding, { fatal }).decode(bytes);
@@ -119,7 +119,7 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
   const head = bytes.subarray(0, 65_536);
   const sample = western(head);
   const count = (pattern: RegExp) => (sample.match(pattern) ?? []).join('').length;
-  // UTF-8 with a stray byte, as when a file was cut inside a letter.
+  // Prefer UTF-8 if only a few bytes are invalid, as when a file was truncated in the middle of a character.
   const loose = decodeAs('utf-8', head, false) ?? '';
   if ((loose.match(/[^\0-\x7F\uFFFD]/g) ?? []).length > 2 * (loose.split('\uFFFD').length - 1))
     return ['UTF-8', decodeAs('utf-8', bytes, false) ?? ''];
@@ -128,8 +128,7 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
       const text = decodeAs(encoding, bytes);
       if (text !== null && looks.test(text.slice(0, 4096))) return [name, text];
     }
-  // Mac OS Roman has lowercase accented letters where Windows has capitals and symbols, which would not follow a
-  // lowercase letter.
+  // Detect Mac OS Roman, whose accented lowercase letters appear in Windows-1252 as capitals or symbols in mid-word.
   const isMac = count(/[à-ÿ]/g) === 0 && /[a-z][ŠŽŸˆ‡‰ƒ\u008D\u008F\u0090]/.test(sample);
   const mac = isMac ? decodeAs('macintosh', bytes) : null;
   // Untranslated: these are the names of encodings.
@@ -149,7 +148,7 @@ function knownKind(bytes: Uint8Array): BinaryKind | null {
   return KINDS.find(([begins]) => begins.test(start))?.[1] ?? null;
 }
 
-/** Null if the file is text. */
+/** Returns the kind of binary file, or null if the file is text. */
 export const binaryKind = (bytes: Uint8Array): BinaryKind | null =>
   knownKind(bytes) ??
   (decodeText(bytes.subarray(0, 512)).text.split('\0').length > 4 ? 'binary' : null);

@@ -1,4 +1,5 @@
-// Describes the target of a history switch, and replays a cluster to it from the last point shared with the live history.
+// Describes the target of a switch between histories (alternative timelines of a cluster), and replays a cluster to that
+// target from the last point that it shares with the live history.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -9,7 +10,7 @@ import { ReplayRefused, replayOnTo, type Cut, type ReplayOptions } from '../../s
 import type { Micros } from '../../tikv/ids.ts';
 import { droppedWords } from '../recording/divergence.ts';
 
-/** The recording's end, a past moment of it, or its end without the command at an index. */
+/** Where a replay should stop: at the recording's end, or at `cut` if given. `without` is the index of a command to skip. */
 export interface Destination {
   readonly recording: Recording;
   readonly cut?: Cut;
@@ -37,7 +38,10 @@ export function divergenceTime(
   return Math.min(atOf(live), atOf(recording), cut?.at ?? Infinity);
 }
 
-/** Whether other actions follow this one, and it or one of them converted the sample keys. */
+/**
+ * Checks whether undoing this action requires adapting later ones, because it or a later action converted the sample keys
+ * between raw and transactional.
+ */
 const needsFitting = ({ commands }: Recording, index: number): boolean =>
   actionAround(commands, index).to < commands.length &&
   commands.slice(index).some(({ mark }) => mark?.role === 'convert');

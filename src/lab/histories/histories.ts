@@ -1,6 +1,6 @@
-// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage. A switch
-// replays a separate copy of the cluster to the new moment, stores both histories in one transaction, and only then makes
-// the copy live. A failure in the first two steps changes nothing. (histories.md)
+// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage. To switch, it
+// replays a separate copy of the cluster to the target, stores both histories in one transaction, and only then makes the
+// copy live, so an earlier failure changes nothing. (histories.md)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -58,7 +58,7 @@ export interface Switched {
   readonly history: History;
   readonly left: History;
   readonly dropped: readonly string[];
-  /** The step of a transaction that an undo took out, in the reader's language, such as `write ann = 70`. */
+  /** A localized description of the transaction step that was undone, such as `write ann = 70`. */
   readonly undoneStep?: string;
 }
 
@@ -166,7 +166,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
     let key = `branch-${host.generations().next}-${number}`;
-    // Both numbers can repeat if a tab closed during a history switch and that history's number was then freed.
+    // Make the key unique. Both numbers can repeat if a tab closed mid-switch and that history's number was later freed.
     while (all.some((row) => row.key === key)) key += '+';
     const entered = {
       key,
@@ -300,7 +300,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
       if (found === undefined) return missing(number);
-      // Store the live history first if it has no row yet. Otherwise the deletion could change its number.
+      // Store the live history first if it has no row yet, so that the deletion cannot change its number.
       if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(storage, live);
       await removeFrom(storage, found.key);
       return { ok: true };

@@ -10,23 +10,23 @@ interface HistoryFields {
   readonly key: string;
   /** When it was first stored, in milliseconds since 1970. */
   readonly kept: number;
-  /** The number shown to the user. A row has none until the storage is next changed. */
+  /** The number shown to the user. It is assigned on the next write to the storage. */
   readonly number?: number;
   readonly name?: string;
-  /** The generation of disks in which it runs, or last ran. */
+  /** Identifies the set of disks on which this history runs, or last ran. */
   readonly generation?: number;
   /** The parent history, and the number of its commands that this one begins with. */
   readonly parent?: { readonly key: string; readonly commands: number };
-  /** The instant at which it branched off, and the line of the command that began it. */
+  /** The time at which this history branched off, and the console line of the command that started it. */
   readonly from?: Micros;
   readonly line?: string;
-  /** Set if Undo left this history behind, to the line of the command that was undone. */
+  /** The console line of the undone command, if this is the history that Undo left behind. */
   readonly undone?: string;
-  /** The journal's hash at its end. */
+  /** The journal hash at the end of this history. */
   readonly hash?: string;
 }
 
-/** `original` is the file or link that the cluster was opened from, if that replays differently here. */
+/** The kind `original` preserves the file or link that the cluster was opened from, if it replays differently here. */
 export type StoredHistory = HistoryFields &
   (
     | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
@@ -137,7 +137,7 @@ export async function recordingOn(
   let whole = await ownOf(storage, key);
   while (parent !== undefined && whole !== null) {
     const row = rows.get(parent.key);
-    // Guards against cycles in damaged rows.
+    // Remove each visited row, so that a cycle in damaged data cannot cause an infinite loop.
     rows.delete(parent.key);
     const own = row === undefined ? null : await ownOf(storage, row.key);
     const above = row?.parent?.commands ?? 0;
@@ -149,7 +149,7 @@ export async function recordingOn(
     : readRecording(whole);
 }
 
-/** Deletes a history. Those that branch from it first take over the commands that they share with it. */
+/** Deletes a history, after copying into each of its branches the commands that the branch inherits from it. */
 export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
   const rows = await fixNumbers(storage);
   const above = rows.find((row) => row.key === key)?.parent;

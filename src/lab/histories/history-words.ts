@@ -1,4 +1,4 @@
-// Describes a cluster’s histories, for the console and the page.
+// Formats descriptions of a cluster's histories (alternative timelines), for the console and the page.
 
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';

@@ -1,4 +1,4 @@
-// Lists and names a cluster's histories, for the page, the console and other programs.
+// Lists and names a cluster's histories (alternative timelines), for the page, the console and other programs.
 
 import { t } from '../../language/translate.ts';
 import {

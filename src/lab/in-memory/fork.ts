@@ -7,13 +7,13 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { planOf } from '../../sim/recording.ts';
 import { ClusterLab } from '../lab.ts';
 
-/** Each call starts a copy of the cluster, without the names that were bound in it. `onDisks` gets the copy's disks. */
+/** Starts a new copy of the cluster, without its bound `$` variables. `onDisks` receives the copy's disks. */
 export type ClusterFork = (
   onRecords: (records: readonly JournalRecord[]) => void,
   onDisks?: (disks: MemoryHosts) => void,
 ) => Promise<ClusterLab>;
 
-/** The copies start from the original's state, so it must not run any further until the last of them has started. */
+/** Returns a function that forks the cluster at this point. The original must not advance until the last copy has started. */
 export async function forkPoint(original: ClusterLab, disks: MemoryHosts): Promise<ClusterFork> {
   const recording = original.conductor.recording();
   const saved = await original.conductor.save();
@@ -21,7 +21,7 @@ export async function forkPoint(original: ClusterLab, disks: MemoryHosts): Promi
   return async (onRecords, onDisks) => {
     const lab = new ClusterLab(original.version);
     lab.load(original.save());
-    // The two worlds now share structure, so folding must copy each part before changing it.
+    // Mark both states as copy-on-write, because they now share structure.
     keepWorld(lab.world);
     keepWorld(original.world);
     lab.journal.recall(original.journal);

@@ -10,12 +10,12 @@ import { ClusterLab, type LabOptions } from '../lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
-  /** The engine edition. Null or undefined means the newest. */
+  /** The engine version. Null or undefined means the newest. */
   readonly edition?: number | null;
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Called with every record after the lab has processed it. After a history switch, the records restart from the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
-  /** Pass these to inspect the disks. */
+  /** The in-memory node hosts. Pass your own to inspect their disks afterward. */
   readonly hosts?: ReturnType<typeof memoryHosts>;
   readonly isHashed?: boolean;
   readonly lab?: Partial<LabOptions>;

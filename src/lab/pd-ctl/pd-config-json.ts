@@ -51,7 +51,7 @@ const replication = (world: World, notation: PdNotation) => ({
   'enable-placement-rules': 'true',
 });
 
-/** A null `part` prints both parts. */
+/** Prints the replication or schedule section of PD's configuration, or both if `part` is null. */
 export function configJson(
   world: World,
   part: 'replication' | 'schedule' | null,

@@ -13,10 +13,10 @@ import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 /** Prints JSON with pd-ctl's indentation. */
 export const print = (value: unknown): string => JSON.stringify(value, null, 2);
 
-/** Two digits a byte, as pd-ctl shows keys. */
+/** Formats a key in uppercase hexadecimal, as pd-ctl does. */
 export const hex = (bytes: Bytes): string => hexOf(bytes).toUpperCase();
 
-/** The numbers of metapb.PeerRole. PD leaves out the 0 of a voter. */
+/** The numeric values of metapb.PeerRole. PD omits the value for a voter, because it is 0. */
 const ROLES = { Voter: undefined, Learner: 1, IncomingVoter: 2, DemotingVoter: 3 };
 
 const peerJson = ({ id, storeId, role }: Peer) => ({

@@ -1,4 +1,4 @@
-// PD's members, as the console lists them and as pd-ctl prints them. (PD: server/api/member.go)
+// Formats the list of PD members, as console text and as pd-ctl's JSON. (PD: server/api/member.go)
 
 import { paragraph, t } from '../../language/translate.ts';
 import { isPdGroup, pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
@@ -15,7 +15,7 @@ const memberJson = (member: NodeId, notation: PdNotation) => ({
   client_urls: [notation.memberUrls(member).client],
 });
 
-/** The running member that leads the group's Raft in the highest term. */
+/** Returns the etcd leader: the running PD member that is Raft leader in the highest term. */
 function etcdLeader(world: World): NodeId | null {
   if (!isPdGroup(world)) return pdLeader(world);
   const [newest] = Object.entries(world.pd.group.roles)

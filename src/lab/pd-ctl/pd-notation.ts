@@ -1,4 +1,5 @@
-// Abstracts the differences between PD's JSON in the console and on a playground's port: addresses, keys and units.
+// Defines how addresses, keys and sizes are written in PD's JSON, which differs between Loom's console and the HTTP API
+// of a playground (a simulated cluster that serves real clients).
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
@@ -16,7 +17,7 @@ export interface PdNotation {
   readonly flag: (isOn: boolean) => boolean | string;
 }
 
-/** Sizes are in bytes, because a Region of a teaching cluster is far smaller than PD's unit of 1 MiB. */
+/** The console's notation. Sizes are in bytes, because Loom's Regions are far smaller than PD's unit of 1 MiB. */
 export const CONSOLE_NOTATION: PdNotation = {
   clusterId: CLUSTER_ID,
   memberUrls: (member) => ({ peer: `http://${member}:2380`, client: `http://${member}:2379` }),

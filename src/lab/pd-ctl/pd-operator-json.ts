@@ -65,11 +65,11 @@ function operatorText({ plan, step, createdAt, startedAt }: OperatorState): stri
   return `${desc} {${brief(plan)}} (kind:${kinds.join(',')}, ${region}, ${times}, currentStep:${step}, steps:[${words}])`;
 }
 
-/** A null kind selects all operators. */
+/** Prints the running operators of the given kinds. A null kind selects all of them. */
 export const operatorsJson = (world: World, kinds: readonly (OperatorWord | null)[]): string =>
   print(kinds.flatMap((kind) => operatorsOf(world, kind)).map(operatorText));
 
-/** The operator on a Region, or the last one that it had, with its status. */
+/** Prints the status of a Region's current operator, or else of its most recent one. */
 export function operatorStatusJson({ pd }: World, region: RegionId): string {
   const fits = ({ plan }: OperatorState) => plan.regionId === region;
   const known = Object.values(pd.operators).find(fits) ?? pd.ended.findLast(fits);

@@ -5,7 +5,7 @@ import { must } from '../../base/assert.ts';
 import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 
-// Sizes and rates are in bytes and then keys. The first store leads, and S4 has a learner.
+// Sizes and rates are `[bytes, keys]`. The first store in `on` is the leader, and the replica on S4 is a learner.
 const REGIONS = [
   {
     id: 7,

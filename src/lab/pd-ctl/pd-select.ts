@@ -107,7 +107,7 @@ export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
 export const OPERATOR_WORDS = ['admin', 'leader', 'region', 'merge', 'waiting'] as const;
 export type OperatorWord = (typeof OPERATOR_WORDS)[number];
 
-/** `waiting` matches nothing, because operators start immediately in Loom. */
+/** Returns the running operators that match a filter. `waiting` matches none, because Loom starts operators immediately. */
 export const operatorsOf = ({ pd }: World, word: OperatorWord | null): OperatorState[] =>
   Object.values(pd.operators).filter(
     ({ plan }) => word === null || plan.kinds.some((kind) => kind === word),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
-/** Runs the lines, and returns the answer to the last one. */
+/** Runs the lines, and returns the output of the last one. */
 async function said(lab: ClusterLab, script: string): Promise<string> {
   const lines = script.split('; ');
   await runAll(lab, lines.slice(0, -1));

@@ -127,7 +127,10 @@ const REPLICAS: Readonly<Record<Peer['role'], (store: string) => string>> = {
   DemotingVoter: (store) => t('{store} (becoming a learner)', { store }),
 };
 
-/** Raw keys sort before transactional ones, so a range that spans both would look reversed unless each kind is named. */
+/**
+ * Formats a Region's key range. If it spans raw and transactional keys, each bound is labeled, because raw keys sort
+ * first and the range could otherwise look reversed.
+ */
 function rangeText(region: Region): string {
   const { from, to } = mapped(region);
   const [start, end] = [region.startKey, region.endKey].map((bound) => keyOfBound(bound)?.space);
@@ -299,7 +302,7 @@ export function settingsText(
   const names = (Object.keys(SETTINGS) as SettingName[]).filter(
     (name) => which === null || name === which || name.startsWith(`${which}.`),
   );
-  // PD owns the number of replicas.
+  // Prefer PD's replica count, because PD is the authority for this setting.
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
   const now: Settings = { ...settings, 'replication.max-replicas': replicas };
   return names.map((each) => settingLine(each, now[each])).join('\n');

@@ -1,4 +1,5 @@
-// Encodes and decodes unpadded base64. Pure code cannot use `btoa`, and links need the URL-safe alphabet.
+// Encodes and decodes unpadded base64. `btoa` is unavailable to platform-independent code, and links need the URL-safe
+// alphabet.
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
@@ -14,7 +15,7 @@ export function base64UrlOf(units: Uint8Array): string {
   return out;
 }
 
-/** Null if a character is not in the alphabet. */
+/** Decodes URL-safe base64 to bytes, or returns null if the text is invalid. */
 export function unitsOfBase64Url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const units = new Uint8Array(Math.floor((text.length * 3) / 4));

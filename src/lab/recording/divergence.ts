@@ -1,5 +1,5 @@
-// Checks whether an imported recording replayed to the history that its author saw. Old recordings are never refused:
-// they are rebased (commands run at their recorded times), which equals a replay if they still fit.
+// Checks whether replaying an imported recording reproduced the run that its author saw. Old recordings are never
+// rejected. Instead their commands are rerun at the recorded times, which is an exact replay if nothing has changed.
 
 import { t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -7,7 +7,7 @@ import { clock } from '../../projections/state/format.ts';
 import type { DroppedCommand, RebaseCheck } from '../../sim/rebase.ts';
 import { printCommand } from '../commands/print-command.ts';
 
-/** How a history differs from the one that was recorded. */
+/** Describes how a replay differs from the recorded run. */
 export interface Divergence {
   /** The hash stated in the file or link, or null if there is none. */
   readonly stated: string | null;
@@ -16,7 +16,7 @@ export interface Divergence {
   readonly dropped: readonly string[];
 }
 
-/** Null if nothing shows that the history differs. A stated hash settles the question. */
+/** Returns how a replay diverged, or null if it matched. Compares hashes if the file has one, and otherwise uses `fits`. */
 export function divergenceOf(
   { hash, dropped, fits }: RebaseCheck,
   stated: string | null,
@@ -25,7 +25,7 @@ export function divergenceOf(
   return isSame ? null : { stated, hash, dropped: droppedWords(dropped) };
 }
 
-/** `reasonFor` formats each refusal. */
+/** Returns a sentence for each command that the replay had to drop, using `reasonFor` to explain why. */
 export const droppedWords = (
   dropped: readonly DroppedCommand[],
   reasonFor = refusalWords,

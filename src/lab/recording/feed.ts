@@ -1,5 +1,6 @@
-// Defines the JSON messages that a playground and the tabs that follow it exchange over a WebSocket. A tab replays the
-// commands in its own copy of the cluster. It requests each batch, so the playground buffers nothing for a tab that lags.
+// Defines the WebSocket messages between a playground (a simulated cluster that serves real clients) and the browser tabs
+// that mirror it. A tab replays the commands in its own copy of the cluster. Tabs pull each batch, so the playground
+// buffers nothing for a slow one.
 
 import * as v from 'valibot';
 import type { Command } from '../../sim/command.ts';
@@ -14,7 +15,7 @@ export interface FeedStatus {
   readonly paused: boolean;
 }
 
-/** The next commands of a segment, and the place up to which they are complete. */
+/** The next batch of commands. It includes every command up to the position `end`. */
 export interface FeedBatch {
   readonly type: 'stretch';
   readonly commands: readonly TimedCommand[];
@@ -25,9 +26,9 @@ export interface FeedBatch {
   readonly ahead: number;
 }
 
-/** Starts a new segment. `skipped` counts the previous segment's commands that this tab never requested. */
+/** Tells the tab to start a new segment (a fresh recording). `skipped` counts the commands that it missed in the last one. */
 export interface FeedSegment {
-  /** The name of a segment on the wire. */
+  /** The wire protocol calls a segment a `history`. */
   readonly type: 'history';
   readonly plan: ClusterStart;
   readonly skipped: number;
@@ -37,7 +38,7 @@ export type FromPlayground =
   | { readonly type: 'status'; readonly status: FeedStatus; readonly mayCommand: boolean }
   | FeedSegment
   | FeedBatch
-  /** The tab shows the answer once its copy has reached `records`. */
+  /** A command's result, which the tab shows once its own copy of the journal has `records` records. */
   | {
       readonly type: 'answer';
       readonly id: number;
@@ -60,7 +61,7 @@ const FROM_TAB = v.variant('type', [
   v.object({ type: v.literal('order'), id: v.number(), order: ORDER }),
 ]);
 
-// These are written out, because the package's public types reach this file and must not need valibot.
+// Declared by hand instead of inferred from the schemas, so that the package's public types do not depend on valibot.
 export type FeedOrder =
   | { readonly type: 'give'; readonly command: Command }
   | { readonly type: 'pause'; readonly on: boolean }
@@ -87,6 +88,6 @@ export interface Upstream {
   step(): Promise<boolean>;
   /** Resolves once the local copy has advanced, or might have. */
   more(): Promise<void>;
-  /** Makes `more` resolve, even though nothing has happened. */
+  /** Resolves a pending `more()` early, without any progress. */
   wake(): void;
 }

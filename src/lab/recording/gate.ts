@@ -12,7 +12,10 @@ import type { Refused } from '../verbs/refusals.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
-/** The maximum total length of a recording's serialized commands, enough for about 400,000 small ones. A load is one command. */
+/**
+ * The maximum total length of a recording's serialized commands, enough for about 400,000 small ones. A whole workload
+ * counts as one command.
+ */
 export const RECORDING_SIZE_MAX = 64 * 1024 * 1024;
 
 export class CommandValidator {
@@ -38,7 +41,10 @@ export class CommandValidator {
   }
 }
 
-/** Returns the limit that this command exceeds in a cluster with this many Regions, or null. Edition 1 had neither limit. */
+/**
+ * Checks a command against the key length and Region count limits, and returns the error or null. Engine version 1 had
+ * neither limit.
+ */
 export function limitProblem(command: Command, regions: number): Refused | null {
   if (hasLongKey(withTypedKeys(command)))
     return refuse(
@@ -58,7 +64,7 @@ export function limitProblem(command: Command, regions: number): Refused | null 
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);
 
-/** A split at a leader carries encoded bounds, which are longer than the keys that were typed. */
+/** Decodes the keys of a split request, so that the length limit applies to the typed keys, not their longer encoding. */
 const withTypedKeys = (command: Command): object =>
   command.type === 'admin' && command.request.type === 'split'
     ? { keys: command.request.keys.map((bound) => keyOfBound(bound)?.key ?? bound) }

@@ -13,7 +13,7 @@ import { newWorld } from '../../projections/state/world.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
 
-/** Wraps hosts so that one node's host dies when it receives this request, instead of executing it. */
+/** Wraps the hosts so that one node's host crashes on this type of request, instead of executing it. */
 function crashingHosts(
   hosts: Hosts,
   dies: string,

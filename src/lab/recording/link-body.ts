@@ -38,7 +38,7 @@ const CONTENTS = {
   sheet: () => t('the sheet'),
 };
 
-/** Errors mention `holds`, so that the user can ask for that content as a file. Bad input never throws. */
+/** Decodes a link's payload without ever throwing. `holds` names the content, so errors can suggest asking for it as a file. */
 export function readBody(given: string, holds: Content): Read<{ readonly content: unknown }> {
   const text = given.length > LINK_LENGTH_MAX ? given : repaired(given);
   if (text.length > LINK_LENGTH_MAX)
@@ -63,7 +63,7 @@ export function readBody(given: string, holds: Content): Read<{ readonly content
     : { ok: true, content };
 }
 
-/** An address bar keeps any punctuation after a link, and turns the line breaks of a wrapped link into `%20`. */
+/** Repairs a pasted link by removing trailing punctuation and line breaks, which an address bar turns into `%20`. */
 function repaired(text: string): string {
   const tight = text.replace(/%(?:20|0A|0D|3E|C2%A0)|[\s>]/gi, '');
   const [body = ''] = /^\d+\.[\w-]+\.[\da-f]{8}(?!\.?\w)/.exec(tight) ?? [];

@@ -55,7 +55,7 @@ describe('a link to a moment', () => {
     // The present state is unchanged.
     expect([lab.hash(), lab.conductor.recording().commands.length]).toEqual([now, 4]);
 
-    // A record in the middle of one input's records leads to the end of that input.
+    // A link to a record in the middle of a simulation step opens at the end of that step.
     const vote = records.find(({ event }) => event.type === 'raft/became-leader')?.n ?? 0;
     const made = await lab.linkTo({ at: records[vote]?.at ?? 0, records: vote + 1 });
     if (!made.ok) throw new Error(made.reason);

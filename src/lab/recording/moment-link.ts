@@ -29,7 +29,7 @@ export interface LinkedMoment {
 export type LinkMade =
   /** `at` is the time that the link opens at. */
   | { readonly ok: true; readonly fragment: string; readonly at: Micros }
-  /** `recording` is the JSON to send as a file instead, because chats and mail cut long addresses off. */
+  /** If the link would be too long, `recording` holds the JSON to send as a file instead. */
   | (Refused & { readonly recording: string | null });
 
 export type LinkRead = Read<{ readonly moment: LinkedMoment }>;
@@ -62,9 +62,9 @@ export function writeLink(
 
 /** Parses a URL fragment or a full URL. Bad input never throws. */
 export function readLink(link: string): LinkRead {
-  // The query before the fragment may also contain `m=`.
+  // Look for `#m=` first, because the query string may also contain `m=`.
   const at = link.includes('#') ? link.indexOf('#m=') + 1 : link.indexOf('m=');
-  // A run that is handed in may be followed by its challenge.
+  // Strip the `&s=` part, in which a student's submission may embed its challenge.
   const text = link.startsWith('m=', at)
     ? link
         .slice(at + 2)

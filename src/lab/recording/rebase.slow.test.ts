@@ -1,4 +1,4 @@
-// Random recordings of the real engine, each with one command removed, moved or added. `LOOM_REBASES=500` tries many.
+// Tests replaying random recordings with one command removed, moved or added. `LOOM_REBASES=500` tries more.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -25,7 +25,7 @@ const LINES =
     /\s*[;\n]\s*/,
   );
 
-/** Commands come after a wait, between two inputs of one instant, or right after each other. */
+/** Generates a random run. Commands are issued after a wait, between two events at the same instant, or back to back. */
 async function randomRun(seed: number, rng: Rng) {
   const records: JournalRecord[] = [];
   const onRecords = (batch: readonly JournalRecord[]) => void records.push(...batch);
@@ -52,7 +52,7 @@ function randomEdit({ commands, end }: Recording, rng: Rng): RecordingEdit {
   ]);
 }
 
-/** How many records of the original come before anything that the edit touches. */
+/** Counts the original records that precede the edit, and so must be unchanged. */
 function untouched(records: readonly JournalRecord[], edit: RecordingEdit): number {
   const given = records.filter(({ event }) => event.type === 'command/given');
   const removed = edit.type === 'add' ? Infinity : must(given[edit.index], 'a command').n;
@@ -82,7 +82,8 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
   expect(texts([...rebased.recording.commands, ...rebased.dropped])).toEqual(
     texts(edit.type === 'add' ? [...wanted, edit] : wanted),
   );
-  // The new history itself refuses a dropped command, for that reason, at some point of its instant.
+  // Check that each dropped command really is rejected for that reason, at some point during the same instant in the new
+  // history.
   for (const { at, command, refusal } of rebased.dropped) {
     const reason = JSON.stringify(refusal);
     const reasons: string[] = [];
@@ -109,7 +110,7 @@ test('a history that differs from its file never passes in silence', async () =>
   const same = await rebase(recording);
   expect([divergenceOf(same, lab.hash()), divergenceOf(same, null)]).toEqual([null, null]);
   expect(divergenceOf(same, '0'.repeat(16))).toMatchObject({ dropped: [] });
-  // Without a hash, the anchors reveal the divergence.
+  // Even without a hash, the divergence is detected from the commands' recorded positions.
   expect(divergenceOf(await rebase({ ...recording, seed: 2 }), null)).toMatchObject({
     dropped: [],
   });

@@ -40,14 +40,14 @@ const TEXT_LENGTH_MAX = 256 * 1024 * 1024;
 /** A successful result, or the reason for a refusal. */
 export type Read<T> = ({ readonly ok: true } & T) | Refused;
 
-/** Most refusals are about input that cannot be read, so that kind is the default. */
+/** Creates an error result. `kind` defaults to invalid input, the most common case. */
 export const refuse = (reason: string, kind: RefusalKind = 'bad-input'): Refused => ({
   ok: false,
   kind,
   reason,
 });
 
-/** A recording, and the hash of its journal that its file states. Files of early versions state none. */
+/** A recording and the journal hash stored in its file. The hash is null in files from early versions. */
 export interface RecordingFile {
   readonly recording: Recording;
   readonly hash: string | null;
@@ -96,7 +96,7 @@ export function parseSaved(saved: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    // The recording's hash will reveal if these repairs changed a key or a value.
+    // Try to repair the text. If that changes a key or a value, the recording's hash will reveal it.
     const joined = text.replace(/[\r\n]/g, '');
     const outside = joined.replace(/"(?:[^"\\]|\\.)*"|\s/g, (part) =>
       part.length > 1 ? part : '',
@@ -142,7 +142,7 @@ function formatProblem(format: unknown): string {
   });
 }
 
-/** Returns an error if the unvalidated recording needs a newer edition than this version has, or else null. */
+/** Returns an error if a raw, unvalidated recording needs a newer engine version than this build has, or else null. */
 export function newerEditionProblem(recording: unknown): string | null {
   const { edition: first, commands } = recording as { edition?: unknown; commands?: unknown };
   type Loose = { readonly command?: { readonly edition?: unknown } } | null;
@@ -295,14 +295,14 @@ export const seedProblem = (seed: number): string | null =>
     ? null
     : t('A seed must be a whole number from 0 to {most}, not {seed}.', { most: SEED_MAX, seed });
 
-/** Parses an edition number, such as `2`. */
+/** Parses an edition (engine version) number, such as `2`. */
 export function readEdition(text: string): Read<{ readonly edition: number }> {
   const edition = /^\d{1,9}$/.test(text) ? Number(text) : text;
   const problem = editionProblem(edition);
   return problem === null ? { ok: true, edition: Number(edition) } : refuse(problem);
 }
 
-/** Returns an error message if this version of Loom cannot run the edition, or else null. */
+/** Returns an error message if this build cannot run the given engine version, or else null. */
 export function editionProblem(given: unknown): string | null {
   if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;
   const first = FIRST_EDITION;
@@ -378,7 +378,7 @@ export const writeRecording = (recording: Recording, hash: string | null = null)
 const sortedFields = (record: object): [string, unknown][] =>
   Object.entries(record).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** JSON with the fields of every record in code-unit order. */
+/** Serializes to JSON with object keys sorted by code unit, so that equal values give identical text. */
 export function canonicalJson(value: unknown): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
@@ -386,10 +386,10 @@ export function canonicalJson(value: unknown): string {
   return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${canonicalJson(field)}`).join(',')}}`;
 }
 
-/** Each item of a longer list, such as a command or a row of a disk, is one piece. */
+/** In lists longer than this, `canonicalPieces` emits each item whole instead of splitting it further. */
 const SHORT_LIST_MAX = 32;
 
-/** The text of `canonicalJson` in pieces, for a file that is too large to write in one go. */
+/** Yields the output of `canonicalJson` in pieces, for files too large to build as one string. */
 export function* canonicalPieces(value: unknown): Generator<string> {
   if (value === null || typeof value !== 'object') return yield canonicalJson(value);
   if (Array.isArray(value)) {

@@ -1,4 +1,4 @@
-// A script that names an edition runs as it did in that release.
+// Tests that a script that pins an edition (engine version) runs as it did in that release.
 import { expect, test } from 'vitest';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { printCommand } from '../commands/print-command.ts';

@@ -23,11 +23,11 @@ import {
 } from './recording-format.ts';
 
 export interface Script {
-  /** Null if the script names no edition, in which case it runs on the newest. */
+  /** The engine version that the script asks for, or null for the newest. */
   readonly edition: number | null;
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** The cluster is ready before the first line, and each line takes effect before the next. */
+  /** If true, the first line waits for the cluster to be ready, and each later line waits for the previous one to take effect. */
   readonly isInOrder: boolean;
   readonly lines: readonly ScriptLine[];
   /** Warnings to show the author before the script runs. */
@@ -52,7 +52,7 @@ export const LINES_MAX = 100_000;
 /** Marks a line that is not part of the header. */
 const IS_COMMAND = Symbol('command');
 
-/** Parses a script. Its lines are checked only when they run. `given` is an edition that overrides the script's own. */
+/** Parses a script. Console lines are validated only when they run. `given` overrides the script's engine version. */
 export function readScript(
   text: string,
   given: number | null = null,
@@ -154,7 +154,7 @@ function readEditionLine(
     : read;
 }
 
-/** Whether edition 1 ran this header line as a command: `Set a 1` wrote a key, and `Stores 2` showed a store. */
+/** Checks whether engine version 1 treated this capitalized header line as a command. For example, `Set a 1` wrote a key. */
 function wasCommand([typed = '', ...args]: readonly string[], { stores }: Head): boolean {
   const word = typed.toLowerCase();
   if (word === typed) return false;
@@ -167,7 +167,7 @@ function readHead(
   [typed = '', ...args]: readonly string[],
 ): string | null | typeof IS_COMMAND {
   const word = typed.toLowerCase();
-  // With a capital, `Stores` and `Stores s1` have always been the console's command.
+  // For backward compatibility, capitalized `Stores` and `Stores s1` are console commands rather than header lines.
   if (word === 'stores' && typed !== word && !/^\d+$/.test(args.join(' '))) return IS_COMMAND;
   switch (word) {
     case 'stores':

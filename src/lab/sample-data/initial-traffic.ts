@@ -7,7 +7,10 @@ import { SECOND } from '../../tikv/ids.ts';
 import { filledBy } from './sample-writes.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
 
-/** The names are not samples, so no action converts them to transactional keys. */
+/**
+ * Records the Traffic page's opening run. Its keys are tagged as setup, not sample data, so that one-click actions never
+ * convert them to transactional keys.
+ */
 export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
   const pairs = PEOPLE.map((name) => [name, '100'] as const);
   const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
@@ -16,7 +19,8 @@ export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
   // Traffic is counted in whole seconds, so start on a boundary to avoid a partial first count.
   await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
   const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;
-  // The clients' card needs a load to show, even after the user has undone the start.
+  // Start and stop the workload as part of the setup, so that the clients' card can still show it if the user undoes the
+  // real start.
   for (const command of [start, { type: 'load-stop', client: 'c1' } as const])
     await conductor.give(command, { mark: { role: 'setup', isOpening: true } });
   await conductor.give(start);

@@ -7,7 +7,7 @@ import { replayOn } from '../../sim/replay.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** An `empty` cluster runs until just before something happens. The others have a leader and data. */
+/** How a new cluster starts out. `empty` stops just before the first election, while the others have a leader and data. */
 export type Opening = 'empty' | 'samples' | 'traffic';
 
 export async function runOpening(conductor: Conductor, opening: Opening): Promise<void> {
@@ -21,7 +21,7 @@ export async function runOpening(conductor: Conductor, opening: Opening): Promis
 /** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
 const ANSWERED_WITHIN: Micros = 10_000_000;
-/** This long after the last answer, every store has applied the write. */
+/** How long to run on after the last response, so that every store has applied the write. */
 const SETTLED: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */

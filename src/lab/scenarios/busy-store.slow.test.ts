@@ -1,4 +1,5 @@
-// Tests how clients and stores behave while responses are slow. Each case also runs in edition 5, which lacks the fix.
+// Tests how clients and stores behave while responses are slow. Each case also runs on engine version 5, which lacks the
+// fix.
 import { expect, test } from 'vitest';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';

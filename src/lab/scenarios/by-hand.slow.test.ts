@@ -1,4 +1,5 @@
-// Read committed and held commits in a whole cluster: the console, the world, checkpoints, Why and the judges.
+// Tests read committed and single-stepped commits across the console, cluster state, checkpoints, “Why?” explanations and
+// invariant checkers.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
@@ -15,7 +16,7 @@ const play = (lab: ClusterLab, ...lines: string[]) =>
     lines.flatMap((line) => [line, 'wait 600ms']),
   );
 
-/** Transaction A has written to two Regions, and is still open. Its commit will be operation 4. */
+/** Sets up an open transaction A that has written to two Regions. Its commit will be operation 4. */
 async function writing(mode = '', records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
   await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'split bob --txn', 'wait 2s']);

@@ -1,6 +1,5 @@
-// A store with a full disk takes no writes and transfers its leadership, entries for it wait, and reads continue. With
-// a majority full, nothing is written. Once there is room, every store catches up. The same recording gives the same
-// journal.
+// Tests full disks. A full store rejects writes, transfers its leadership and falls behind, while reads continue. With a
+// majority full, nothing is written. Once space is freed, every store catches up. A replay gives the same journal.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -33,7 +32,7 @@ test('a leader without room transfers its leadership, and the write goes on ther
   expect(leader(lab)).not.toBe(full);
   expect(await ended(lab, 'get a', '5s')).toMatchObject({ result: { value: '2' } });
 
-  // Entries for the full store wait, until it has room.
+  // The full store's log falls behind until it has space again.
   await runAll(lab, ['put a 3', 'wait 2s']);
   const behind = lab.world.replicas[full]?.[1]?.log.lastIndex ?? 0;
   expect(behind).toBeLessThan(Math.max(...logs(lab)));

@@ -1,4 +1,4 @@
-// PD gives no replica to a store whose disk is full.
+// Tests that PD places no replica on a store whose disk is full.
 // @ci
 import { expect, test } from 'vitest';
 import { labAfter, membersOf } from '../../testing/harness/drivers/lab-after.ts';

@@ -1,4 +1,5 @@
-// Tests the load that is reported to PD, and how PD reacts. Most cases also run in edition 5, which gets them wrong.
+// Tests the load that is reported to PD, and how PD reacts. Most cases also run on engine version 5, which gets them
+// wrong.
 import { expect, test } from 'vitest';
 import { evenSplitKeys, PEOPLE } from '../../base/people.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -11,7 +12,7 @@ import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 import { hotRegions, storeFlow } from '../pd-ctl/pd-select.ts';
 
-/** Runs the lines once S1 leads and every name is written. A store serves 20 requests a second. */
+/** Runs the lines once S1 leads and all keys are written. Each store can serve 20 requests a second. */
 async function after(
   edition: number,
   lines: readonly string[],

@@ -51,7 +51,7 @@ function randomLine(rng: Rng): string {
   ]);
 }
 
-/** After each line, time passes in a cluster that skips idle ticks and in one that runs them all. */
+/** Runs the lines on two clusters, one that skips idle ticks and one that runs them all, and expects identical states. */
 async function expectAlike(
   seed: number,
   lines: readonly string[],
@@ -67,7 +67,7 @@ async function expectAlike(
     await ticking.conductor.advance(to, () => false);
     const one = await skipping.conductor.save();
     const other = await ticking.conductor.save();
-    // `toEqual` is slow on a whole cluster, so it only describes a difference.
+    // Call `toEqual` only to describe a difference, because it is slow on a whole cluster.
     if (!equalPlain(one, other)) expect(one).toEqual(other);
   }
 }
@@ -90,7 +90,7 @@ test('a leader that steps down notes the silence at its next tick', { timeout: 6
     'raftstore.raft-base-tick-interval': 1,
     'raftstore.check-quorum': true,
     'raftstore.hibernate-regions': false,
-    // A window then holds only one tick.
+    // With this latency, each simulation window contains only one tick.
     'network.latency': 2,
   });
 });

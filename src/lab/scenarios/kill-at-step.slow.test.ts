@@ -31,7 +31,7 @@ async function bankOf(records: JournalRecord[] = []): Promise<ClusterLab> {
   return lab;
 }
 
-/** `locked`, or the newest value, on the leader. */
+/** Returns `locked` if the key is locked, or else its newest value. */
 function account(lab: ClusterLab, key: string): string | undefined {
   const { transactions } = lab.world;
   const rows = ['s1', 's2', 's3'].map((store) => versionsOn(transactions, store, key));
@@ -100,7 +100,7 @@ test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after)
 
 test.each(['async', '1pc'])('%s: committed before it hears of it', async (mode) => {
   const lab = await bankOf();
-  // One phase needs a single Region.
+  // One-phase commit needs both keys in one Region, so use an account next to ann.
   if (mode === '1pc') await runAll(lab, ['begin', 'put al 100', 'commit', 'wait until {quiet()}']);
   const to = mode === '1pc' ? 'al' : 'bob';
   await runAll(lab, [

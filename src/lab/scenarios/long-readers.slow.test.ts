@@ -1,5 +1,5 @@
-// Tests that garbage collection stays behind an active reader. Each case also runs with its rule off, where the read
-// fails.
+// Tests that garbage collection stays behind an active reader. Each case also runs with its safety rule off, where the
+// read fails.
 // @ci
 import { expect, test } from 'vitest';
 import {

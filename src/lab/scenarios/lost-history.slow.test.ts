@@ -1,5 +1,5 @@
-// Tests that history discarded by an unsafe recovery cannot affect the recovered data. Each case also runs with its rule
-// off, where it goes wrong.
+// Tests that history discarded by an unsafe recovery cannot affect the recovered data. Each case also runs with its
+// safety rule off, to show the failure.
 import { expect, test } from 'vitest';
 import { forecastRecovery } from '../../projections/topics/recovery/recovery-forecast.ts';
 import { forecastText } from '../../projections/topics/recovery/recovery-words.ts';
@@ -32,7 +32,7 @@ const move = (region: number, from: number, to: number): ScriptStep[] => [
   0.5,
 ];
 
-/** The value that a client reads, or how its read ended. */
+/** Reads a key, and returns its value or how the read failed. */
 async function read(lab: ClusterLab, key: string): Promise<unknown> {
   await runAll(lab, [`get ${key}`]);
   await lab.pass(4_000_000);
@@ -43,7 +43,7 @@ async function read(lab: ClusterLab, key: string): Promise<unknown> {
 
 const lastStage = ({ world }: ClusterLab) => world.recovery.run?.stages.at(-1);
 
-/** With all rules on, one recovery preserves ann. Returns that lab, and what a client reads without `rule`. */
+/** Checks that recovery preserves ann with all rules on. Returns that cluster, and what a client reads when `rule` is off. */
 async function compare(
   rule: string,
   steps: ScriptStep[],
@@ -95,7 +95,7 @@ test('a surviving learner refuses that removal too', async () => {
 });
 
 test('a forced learner asks for votes above the term of a voter that campaigned alone', async () => {
-  // Without pre-vote, each campaign raises S3's term, and a learner gets no vote request that would tell it so.
+  // Without PreVote, each campaign raises S3's term. The learner never finds out, because it gets no vote requests.
   const alone = ['isolate s3', 'add-learner r1 s4', 1, ...ANN, 40];
   const steps = [...alone, ...destroy(1, 2), 'heal', 3.5, recover(1, 2), 8];
   const settings = { ...BY_HAND, stores: 4, 'raftstore.prevote': false };
@@ -265,7 +265,7 @@ test('PD drops the late heartbeat of a failed leader', async () => {
     'release all',
     3,
   ];
-  // A raised version would make the heartbeat stale as well, so that rule is off in both runs.
+  // Turn off `outrank-tombstones` in both runs, because its version bump would also make the heartbeat stale.
   const readWithout = async (...rules: string[]) =>
     read(
       await labAfter(
@@ -278,7 +278,7 @@ test('PD drops the late heartbeat of a failed leader', async () => {
   expect(await readWithout('raftstore/ignore-failed-stores')).toBe('no answer');
 });
 
-/** S3 freezes the source and never gets CommitMerge, but the tombstone on S2 tells it of the merge. */
+/** S3 applies PrepareMerge but never gets CommitMerge. It learns of the merge from the tombstone on S2. */
 const NOTIFIED_SOURCE = [...ANN, 'split m', 3, 'cut s1 s3', 'merge r1001 r1', 4];
 
 test('news of a merge that is lost does not end its source', async () => {
@@ -415,7 +415,7 @@ test.each<[string, ScriptStep[], ScriptStep[], object]>([
   expect(await scanned(['pd/outrank-forgotten'])).toEqual([2, 'violated', ['epoch-range']]);
 });
 
-/** S3 has missed its removal and has the last copy, and S2 has a tombstone. */
+/** S3 has the last copy because it missed its own removal, and S2 has a tombstone. */
 const LAST_COPY = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 2, 5)];
 const NOTIFIED_LATE = ['hold all from s2 to s3', 'restart s3', 3];
 const GIVEN_UP = "wait until {['s1', 's4', 's5'].every(s => store(s).pd != 'Up')}";

@@ -1,4 +1,4 @@
-// After an overload ends, throughput is back within ten seconds. `LOOM_MATRIX=all` tries 60 overloads.
+// Tests that throughput recovers within ten seconds after an overload ends. `LOOM_MATRIX=all` tries 60 overloads.
 import { expect, test } from 'vitest';
 import {
   overloadOf,

@@ -1,4 +1,5 @@
-// Tests a PD group from the console, with faults and with the judges running. Test ids name upstream behaviors.
+// Tests a multi-member PD from the console, with faults and invariant checkers. Test ids refer to behaviors of the real
+// PD.
 
 import { describe, expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -33,7 +34,7 @@ async function group(settings: SettingChanges = {}, broken: readonly string[] = 
     const answer = await lab.run(line);
     return answer.ok ? (answer.kind === 'text' ? answer.text : answer.kind) : answer.reason;
   };
-  /** Calls one member as an outside program does, and waits a second. */
+  /** Calls one PD member as an external program would, and then waits. */
   const call = async (to: string, asked: PdCall, wait = '1s') => {
     const from = records.length;
     const message = { type: 'pd-request', call: asked as OutsidePdCall } as const;
@@ -265,7 +266,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
   }
 });
 
-/** `LOOM_PD_CHANGES=100` tries many. */
+/** The number of PD leader changes to test. Set `LOOM_PD_CHANGES=100` for a longer run. */
 const CHANGES = Number(process.env['LOOM_PD_CHANGES'] ?? 4);
 
 test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep timestamps and the total`, async () => {

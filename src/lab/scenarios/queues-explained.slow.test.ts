@@ -1,4 +1,5 @@
-// Tests what traces, Why, the console and other journal readers say about requests that wait for a processor.
+// Tests how traces, “Why?” explanations, the console and other journal readers describe requests that wait for a store's
+// CPU.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -14,7 +15,7 @@ import { plainSpaces, whyOf } from '../../testing/harness/drivers/why-of.ts';
 import { GroundTruth } from '../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOf, flawsOfClaim } from '../../testing/harness/oracles/why-oracle.ts';
 
-/** S1 leads the first Region. */
+/** Runs the lines on a cluster in which S1 leads the first Region. */
 async function after(lines: string) {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, TRAFFIC_CLUSTER, (some) => void records.push(...some));

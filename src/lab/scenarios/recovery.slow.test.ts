@@ -1,5 +1,5 @@
-// Tests unsafe recovery as an operator uses it, from the console and with the judges running. Test ids name upstream
-// behaviors.
+// Tests unsafe recovery as an operator uses it, from the console and with the invariant checkers running. Test ids name
+// upstream behaviors.
 // @ci
 import { expect, test } from 'vitest';
 import { valueIn } from '../../projections/topics/clients/other-key-space.ts';
@@ -14,7 +14,7 @@ import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 
-/** S1 leads the only Region, and ann = 100 is on every replica. */
+/** Starts a cluster in which S1 leads the only Region, and every replica has ann = 100. */
 async function cluster(stores = 3, more: SettingChanges = {}, broken: string[] = []) {
   const records: JournalRecord[] = [];
   const settings = { ...QUIET_PD, 'replication.max-replicas': stores === 5 ? 5 : 3, ...more };
@@ -89,7 +89,8 @@ test('store:U9 the named writes are lost and no others, across a split that the 
   await run('split g; wait 2s');
   expect(problems()).toEqual([]);
   expect(await withSaves(lab.conductor.recording(), 1, { every: 1_000_000 })).toBe(lab.hash());
-  // The judges excuse nothing else, such as a lost write that reappears or a surviving write that disappears.
+  // The invariant checkers must still catch other anomalies, such as a lost write that reappears or a surviving write
+  // that disappears.
   const scanned = (pairs: string[][]) =>
     records.map((record) => {
       const { event } = record;

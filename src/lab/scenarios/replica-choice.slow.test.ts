@@ -17,7 +17,10 @@ const OLD = 'read ann --stale 4s';
 const BOUNDED = 'read ann --max-stale 1m';
 const FOLLOWER = 'read ann --path replica --store nearest';
 
-/** Each client shares its zone with the store of the same number. S1 leads, and c1 and c2 know the Region. */
+/**
+ * Runs the steps with each client in the same zone as the store with its number. S1 leads, and c1 and c2 have cached the
+ * Region.
+ */
 const labWith = (steps: ScriptStep[], broken: string[] = [], settings = {}) =>
   labAfter(['begin', 'put ann 1', 'commit', 6, 'c2: read ann', 1, ...steps], broken, {
     'network.zones': 3,
@@ -25,7 +28,7 @@ const labWith = (steps: ScriptStep[], broken: string[] = [], settings = {}) =>
     ...settings,
   });
 
-/** The stores that were asked, and the value or `failed`. */
+/** Runs a read, and returns the stores that it contacted, followed by its value or `failed`. */
 async function courseOf(lab: ClusterLab, line: string) {
   const from = lab.world.records;
   await runAll(lab, [line, DONE]);

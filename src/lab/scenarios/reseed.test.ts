@@ -13,7 +13,7 @@ async function labAfter(lines: string, options: InMemory = {}): Promise<ClusterL
   return lab;
 }
 
-/** A checkpoint holds all state, so this finds every stream, including ones that are added to the engine later. */
+/** Finds every random number stream in a checkpoint. Checkpoints hold all state, so this also covers streams added later. */
 function streamsIn(state: Plain): string[] {
   if (state === null || typeof state !== 'object') return [];
   if (Object.keys(state).join('') === 'abcd') return [JSON.stringify(state)];
@@ -26,7 +26,7 @@ test.each([1, 3])('reseed replaces every stream of a cluster with %i PD members'
     const lab = await labAfter(`${busy}; ${lines}`, { cluster: { pds } });
     return streamsIn(await lab.conductor.save());
   };
-  // S3 and S4 open their streams and links after the command.
+  // S3 and S4 create their random streams and links only after `reseed`, and must use the new seed too.
   const first = await streamsAfter('reseed 8; restart s3; join s4');
   const second = await streamsAfter('reseed 9; restart s3; join s4');
   expect(first.length).toBeGreaterThan(25);

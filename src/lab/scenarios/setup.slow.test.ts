@@ -1,4 +1,5 @@
-// Tests that Loom's automatic setup makes an action work, and is never attributed to the user.
+// Tests that the preparatory commands that Loom issues for a one-click action make it work, and are never attributed to
+// the user.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -9,7 +9,7 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 const ADD = 'scheduler add evict-slow-store-scheduler';
 
-/** S1 leads the only Region. */
+/** Starts a cluster in which S1 leads the only Region. */
 async function cluster() {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, { stores: 3, clients: 2 }, (some) => void records.push(...some));

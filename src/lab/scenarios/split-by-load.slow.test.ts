@@ -1,4 +1,4 @@
-// Splitting by load over real nodes: which traffic splits a Region, and which does not.
+// Tests load-based splitting on real nodes: which traffic splits a Region, and which does not.
 
 import { expect, test } from 'vitest';
 import { recordsOf, type RecordOf } from '../../projections/topics/journal/search.ts';

@@ -1,4 +1,5 @@
-// Tests how the workbench issues and describes a stale read, and that the background traffic behind it stays quiet.
+// Tests how the workbench issues and describes a stale read, and that the background messages that support it stay
+// hidden.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Stale reads in a whole cluster: what moves a safe-ts, what holds it back, and what the reader gets.
+// Tests stale reads in a whole cluster: what advances a safe-ts, what holds it back, and what the reader gets.
 // @ci
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -40,7 +40,7 @@ async function read(line: string) {
   return `${values} from ${served?.store}${served?.path === 'stale' ? ' alone' : ''}`;
 }
 
-/** Sends one stale get past the client's cache and checks, and returns the store's answer. */
+/** Sends a stale get directly to a store, bypassing the client's cache and checks, and returns the response. */
 async function askStore(store: string, regionId: number, key: string, version: number) {
   const { epoch, peers } = must(lab.world.replicas[store]?.[regionId]?.described, 'a replica');
   const peer = peers.find(({ storeId }) => `s${storeId}` === store);
@@ -53,14 +53,14 @@ async function askStore(store: string, regionId: number, key: string, version: n
   return answer.result.ok ? answer.result.response : answer.result.error;
 }
 
-/** c2 dies with its prewrite in place. Returns the start of its transaction. */
+/** Kills c2 after its prewrite, leaving a lock behind. Returns the transaction's start timestamp. */
 async function leaveLock(key: string) {
   await run('kill c2 at before-primary-commit', 'c2: begin', `c2: put ${key} 9`, 'c2: commit');
   await run(DONE);
   return must(events('client/txn-begun').at(-1), 'a transaction').startTs;
 }
 
-/** Returns the new Region, which holds ann. Region 1 keeps zoe. */
+/** Splits Region 1, and returns the id of the new Region, which holds ann. Region 1 keeps zoe. */
 async function split() {
   await run('split m --txn', "wait until {count('raftstore/region-split') == 3}");
   return Math.max(...Object.keys(lab.world.regions).map(Number));

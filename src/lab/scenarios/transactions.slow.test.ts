@@ -1,5 +1,5 @@
-// Transactions through the lab, on real nodes in memory. A commit is visible at once and everywhere, uncommitted writes
-// never are, and a client that dies midway leaves nothing that a reader cannot resolve.
+// Tests transactions on real in-memory nodes. A commit is visible immediately and everywhere, uncommitted writes never
+// are, and a reader can resolve whatever a dead client leaves behind.
 // @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, type Rng } from '../../base/rng.ts';
@@ -181,7 +181,8 @@ describe('who dies in the middle', () => {
     await issue(lab, 'kill c1');
     expect(lab.world.transactions.list.at(-1)?.phase).toBe('abandoned');
     expect(await finish(lab, 'c2: begin', 'c2: get b')).toEqual(value('old'));
-    // The reader pushed it, or rolled it back; a writer waits until the lock is gone.
+    // The reader either pushed the transaction's commit timestamp or rolled it back. A writer must wait until the lock is
+    // gone.
     expect(await finish(lab, 'c2: put b mine', 'c2: commit')).toMatchObject({ status: 'ok' });
     expect(await finish(lab, 'c3: begin', 'c3: scan a')).toMatchObject({
       result: {
@@ -204,7 +205,7 @@ describe('who dies in the middle', () => {
     await issue(lab, 'kill c1');
     expect(await text(lab, 'locks')).toMatch(/^b: /);
     expect(await finish(lab, 'c2: begin', 'c2: get b')).toEqual(value('1'));
-    // The reader knew enough to continue, and the lock is removed in the background.
+    // The reader did not wait for the lock's removal, which finishes in the background.
     await lab.run('wait 500ms');
     expect(await text(lab, 'locks')).toBe('No key is locked.');
   });
@@ -248,7 +249,7 @@ describe('who dies in the middle', () => {
 const ACCOUNTS = ['ann', 'bob', 'cid', 'dan'];
 const EACH = 100;
 
-/** Money moves between accounts while stores and clients fail; every read of all accounts finds the same sum. */
+/** Runs random transfers while stores and clients fail, and collects the total from each read of all accounts. */
 async function bank(seed: number): Promise<{ lab: ClusterLab; sums: number[] }> {
   const lab = await labOf(seed);
   const rng = newRng(seed, 'bank');

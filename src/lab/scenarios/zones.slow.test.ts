@@ -1,4 +1,5 @@
-// Tests zones and their distances: their effect on the network, how the world reports them, and that both persist.
+// Tests zones and their distances: their effect on the network, how the cluster state reports them, and that both
+// persist.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -29,7 +30,7 @@ async function ocean(...lines: string[]): Promise<ClusterLab> {
   return lab;
 }
 
-/** Measures the node's newest message to PD in milliseconds, and checks that the world says the same. */
+/** Returns the latency in milliseconds of the node's newest message to PD, and checks that the cluster state reports the same. */
 async function wayToPd(lab: ClusterLab, node: string): Promise<number> {
   await runAll(lab, ['wait 4s']);
   const times = lab.journal

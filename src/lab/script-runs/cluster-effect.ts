@@ -1,5 +1,6 @@
-// Decides when the stores and PD have finished reacting to a command. It never waits for what a fault rules out, such as
-// an election without a majority, or for PD's own repairs and balancing.
+// Decides when the stores and PD have finished reacting to a command, so that a script can run its next line. It does not
+// wait for anything that a fault makes impossible, such as an election without a majority, or for PD's own repairs and
+// balancing.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Flight, MessageKind } from '../../projections/state/messages.ts';
@@ -28,10 +29,13 @@ export class ClusterEffect {
   readonly #world: World;
   readonly #commands: readonly Command[];
   readonly #since: Micros;
-  /** Each leader's last log index when it was first seen. Under load, followers never reach the current end of the log. */
+  /**
+   * Each leader's last log index when first seen. Followers are compared with this fixed target, because under load they
+   * never catch up completely.
+   */
   readonly #logEnds = new Map<string, number>();
 
-  /** The commands were issued at or after `since`. If there are none, the effect to wait for is the cluster's startup. */
+  /** `commands` must have been issued at or after `since`. With no commands, this waits for the cluster to start up. */
   constructor(world: World, commands: readonly Command[], since: Micros) {
     this.#world = world;
     this.#commands = commands;
@@ -76,7 +80,7 @@ export class ClusterEffect {
     const isSplitting =
       asked?.version === region.region.epoch.version && asked.term === leader.term;
     if (isSplitting || leader.isTransferring === true) return false;
-    // Held messages can block replication for as long as the script holds them.
+    // Do not wait for replication while messages are held, because the script may hold them indefinitely.
     if (world.holds.length > 0) return true;
     return this.#hasSpread(region, leader) && isKnownToPd(world, region, leader);
   }
@@ -95,7 +99,7 @@ export class ClusterEffect {
 const canFollow = (world: World, leader: Replica, store: NodeId): boolean =>
   canServe(world, store) && canTalk(world, leader.store, store);
 
-/** Hibernating followers do not notice a missing leader until a request wakes them. */
+/** Checks whether all running replicas are hibernating, in which case none will notice that the leader is missing. */
 function isAsleep(world: World, { id }: MappedRegion): boolean {
   const running = replicasOf(world, id).filter(({ store }) => canServe(world, store));
   return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
@@ -115,7 +119,7 @@ function reachesPd(world: World, store: NodeId): boolean {
 
 function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica): boolean {
   if (!reachesPd(world, leader.store)) return true;
-  // PD refuses to move leadership to a replica that it believes to be behind.
+  // Wait until PD no longer lists a healthy replica as pending or down, or it would refuse to transfer leadership there.
   const { pending = [], down = [] } = world.pd.flow[id] ?? {};
   if ([...pending, ...down].some((store) => canFollow(world, leader, storeNode(store))))
     return false;

@@ -1,4 +1,5 @@
-// Decides what each line of an `in-order` script waits for. The caller advances time, or lets the wall clock do it.
+// Implements `in-order` scripts, in which each line waits for the previous one to take effect. This file decides what to
+// wait for, and the caller is responsible for advancing time.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
@@ -50,7 +51,7 @@ export class InOrder {
     const count = conductor.commands.length;
     const earlier = new Set(openOps(world));
     return async () => {
-      // Another history numbers its operations differently.
+      // Forget the background operations after a history switch, because operation numbers differ between histories.
       if (lab.conductor !== conductor) this.#background.clear();
       if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
       if (read.background) {

@@ -1,5 +1,5 @@
-// Suggests `in-order` or an earlier edition when a script misbehaves. Each fix is first tried on a separate cluster, so
-// it is known to help.
+// Suggests `in-order` or an earlier edition (engine version) when a script misbehaves. Each fix is first tried on a
+// separate cluster, so it is known to help.
 
 import { equalPlain } from '../../base/plain.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -15,7 +15,7 @@ import type { ConsoleNames } from '../syntax/line-args.ts';
 import { runLines, type RanLine } from './script-run.ts';
 import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 
-/** Advice is not worth a long wait, so a trial gives up after this many records. */
+/** A trial run gives up after this many journal records, so that the user does not wait long for advice. */
 const TRIAL_RECORDS_MAX = 100_000;
 
 class TrialTooLong extends Error {}
@@ -63,7 +63,7 @@ function editionRemedy(editions: readonly number[]): string[] {
   ];
 }
 
-/** Suggests edition 1 for a refused line that only edition 1 can parse. This needs no trial run. */
+/** Suggests engine version 1 for a rejected line that only that version can parse. No trial run is needed. */
 export function syntaxRemedies(
   { edition }: Script,
   { text }: ScriptLine,
@@ -73,7 +73,7 @@ export function syntaxRemedies(
   return editionRemedy(edition === null && read.ok && read.warning ? [FIRST_EDITION] : []);
 }
 
-/** The remedies that get the script past the line at which it has stopped in `lab`. */
+/** Returns advice for a script that failed at `line`, listing only the fixes that got past that line in a trial run. */
 export async function stopRemedies(
   lab: ClusterLab,
   script: Script,
@@ -109,7 +109,7 @@ function mayRace(lab: ClusterLab, lines: readonly RanLine[]): boolean {
   );
 }
 
-/** Returns the commands that had no time to finish before the next one or the script's end. An `&` marks that as intended. */
+/** Returns the lines that had no time to finish before the next command or the script's end, except those ending in `&`. */
 function racingLines(lab: ClusterLab, ran: readonly RanLine[]): RanLine[] {
   const byInstant = new Map<number, RanLine[]>();
   for (const line of ran) {

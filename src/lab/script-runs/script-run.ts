@@ -1,4 +1,4 @@
-// Runs a script's lines on a lab in virtual time.
+// Runs a script's console lines on a simulated cluster, in virtual time.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { ClusterLab } from '../lab.ts';
@@ -16,7 +16,7 @@ export interface RanLine extends ScriptLine {
   readonly warnings: readonly string[];
 }
 
-/** Yields each line once the next may begin, and stops after a refused line. */
+/** Runs the lines in turn, yielding each result when the next line may start. Stops after a rejected line. */
 export async function* runLines(
   lab: ClusterLab,
   { lines, isInOrder }: Script,

@@ -12,9 +12,9 @@ export type ArgSlot =
       readonly means?: (word: string) => string;
     }
   | { readonly type: 'option'; readonly name: string }
-  /** `many`: several, with commas and bars between them. */
+  /** `many` means that several nodes may be given, separated by `,` or `|`. */
   | { readonly type: 'node'; readonly kinds: readonly NodeKind[]; readonly many?: boolean }
-  /** `+s4`, `-s1`. */
+  /** A membership change, such as `+s4` or `-s1`. */
   | { readonly type: 'change' }
   | { readonly type: 'region' }
   | { readonly type: 'key' }
@@ -25,16 +25,16 @@ export type ArgSlot =
   | { readonly type: 'transaction' }
   | { readonly type: 'rule' }
   | { readonly type: 'setting' }
-  /** What `why` can be asked about. */
+  /** Anything that the `why` command can explain. */
   | { readonly type: 'subject' }
   | { readonly type: 'operation' }
   | { readonly type: 'expression' }
-  /** A word of the console, as `help` takes it. */
+  /** A console command's name, as the argument of `help`. */
   | { readonly type: 'verb' }
   /** Completion has nothing to offer for this argument. */
   | { readonly type: 'free'; readonly what: ArgumentName };
 
-/** Stops parsing a line that is being completed, once the candidates at the cursor are noted. */
+/** Thrown to stop parsing during tab completion, once the candidates at the cursor have been collected. */
 export class EndOfLine extends Error {
   override readonly name = 'EndOfLine';
 }

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 
-/** These follow “Missing”. */
+/** Argument names for errors of the form “Missing {argument}”. */
 export const ARGUMENT_NAMES = {
   amount: () => t('amount'),
   action: () => t('action'),
@@ -84,7 +84,7 @@ export const ARGUMENT_NAMES = {
 
 export type ArgumentName = keyof typeof ARGUMENT_NAMES;
 
-/** These follow “is not”. Only counts and choices among fixed words need an entry. */
+/** Phrases for errors of the form “{word} is not {expected}”. Only numeric and keyword arguments need an entry. */
 export const EXPECTED = {
   action: () => t('an action'),
   amount: () => t('an amount'),

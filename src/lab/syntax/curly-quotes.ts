@@ -9,7 +9,7 @@ export const CURLY = /[‘’‚“”„]/;
 export const straightened = (text: string): string =>
   text.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’‚]|[‘’‚](?!\p{L})/gu, "'");
 
-/** A warning if one word of the line is in curly quotes, which are then stored with it, or if quotes hold a non-breaking space. */
+/** Returns a warning if curly quotes around a word, or a non-breaking space inside quotes, would be stored as data. */
 export function quotesNote(line: string): string | null {
   if (/(?:^|\s)(["'])(?:(?!\1).)*\u00A0(?:(?!\1).)*\1(?:\s|$)/.test(line.slice(0, 1000)))
     return t(

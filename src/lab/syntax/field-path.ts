@@ -15,7 +15,7 @@ export function fieldOf(data: unknown, key: string | number): unknown {
   return Object.hasOwn(data, key) ? (data as Record<string | number, unknown>)[key] : undefined;
 }
 
-/** An item that has an id is also named by it, because that is easier to find than its position. */
+/** Formats a field path. A list item's ID is added after its index, because the ID is easier to find in the file. */
 function pathWords(path: FieldPath, data: unknown): string {
   let words = '';
   let at: unknown = data;

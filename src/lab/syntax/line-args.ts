@@ -23,7 +23,7 @@ export interface ConsoleNames {
   readonly nodes: readonly NodeId[];
   /** The nodes that are running. The default is all of them. */
   readonly running?: readonly NodeId[];
-  /** The member that `pd` means. The default is the first. */
+  /** The PD member that the name `pd` refers to. Defaults to the first. */
   readonly pd?: NodeId;
   readonly regions: readonly number[];
   /** Lists the nodes of each zone. */
@@ -44,7 +44,7 @@ export class Args {
   readonly names: ConsoleNames;
   /** Whether the line begins with `pd-ctl`, and so should get pd-ctl's output format. */
   readonly isPdCtl: boolean;
-  /** Whether to parse as edition 1 did, which had fewer options and treated an unknown one as a key. */
+  /** Whether to parse as engine version 1 did, which had fewer options and treated an unknown option as a key. */
   readonly isFirstEdition: boolean;
   readonly #wants: ArgSlot[] | null;
   #next = 0;
@@ -75,7 +75,7 @@ export class Args {
     this.#wants = options.wants ?? null;
   }
 
-  /** The part of the verb's usage that fits this line. */
+  /** The forms in the command's usage text that match this line. */
   get #usage(): string {
     const words = this.#typed.flatMap(({ type, text }) =>
       type === 'word' ? [text.toLowerCase()] : [],
@@ -83,7 +83,7 @@ export class Args {
     return usageFor(this.#wholeUsage, words);
   }
 
-  /** Whether no word is left. While a line is being completed, more can always come. */
+  /** True if all words have been consumed. Always false during tab completion, so that the parser asks for the next argument. */
   get done(): boolean {
     return this.#wants === null && this.#next >= this.#tokens.length;
   }
@@ -135,7 +135,7 @@ export class Args {
     return rest;
   }
 
-  /** Takes the next word if it is this one, unquoted. `means` describes it for completion. */
+  /** Consumes the next word if it equals `word` and is unquoted. `means` describes the word for completion. */
   has(word: string, means?: string): boolean {
     const found = this.isWord(word, means);
     if (found) this.#next += 1;
@@ -167,7 +167,7 @@ export class Args {
     return slot.type === 'duration' ? this.withUnit(value, place) : value;
   }
 
-  /** Whether the next word is this one, unquoted. Does not consume it. */
+  /** Checks whether the next word equals `word` and is unquoted, without consuming it. */
   isWord(word: string, means?: string): boolean {
     if (this.#atEnd)
       this.#note({
@@ -193,7 +193,7 @@ export class Args {
     return /^[1-9][0-9]*$/.test(meant.text) && next?.type === 'word' && after.test(next.text);
   }
 
-  /** The next word in lowercase, if there is one. It is neither taken nor offered for completion. */
+  /** Returns the next word in lowercase, or null, without consuming it or offering it for completion. */
   peek(): string | null {
     const token = this.#tokens[this.#next];
     return token?.type === 'word' ? token.text.toLowerCase() : null;
@@ -211,7 +211,7 @@ export class Args {
     return place >= 0;
   }
 
-  /** Refuses words that would have no effect or a misleading one. Edition 1 accepted them. */
+  /** Rejects an argument that would be ignored or misread, except in engine version 1, which accepted such arguments. */
   refuseMisleading(message: string, place: LinePlace | null): void {
     if (!this.isFirstEdition) throw new LineProblem(message, place);
   }
@@ -266,19 +266,19 @@ export class Args {
     return this.take(what).bytes;
   }
 
-  /** A key, or one end of a range of keys. */
+  /** Consumes a key or a key range boundary. */
   key(what: ArgumentName = 'key'): Token {
     return this.take(what, { type: 'key' });
   }
 
-  /** A key, and whether `--txn` comes with it. Edition 1 took the first word for the key, even if it was `--txn`. */
+  /** Consumes a key and an optional `--txn` flag. Engine version 1 always took the first word as the key, even `--txn`. */
   keyInSpace(what: ArgumentName = 'key'): { readonly token: Token; readonly isTxn: boolean } {
     const first = this.isFirstEdition ? this.key(what) : null;
     const isTxn = this.flag('txn');
     return { token: first ?? this.key(what), isTxn };
   }
 
-  /** Reads an optional key. In that position, a word such as `--reverse` is far more likely to be meant as an option. */
+  /** Consumes an optional key, but rejects a word such as `--reverse`, which was almost certainly meant as an option. */
   optionalKey(what: ArgumentName = 'key'): Token {
     const token = this.key(what);
     if (token.type === 'word' && /^--[a-z]/i.test(token.text))
@@ -298,7 +298,7 @@ export class Args {
     return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
   }
 
-  /** The Region that the line has named, or else the oldest: Region 1 may have been merged away. */
+  /** The Region named in the line, or else the oldest Region, which is not r1 if that was merged away. */
   get #ownRegion(): number {
     const { regions } = this.names;
     return this.#region ?? (regions.includes(1) ? 1 : (regions[0] ?? 1));
@@ -386,7 +386,7 @@ export class Args {
     );
   }
 
-  /** The name of a transaction. */
+  /** Parses a transaction name. */
   transaction(): string {
     const read = (text: string) => (TXN_NAME.test(text) ? text : null);
     return this.value({ type: 'transaction' }, read, notATxnName);
@@ -406,7 +406,7 @@ export class Args {
     return this.value({ type: 'free', what: 'timestamp' }, read, wrong);
   }
 
-  /** Refuses the next key of a request that already has `count` of them, if that is the limit. */
+  /** Throws if a request that already has `count` keys cannot take another. */
   checkRoomForKey(count: number): void {
     if (count < KEYS_MAX) return;
     throw new LineProblem(
@@ -415,7 +415,7 @@ export class Args {
     );
   }
 
-  /** One or more keys, up to `end` or the end of the line. */
+  /** Parses one or more keys, stopping at the word `end` or the end of the line. */
   keys(end?: string): Bytes[] {
     const keys: Bytes[] = [];
     const isOver = () => this.done || (end !== undefined && this.isWord(end));
@@ -428,7 +428,7 @@ export class Args {
     return keys;
   }
 
-  /** One of these words. */
+  /** Parses one of the given keywords, suggesting the closest one on a mismatch. */
   oneOf<Word extends string>(
     words: readonly Word[],
     what: CheckedArg,
@@ -451,7 +451,7 @@ export class Args {
   }
 }
 
-/** Raw PD timestamps are larger than this from the first millisecond on. */
+/** Larger numbers are raw PD timestamps rather than positions, since raw ones start at 2^18 after one millisecond. */
 const POSITION_MAX = 262_143;
 
 /** Splits `--path=lease` into `--path lease`. */
@@ -553,7 +553,7 @@ export function nodeOf(
   throw new LineProblem(noSuchNode(typed, wanted, names), token);
 }
 
-/** Lists the nodes of the kind that was meant, or all nodes if the word does not say which kind that was. */
+/** Builds the error for an unknown node, listing the nodes of the intended kind, or all nodes if the kind is unclear. */
 function noSuchNode(word: string, kind: NodeKind | undefined, names: ConsoleNames): string {
   if (kind === undefined)
     return t('There is no node {word}. Nodes: {nodes}.', { word, nodes: series(names.nodes) });

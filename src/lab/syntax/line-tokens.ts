@@ -25,7 +25,7 @@ export class LineProblem extends Error {
     message: string,
     place: { readonly from: number; readonly to: number } | null = null,
   ) {
-    // The message may quote a word of the line, which can hold any bytes.
+    // Escape control characters, because the message may quote arbitrary user input.
     super(escapeControls(message));
     this.from = place?.from ?? null;
     this.to = place?.to ?? null;

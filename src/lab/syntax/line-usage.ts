@@ -13,7 +13,7 @@ export function usageFor(usage: string, words: readonly string[]): string {
     : fitting.map((form) => `${verb} ${form}`).join(' | ');
 }
 
-/** Lowercase words are literal, with `|` between alternatives. Capitals are placeholders. */
+/** Checks typed words against a usage form, in which lowercase words are literals (or `a|b`) and capitals are placeholders. */
 const beginsAs = (form: readonly string[], words: readonly string[]): boolean =>
   words.every((word, i) => {
     const choice = form[i];

@@ -1,4 +1,4 @@
-// Reads a duration such as `500ms`.
+// Parses a duration with a unit, such as `500ms` or `2 seconds`, for console lines and scripts.
 
 import type { Micros } from '../../tikv/ids.ts';
 

@@ -20,7 +20,7 @@ test.each([
     { title: 'a', steps: [{ id: 'b', untl: 'c' }] },
     'steps[0] (b).untl: is not a field here. Did you mean `until`?',
   ],
-  // Only a field that is allowed in this place is worth suggesting.
+  // No correction is suggested for this typo, because the similar field is not allowed here.
   [{ title: 'a', untl: 'c' }, 'untl: is not a field here. Remove it.'],
 ])('%j is refused with its place and a remedy', (data, words) => {
   const read = readShape(schema, data);

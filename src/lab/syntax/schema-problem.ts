@@ -50,7 +50,7 @@ function typingProblem({ type, input, path }: Issue): string | null {
     : null;
 }
 
-/** A missing field may be among `fields` in another spelling, such as `Say`. The `known` names are not misspellings. */
+/** Looks for a misspelling of a missing field, such as `Say` for `say`, among the fields that are not in `known`. */
 export function misspelled(
   fields: unknown,
   path: FieldPath,
@@ -71,7 +71,7 @@ export const unknownField = (meant: string | null): string =>
     ? t('is not a field here. Remove it.')
     : t('is not a field here. Did you mean `{meant}`?', { meant });
 
-/** The message of a schema that has none of its own. */
+/** Returns the default error message for a schema that does not define one. */
 function expectedShape({ type, expected }: Issue): string {
   if (type === 'strict_object') return t("must have fields, such as '{' name: value '}'");
   if (type === 'record') return t("must have names and values, such as '{' name: value '}'");

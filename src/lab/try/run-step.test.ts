@@ -1,5 +1,5 @@
-// Tests that `try step` issues the requests that its mode needs, refuses bad lines, and leaves marks that survive in
-// files and links.
+// Tests that `try step` issues the requests that its mode needs and rejects bad input, and that its annotations survive
+// in files and links.
 
 import { expect, test } from 'vitest';
 import { columnOf, nextHelp } from '../../projections/explanations/actions/step-column.ts';

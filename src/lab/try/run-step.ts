@@ -1,4 +1,5 @@
-// Issues the requests for one step of a transaction, and then advances time until the clients have settled.
+// Runs one step of a transaction that the user performs by hand: issues its requests, and then advances time until the
+// clients are idle or blocked.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { pdObstacle, regionObstacle } from '../../projections/explanations/actions/obstacles.ts';
@@ -20,7 +21,7 @@ import type { RunAnswer } from '../verbs/answers.ts';
 /** Issues one command of the action, and throws if it is refused. */
 export type IssueCommand = (command: Command, mark: Mark) => Promise<RunAnswer & { ok: true }>;
 
-/** Long enough for an election. After that, the page shows what the step is waiting for. */
+/** The time limit for a step, long enough for an election. After that, the page shows what the step is waiting for. */
 export const STEP_WITHIN: Micros = 8_000_000;
 const SPREAD_WITHIN: Micros = 2_000_000;
 
@@ -46,7 +47,7 @@ export async function runStep(
     answer = await issue(command, place === 0 ? { step } : following);
     if (command.type !== 'request') continue;
     const { type } = command.request;
-    // A write whose lock was refused must not reach the buffer.
+    // Stop if the lock request failed, so that the write that follows is not buffered.
     if (type === 'lock' && step.mode !== 'none' && (await settle())?.status === 'failed') break;
     const scanned = type === 'txn-scan' && step.mode === 'lock-reads' ? await settle() : null;
     const pairs = scanned?.status === 'ok' && 'pairs' in scanned.result ? scanned.result.pairs : [];
@@ -88,7 +89,7 @@ export async function spreadKeys(
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
   const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
-  // PD usually moves one of the leaders by itself, and would move it back if Loom got there first.
+  // Give PD a chance to move one of the leaders first. It usually does, and it would undo a manual transfer made earlier.
   await ask({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
   const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
     ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),

@@ -1,6 +1,6 @@
-// Executes the `try` command, which runs a one-click action. Its setup takes virtual time and can fail in many ways, so
-// it first does a dry run on a copy of the cluster. Runs are deterministic, so success there guarantees success here, and
-// a failure changes nothing.
+// Executes the `try` command, which runs a one-click action such as a write or a transfer. Preparing the cluster for the
+// action can fail in many ways, so it is first dry-run on a copy. Runs are deterministic, so success on the copy
+// guarantees success on the real cluster, and a failure changes nothing.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -44,13 +44,13 @@ const SETUP_WITHIN: Micros = 20_000_000;
 const POLL_INTERVAL: Micros = 10_000;
 /** A poll interval short enough for a command to catch a message in flight. */
 const WITHIN_A_HOP: Micros = 1000;
-/** Followers apply an entry one message after their leader. */
+/** Extra time for followers to apply an entry, which they do one message after their leader. */
 const SETTLED: Micros = 100_000;
 const STALE_READY_WITHIN: Micros = 10_000_000;
-/** A client's estimate of PD's time lags by the network delay from PD. */
+/** A margin for the client's estimate of PD's time, which lags by the network delay. */
 const ESTIMATE_LAG: Micros = 500_000;
 
-/** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
+/** Runs a one-click action without interruption, unless the cluster is a remote playground, whose time cannot be paused. */
 export const runTry = (
   lab: LabCore,
   tryRequest: TryRequest,
@@ -79,12 +79,12 @@ async function carryOut(
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
   const refused = refuseIfForbidden(lab, allowance, offer.commands);
   if (refused !== null) return refused;
-  // A request that PD refuses would stay in the recording.
+  // Also dry-run requests to PD, because a rejected one would stay in the recording.
   const mayFail =
     offer.setup !== null ||
     offer.waits !== undefined ||
     ['split', 'zone'].includes(tryRequest.type) ||
-    // Starting a client may exceed the allowance too.
+    // Also dry-run actions that may start a client, because that could exceed the challenge's limits.
     (allowance !== undefined && offer.clients.length > 0);
   const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
   const tried = copy && (await new ActionRun(copy, allowance).run(offer));
@@ -157,7 +157,7 @@ class ActionRun {
 
   async #takeStep(plan: ActionPlan, step: StepMark): Promise<RunAnswer> {
     const give: IssueCommand = (command, mark) => this.#give(command, mark.role, mark.step);
-    // A challenge and a playground keep their Regions as they are.
+    // Spread the keys over two Regions, except in a challenge or a playground, whose Regions must not be changed.
     if (plan.border && this.#allowance === undefined && this.#lab.upstream === null)
       await spreadKeys(this.#lab, plan.border, give);
     return runStep(this.#lab, plan, step, give);
@@ -193,8 +193,8 @@ class ActionRun {
   }
 
   /**
-   * Lets time pass, so that Loom's own setup does not spoil a stale read: a converted sample has no past, and a safe-ts
-   * needs two rounds to reach a follower. If a fault holds it back, the read goes ahead and shows that.
+   * Waits until a stale read can see the keys that Loom has just prepared: they have no older versions, and safe-ts needs
+   * two rounds to reach a follower. If a fault holds safe-ts back, the read proceeds anyway and shows the effect.
    */
   async #ripen({ keys, read }: StaleReadRequest): Promise<void> {
     const { world, conductor } = this.#lab;
@@ -204,7 +204,7 @@ class ActionRun {
       0,
       ...young.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
     );
-    // A safe-ts may be left from the last time that resolved-ts was on.
+    // After a setup, require a fresh safe-ts, because an old one may remain from when resolved-ts was last enabled.
     const needed = hasSetUp ? world.pd.timestamp : firstTs;
     const age = ageOf(world, firstTs, conductor.now);
     const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
@@ -221,7 +221,7 @@ class ActionRun {
   async #samples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
     if (keys.length === 0) return [];
     const { world } = this.#lab;
-    // A write that is under way could bring a raw key back after its conversion.
+    // Wait for pending requests on these keys, because a write could recreate a raw key after its conversion.
     await this.#waitFor(
       () =>
         !openOperations(world).some(
@@ -306,7 +306,7 @@ class ActionRun {
   }
 }
 
-/** A script that names an earlier edition must still make the same recording, marks included. */
+/** The first engine version that tags setting changes as setup. Scripts for older versions must record exactly as before. */
 const SETTINGS_ARE_SETUP_FROM = 5;
 
 function roleIn(
@@ -314,7 +314,7 @@ function roleIn(
   command: Command,
   edition: number,
 ): Mark['role'] {
-  // An action changes a setting or a distance only as part of its setup.
+  // Tag latency and setting changes as setup, because a one-click action makes them only to prepare the cluster.
   if (command.type === 'distance') return 'setup';
   if (command.type === 'config-set' && edition >= SETTINGS_ARE_SETUP_FROM) return 'setup';
   if (command.type !== 'request') return undefined;

@@ -1,4 +1,5 @@
-// Defines the results that the lab returns for console lines and its other calls, in the page and in Node.
+// Defines the results of console lines and of the other calls on a lab (the API to a simulated cluster), in the page and
+// in Node.
 
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -9,7 +10,7 @@ export interface LabVersion {
   readonly loom: string;
   /** The fingerprint of the sources that this build was made from. */
   readonly build: string;
-  /** The format of the recordings that it writes and reads. */
+  /** The recording format that this build reads and writes. */
   readonly recording: string;
 }
 
@@ -27,13 +28,13 @@ export type RunAnswer =
       readonly background?: boolean;
       /** How the command differs from what the line seems to ask for. */
       readonly note?: string;
-      /** The cluster runs an earlier edition, and later ones refuse this line or read it differently. */
+      /** Set if the cluster runs an older engine version, and newer ones reject this line or interpret it differently. */
       readonly warning?: string;
       readonly at: number;
     }
-  /** Time now runs, is stopped, or has another speed. */
+  /** The line started or stopped the clock, or changed its speed. */
   | { readonly ok: true; readonly kind: 'pace'; readonly pace: Pace; readonly at: number }
-  /** `fragment` is `#m=…`: behind the address of the page it leads to the moment, milliseconds. */
+  /** The line created a link. Appending `fragment` (`#m=…`) to the page's URL opens the run at `moment`, in milliseconds. */
   | {
       readonly ok: true;
       readonly kind: 'link';
@@ -41,10 +42,10 @@ export type RunAnswer =
       readonly moment: number;
       readonly at: number;
     }
-  /** Time went on. */
+  /** The line advanced virtual time. */
   | { readonly ok: true; readonly kind: 'time'; readonly at: number }
-  /** Something was looked up; nothing was recorded. */
-  /** `look`: what was looked at, for callers that can show it better than as text. */
+  /** The line was a query, so nothing was recorded. */
+  /** `look` holds the result in structured form, for callers that can display more than text. */
   | {
       readonly ok: true;
       readonly kind: 'text';
@@ -53,9 +54,9 @@ export type RunAnswer =
       readonly warning?: string;
       readonly at: number;
     }
-  /** An empty line or a remark. */
+  /** The line was empty or a comment. */
   | { readonly ok: true; readonly kind: 'nothing'; readonly at: number }
-  /** Nothing was done. */
+  /** The line was rejected. */
   | LineRefused;
 
 /** The reason that a condition was not met. */
@@ -65,11 +66,11 @@ export type UnmetKind = Extract<
 >;
 
 export interface UntilOptions {
-  /** Virtual time from now, as milliseconds or a duration such as `5s`. The default is 30 s. */
+  /** The timeout in virtual time, as milliseconds or a duration such as `5s`. The default is 30 s. */
   readonly within?: number | string;
 }
 
-/** `moved` is false if no input will ever come. */
+/** The result of a single step. `moved` is false if the simulation has nothing left to run. */
 export interface StepAnswer {
   readonly moved: boolean;
   readonly at: number;

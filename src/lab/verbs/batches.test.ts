@@ -1,4 +1,4 @@
-// Batches, delete-range, and backward and keys-only scans, across Regions and from the console.
+// Tests batch commands, delete-range, and reverse and keys-only scans from the console, across Regions.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import { valueIn } from '../../projections/topics/clients/other-key-space.ts';

@@ -15,7 +15,7 @@ const SCAN_LIMIT = 100;
 export const SCAN_LIMIT_MAX = 10_000;
 
 function pathOf(args: Args): { readonly read?: ReadPath } {
-  // In edition 1 these words were keys, because a transaction could not choose its read path.
+  // Engine version 1 had no read paths in transactions, so it parses `--path` and `--store` as keys.
   const read = args.isFirstEdition ? null : readPath(args);
   return read === null ? {} : { read };
 }
@@ -66,7 +66,7 @@ export const DATA_VERBS: readonly Verb[] = [
     example: 'scan a z limit 10',
     read: requestParser((args) => {
       const read = readPath(args);
-      // In edition 1 these two words were keys.
+      // Engine version 1 parses `--reverse` and `--keys-only` as keys.
       const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
       const reverse = has('reverse') && { reverse: true as const };
       const keyOnly = has('keys-only') && { keyOnly: true as const };
@@ -104,7 +104,7 @@ const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
   ...(args.has('1pc') && { onePc: true }),
 });
 
-/** Returns the name from the line, or else the next free letter. */
+/** Returns the transaction name given with `as`, or else the next free letter. */
 function named(args: Args): { readonly name?: string } {
   const name = args.has('as') ? args.transaction() : args.names.nextTransaction?.();
   return name === undefined ? {} : { name };
@@ -112,7 +112,7 @@ function named(args: Args): { readonly name?: string } {
 
 const nameOf = (args: Args): string | null => (args.done ? null : args.transaction());
 
-/** Turns a verb for raw keys into one that works only in an open transaction. */
+/** Derives a `txn-` command, such as `txn-put`, that works only in an open transaction. */
 const inTxn = (
   raw: Pick<Verb, 'usage' | 'example'>,
   request: (args: Args) => ClientRequest,
@@ -125,7 +125,7 @@ const inTxn = (
   read: requestParser(request),
 });
 
-/** The verbs for transactions. While one is open, put, get, delete and scan belong to it too. */
+/** The transaction commands. While a transaction is open, plain put, get, delete and scan also run inside it. */
 export const TXN_VERBS: readonly Verb[] = [
   {
     usage: 'move AMOUNT FROM TO [pessimistic] [async] [1pc] [as NAME]',

@@ -111,7 +111,7 @@ const timing = (args: Args): LinkTiming => ({
 
 const zonesOf = ({ names }: Args): string[] => [...(names.zones?.().keys() ?? [])];
 
-/** A zone that has nodes needs no `zone=`, unless its name could mean a node. */
+/** Parses a zone name. The `zone=` prefix is optional for an existing zone, unless the name could be mistaken for a node. */
 function zoneNamed(word: string, args: Args): string | null {
   const [, key, value = null] = LABEL.exec(word) ?? [];
   if (key?.toLowerCase() === 'zone') return value;
@@ -167,7 +167,7 @@ function partition(args: Args): LineAction {
     const zone = zoneNamed(piece.text, args);
     if (piece.text === '|') groups.push([]);
     else if (zone !== null) {
-      // A lesson's lines are checked before there is a cluster, so any node may be in the zone by then.
+      // When a lesson is validated there is no cluster yet, so assume that any node could be in the zone.
       const nodes = args.names.zones ? args.names.zones().get(zone) : args.names.nodes;
       if (nodes === undefined) throw new LineProblem(emptyZone(zone), piece);
       groups.at(-1)?.push(...nodes);

@@ -26,7 +26,7 @@ export function pdConfig(args: Args, word: 'show' | 'set'): LineAction | null {
   return null;
 }
 
-/** Reads `zone,rack,host`. Empty quotes mean that labels do not matter. */
+/** Parses a list of location labels, such as `zone,rack,host`. An empty string clears the list. */
 function locationLabels(args: Args): LineAction {
   const token = args.take('labels');
   const found = token.text === '' ? [] : token.text.split(',');

@@ -128,7 +128,7 @@ export function scheduler(args: Args): LineAction {
   const word = args.oneOf(SCHEDULER_WORDS, 'scheduler-command');
   if (word === 'show') return schedulers(args);
   const token = args.take('scheduler', { type: 'words', words: SHORT_NAMES });
-  // pd-ctl names an evicting scheduler with its store: evict-leader-scheduler-1.
+  // Accept pd-ctl's form, which appends the store ID to the name, as in `evict-leader-scheduler-1`.
   const [, base = token.text, number] =
     /^((?:evict|grant)-leader-scheduler)-(\d+)$/.exec(token.text) ?? [];
   const name = schedulerNamed(base);
@@ -191,7 +191,7 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): LineAct
   return pdAction({ type, name, store: storeOf(args) });
 }
 
-/** As in pd-ctl, a bare number means seconds. */
+/** Parses how long to pause a scheduler. As in pd-ctl, a bare number means seconds. */
 function pauseTime(args: Args): number {
   const read = (text: string) => {
     const time = durationOf(/^\d+$/.test(text) ? `${text}s` : text);

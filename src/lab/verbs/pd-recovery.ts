@@ -42,7 +42,7 @@ export const UNSAFE: Verb = {
   },
 };
 
-/** pd-ctl takes a number of seconds. */
+/** Parses `--timeout`. As in pd-ctl, a bare number means seconds. */
 function timeoutOf(args: Args): Micros {
   const token = args.option('timeout', { type: 'duration' });
   if (token === null) return RECOVERY_TIMEOUT;
@@ -55,7 +55,7 @@ function timeoutOf(args: Args): Micros {
 function storesOf(args: Args): StoreId[] {
   const stores = new Set<StoreId>();
   const tokens = args.rest({ type: 'node', kinds: ['store'] });
-  // pd-ctl can detect the failed stores automatically, but Loom requires them to be listed.
+  // Treat pd-ctl's `--auto-detect` as an empty list, because Loom requires the failed stores to be named.
   for (const token of tokens.some(({ text }) => text === '--auto-detect') ? [] : tokens)
     for (const text of token.text.split(',').filter((each) => each !== ''))
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);

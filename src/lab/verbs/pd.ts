@@ -226,7 +226,7 @@ function label(args: Args): LineAction {
   return toAction(labeling(node, found));
 }
 
-/** Explains a subcommand that pd-ctl has and Loom does not. */
+/** Returns an explanation if `word` is a pd-ctl subcommand that Loom does not support, or else null. */
 function absenceOf(word: string): string | null {
   if (word.startsWith('--state'))
     return t('To list the stores in one state, try `store check down`.');

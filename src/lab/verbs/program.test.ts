@@ -1,5 +1,5 @@
-// Tests how the console and the page describe an external program's calls, and how its transactions appear in other
-// queries.
+// Tests how the console and the page describe an external program's calls, and how its transactions appear in query
+// commands.
 
 import { expect, test } from 'vitest';
 import type { ApiCall } from '../../projections/topics/programs/call.ts';

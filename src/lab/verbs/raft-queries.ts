@@ -15,8 +15,8 @@ function optional(args: Args, name: string): Args {
 }
 
 /**
- * Parses the name of a rule or a mutation (a deliberate bug), and returns its id. Other words find the rules that have
- * them all in their names, together with those rules' mutations.
+ * Resolves the argument to rule IDs. An exact rule or mutation (deliberate bug) name gives one ID. Anything else is a
+ * search, which returns the rules whose names contain all the words, plus their mutations.
  */
 function rulesNamed(args: Args): string[] {
   const first = args.take('rule', { type: 'rule' });

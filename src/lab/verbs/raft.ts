@@ -10,7 +10,7 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import { numberOf } from './pd-actions.ts';
 import { toAction, type LineAction, type Verb } from './verb.ts';
 
-/** Parses an optional Region. The default is the one in `leader of r2`, or else the first. */
+/** Parses an optional Region. Defaults to the one named earlier in the line, as in `leader of r2`, or else to r1. */
 function regionOr1(args: Args, after?: RegExp): number {
   return args.isRegion(after) ? args.region() : args.regionSoFar;
 }

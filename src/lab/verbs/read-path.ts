@@ -13,13 +13,13 @@ const PATHS = ['lease', 'read-index', 'replica'];
 const storeOption = (args: Args): Token | null =>
   args.option('store', { type: 'node', kinds: ['store'] });
 
-/** Null means the nearest store. */
+/** Parses the value of `--store`. Returns null for the nearest store, which is the default. */
 function storeOf(token: Token | null, { names }: Args): StoreId | null {
   if (token === null || token.text.toLowerCase() === 'nearest') return null;
   return parseNodeId(nodeOf(token, ['store'], names))?.number ?? 0;
 }
 
-/** The path of a get or a scan. Null if the line names none. */
+/** Parses the read path of a `get` or `scan`. Returns null if the line specifies none. */
 export function readPath(args: Args): ReadPath | null {
   return freshPath(args, args.option('path', { type: 'words', words: PATHS }));
 }
@@ -47,7 +47,7 @@ export function snapshotPath(args: Args): {
   readonly read: ReadPath | StalePath | null;
   readonly age: Token | null;
 } {
-  // In edition 1 these words were keys.
+  // Engine version 1 had none of these options, and parsed them as keys.
   if (args.isFirstEdition) return { read: null, age: null };
   const path = args.option('path', { type: 'words', words: [...PATHS, 'stale'] });
   const exact = args.option('stale', { type: 'duration' });

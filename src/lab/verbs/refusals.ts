@@ -9,9 +9,9 @@ export type RefusalKind =
   | CommandRefusal['kind']
   /** PD received the command and refused it. `detail` says why. */
   | 'pd-refused'
-  /** The client has no commit that waits for `continue`. */
+  /** The client has no paused commit for `continue` to resume. */
   | 'no-held-commit'
-  // The input cannot be read.
+  // The input could not be parsed.
   | 'bad-line'
   | 'bad-command'
   | 'bad-input'
@@ -19,7 +19,7 @@ export type RefusalKind =
   | 'link-cut-off'
   | 'link-damaged'
   | 'link-format'
-  // A limit is reached.
+  // A size or count limit was exceeded.
   | 'key-too-long'
   | 'value-too-large'
   | 'too-many-regions'
@@ -28,12 +28,12 @@ export type RefusalKind =
   | 'link-too-long'
   | 'too-many-histories'
   | 'storage-full'
-  // Time did not move as far as it was asked to.
+  // Virtual time could not be advanced as requested.
   | 'timed-out'
   | 'canceled'
   | 'not-paced'
   | 'nothing-runs'
-  // The history cannot be changed or compared like that.
+  // An undo, comparison, one-click action or history operation is not possible.
   | 'nothing-to-undo'
   | 'cannot-undo'
   | 'cannot-compare'
@@ -44,7 +44,7 @@ export type RefusalKind =
   | 'other-cluster'
   | 'replay-differs'
   | 'damaged-data'
-  // The page or the playground cannot do it.
+  // The current state of the page or the playground does not allow the request.
   | 'challenge-forbids'
   | 'no-cluster'
   | 'open-elsewhere'
@@ -69,7 +69,7 @@ export interface LineRefused extends Refused {
   readonly at: number;
 }
 
-/** Refuses a whole line or command at this time, in milliseconds. */
+/** Builds an error that applies to a whole line or command. `at` is the virtual time in milliseconds. */
 export const lineRefused = (
   { kind, reason }: Pick<Refused, 'kind' | 'reason'>,
   at: number,

@@ -1,4 +1,4 @@
-// The console commands that change settings, reseed the simulation, and switch off or replace a rule of the engine.
+// Defines the console commands that change settings, reseed the simulation, and disable or replace a safety rule.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { oneLine } from '../../base/flat-rule.ts';

@@ -1,5 +1,5 @@
-// Defines `try`, the console command for the page's one-click actions. Only the ordinary commands that it chooses are
-// recorded.
+// Defines `try`, the console equivalent of the page's one-click actions. It expands into ordinary commands, and only
+// those are recorded.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { STAGED_ACTIONS, type TryRequest } from '../../projections/explanations/actions/offer.ts';
@@ -20,7 +20,7 @@ const isFitted = (word: string): word is Fitted => ADAPTED_REQUESTS.some((each) 
 function readRequest(word: Fitted, args: Args, client: NodeId): TryRequest {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
-  // Only `read at 12` does not produce a client request.
+  // Reject `read at 12` without a key, the only form that is a query rather than a client request.
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
   return { type: 'request', client, request: action.command.request };

@@ -1,4 +1,5 @@
-// Options inside a transaction, and what a pessimistic transaction says about a key that it has not locked.
+// Tests request options inside a transaction, and what a pessimistic transaction reports for a key that it has not
+// locked.
 import { expect, test } from 'vitest';
 import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';
@@ -6,7 +7,7 @@ import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
-/** S1 leads, and a = 1 is committed by operations 2 to 4. */
+/** Starts a cluster in which S1 leads, and operations 2 to 4 have committed a = 1. */
 async function cluster() {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, {}, (more) => void records.push(...more));

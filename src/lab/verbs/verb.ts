@@ -1,4 +1,5 @@
-// The type of a console verb: its usage, its description, and how its arguments become an action.
+// Defines `Verb`, which describes one console command (its usage, help text and parser), and `LineAction`, the result of
+// parsing a console line.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -44,7 +45,7 @@ interface InsideQuery {
 /** The structured result of a query, for callers that can display more than plain text. */
 export type QueryResult =
   | { readonly type: 'versions'; readonly key: Bytes }
-  /** All keys at one timestamp. */
+  /** A snapshot of all keys at one timestamp. */
   | { readonly type: 'snapshot'; readonly timestamp: number }
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
@@ -137,7 +138,7 @@ export interface Verb {
   /** The verb's syntax, starting with its name. */
   readonly usage: string;
   readonly aliases?: readonly string[];
-  /** What it does, in one sentence. */
+  /** Returns the command's help text. */
   readonly what: () => string;
   /** An example that works on a cluster of three stores. `help` substitutes a real message and the current leader. */
   readonly example: string;

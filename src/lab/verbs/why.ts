@@ -9,7 +9,7 @@ import type { TraceSubject } from '../../projections/explanations/why/explained-
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;
-/** Workload operations have far larger numbers than the ones that users start. */
+/** The largest accepted operation number. It is this high because workloads give their operations very large numbers. */
 const OP_MOST = 999_999_999_999_999;
 
 export const WHY_VERBS: readonly Verb[] = [
@@ -43,7 +43,7 @@ function traceSubjectOf(args: Args): TraceSubject {
     : { type: 'transaction', name: args.transaction() };
 }
 
-/** Parses an optional Region. The default is the one in `leader of r2`, or else the first. */
+/** Parses an optional Region. Defaults to the one named earlier in the line, as in `leader of r2`, or else to r1. */
 const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.region());
 
 function subjectOf(args: Args): WhySubject {
@@ -61,7 +61,7 @@ function subjectOf(args: Args): WhySubject {
   if (args.has('txn')) return { type: 'transaction', name: args.transaction() };
   if (args.has('traffic')) return { type: 'traffic' };
   if (args.has('key')) return { type: 'key', key: args.key().bytes };
-  // Without anything after them, these four words are keys.
+  // Treat `safe-ts`, `link`, `message` and `event` as ordinary keys if no argument follows.
   if (args.has('safe-ts'))
     return args.done
       ? { type: 'key', key: 'safe-ts' }
@@ -76,7 +76,7 @@ function subjectOf(args: Args): WhySubject {
     return args.done
       ? { type: 'key', key: 'event' }
       : { type: 'event', n: args.count('event-number', MOST, 0) };
-  // A Region that no longer exists has an answer too.
+  // Do not check that the Region exists, because `why` can also explain one that is gone.
   if (/^r\d{1,9}$/.test(args.peek() ?? ''))
     return {
       type: 'region',

@@ -1,4 +1,5 @@
-// Validates and applies the change that What if makes to a recording, such as removing or moving a command.
+// Validates and applies the change that the “What if” view makes to a recording, such as removing or moving an action
+// (one user operation, which may span several recorded commands).
 
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
@@ -143,7 +144,7 @@ export const commandsWith = (
 
 type Indexed = ReturnType<typeof commandsWith>;
 
-/** If the removed action is the first step of a transaction, the next step takes over its `begin`. */
+/** Removes an action's commands. If the action began a transaction, its `begin` is moved to that transaction's next step. */
 function without(commands: Indexed, removed: readonly number[]): Indexed {
   const rest = commands.filter(({ index }) => !removed.includes(index));
   const first = commands.find(({ index }) => index === removed[0]);

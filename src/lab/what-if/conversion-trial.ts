@@ -1,5 +1,5 @@
-// Observes a dry run of a changed history, to see how the sample keys were converted from raw to transactional and which
-// writes used the wrong kind of key.
+// Observes a dry run of a “What if” history, to see how the sample keys (the page's starter data) were converted from raw
+// to transactional, and which writes used the wrong kind of key.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
@@ -44,7 +44,7 @@ export class ConversionTrial {
   readonly #samples: readonly Bytes[];
   readonly #world: World;
   readonly #operations = new Map<string, Operation>();
-  /** The command behind each operation, and behind each client's newest load. */
+  /** Maps each operation number, and each client's newest workload, to the index of the command that started it. */
   readonly #origins = new Map<number | string, number>();
   #giving = -1;
 
@@ -81,7 +81,7 @@ export class ConversionTrial {
     return isSetup(this.#recording.commands[index] ?? {});
   }
 
-  /** The operations that prepare the action around this command. */
+  /** Returns the setup operations of the action that contains the command at `index`. */
   #setupOf(index: number): Operation[] {
     const { from, to } = actionAround(this.#recording.commands, index);
     return [...this.#operations.values()].filter(
@@ -89,7 +89,7 @@ export class ConversionTrial {
     );
   }
 
-  /** Returns the values that the conversion around this command must copy. An existing transactional key keeps its value. */
+  /** Returns the raw values that this command's key conversion must copy, skipping keys that are already transactional. */
   valuesFor(index: number): (readonly [Bytes, Bytes])[] {
     const setup = this.#setupOf(index);
     const [raw = [], txn = []] = ['batch-get', 'read'].map((type) => {
@@ -99,7 +99,7 @@ export class ConversionTrial {
     return raw.filter(([key]) => !txn.some(([other]) => other === key));
   }
 
-  /** Whether the conversion around this command ran from its first read to its deletion without a failure. */
+  /** Checks that this command's key conversion completed without a failure, from reading the raw keys to deleting them. */
   isWhole(index: number): boolean {
     const setup = this.#setupOf(index);
     return (
@@ -127,13 +127,13 @@ export class ConversionTrial {
     });
   }
 
-  /** Whether a raw write came too late for the conversion's read. */
+  /** Checks whether a raw write landed too late to be seen by the read that converts the key to transactional. */
   #isMissedBy(read: Operation, write: Operation, key: Bytes): boolean {
     if (write.started > read.started) return true;
     if (write.outcome?.status === 'failed') return false;
     if (write.outcome?.status === 'ok')
       return write.ended > (write.client === read.client ? read.ended : read.started);
-    // Without an answer, only the data shows whether it arrived late.
+    // The write's outcome is unknown, so infer that it arrived late if the raw key still exists.
     return Object.values(this.#world.regions).some(({ data }) =>
       data.some(([each]) => each === key),
     );

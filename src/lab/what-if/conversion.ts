@@ -1,8 +1,8 @@
-// Adapts a changed history (What if, undo or a new seed) to the conversion of the sample keys from raw to transactional.
-// The recorded conversion copies the original history's values, and each recorded write assumes the kind that its key had
-// there. So if a write to zoe is left out, the changed run must convert zoe with its older value. A put or delete that
-// moves across the conversion becomes raw or transactional to match its key. Any other write of the wrong kind is left
-// out, and so is a transfer if the keys cannot be converted. Reads are unchanged.
+// Keeps a changed history (“What if”, undo or a new seed) consistent with Loom's conversion of the sample keys from raw
+// to transactional. The recording hard-codes the values that were converted and the kind of each write, and a change can
+// invalidate both. So this file recomputes the converted values, and switches a put or delete that moves across the
+// conversion to the other kind. Any other write of the wrong kind is left out, and so is a transfer if the keys cannot be
+// converted. Reads are unchanged.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -22,9 +22,9 @@ import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
 import type { RecordedAction, Replacements } from './change.ts';
 import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.ts';
 
-/** Describes how a history departs from its recording: through a What if change, an undo or another seed. */
+/** Describes how a history departs from its recording: through a “What if” change, an undo or another seed. */
 interface Variation {
-  /** Whether this command comes after the fork, so that it may be replaced. */
+  /** Checks whether the command at `index` comes after the histories diverge, and so may be replaced. */
   readonly isFree: (index: number) => boolean;
   readonly moved?: number;
   /** Runs the changed history from the beginning, and reports commands by their index in the recording. */
@@ -34,25 +34,25 @@ interface Variation {
 
 interface Fitted {
   readonly replaced: Replacements;
-  /** The reason that each action was left out, by index. Null means that its conversion could not finish. */
+  /** Maps each dropped action's index to the write that caused it, or to null if its key conversion could not finish. */
   readonly leftOut: ReadonlyMap<number, StrayWrite | null>;
 }
 
 /**
- * Makes each conversion copy the changed history's values, or drops it with its action. A moved write switches to its
- * key's current kind if it can, and any other write of the wrong kind is dropped.
+ * Repairs a changed history so that each key conversion copies the right values, or is dropped with its action. A moved
+ * write is switched between raw and transactional if possible, and other writes of the wrong kind are dropped.
  */
 export async function fitConversion(recording: Recording, variation: Variation): Promise<Fitted> {
   const { run, onProgress = () => undefined } = variation;
   const fitting = new Fitting(recording, variation);
   if (!fitting.isNeeded()) return fitting;
   let meant: readonly StrayWrite[] | undefined;
-  // Each repair changes the run, so the next one needs a new trial.
+  // Dry-run again after each repair, because a repair changes the rest of the run.
   for (;;) {
     const trial = new ConversionTrial(recording);
     await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
-    // The user may have written the key as both kinds on purpose.
+    // Ignore mismatches that the original run has too, because the user may have written both kinds of key on purpose.
     if (found.length > 0 && meant === undefined) {
       const original = new ConversionTrial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
@@ -89,7 +89,7 @@ function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string 
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/** A delayed read can depend on the writes that follow it, so the values may never converge. */
+/** Limits how often the converted values are recomputed. A delayed read can see later writes, so they may never converge. */
 const COPIES_MAX = 8;
 
 class Fitting implements Fitted {
@@ -97,9 +97,9 @@ class Fitting implements Fitted {
   readonly leftOut = new Map<number, StrayWrite | null>();
   readonly #recording: Recording;
   readonly #variation: Variation;
-  /** The first command of each conversion after the fork that is not left out. */
+  /** The first command index of each key conversion that follows the divergence and has not been dropped. */
   readonly #conversions: Set<number>;
-  /** The mismatch that made the moved write switch kinds. */
+  /** The mismatch that caused the moved write to be switched between raw and transactional, if any. */
   #turned: StrayWrite | null = null;
   #copies = 0;
 
@@ -120,11 +120,11 @@ class Fitting implements Fitted {
     return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
   }
 
-  /** Repairs the earliest kind of mismatch, which may be causing the others. Returns false if there is none. */
+  /** Repairs one class of mismatch per call, earliest first, since it may cause the rest. Returns false if none remain. */
   repair(trial: ConversionTrial, strays: readonly StrayWrite[]): boolean {
     const free = strays.filter(({ index }) => this.#variation.isFree(index));
     if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
-    // Both histories share everything before the fork, so such a write must stay and the conversion is dropped instead.
+    // A late raw write issued before the histories diverge cannot be changed, so drop the conversion instead.
     const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
     for (const first of this.#conversions) {
       const hasChanged = this.#copy(first, trial.valuesFor(first));
@@ -152,7 +152,7 @@ class Fitting implements Fitted {
     return strays.length > 0;
   }
 
-  /** Switches the moved write to the other kind. Returns false if it has no equivalent, or was already switched. */
+  /** Switches the moved write between raw and transactional. Returns false if it has no equivalent or was already switched. */
   #turn(stray: StrayWrite): boolean {
     const { index, command, asked } = changedCommand(this.#recording, stray);
     if (this.#turned !== null || asked.length > 1 || command.type !== 'request') return false;
@@ -168,7 +168,7 @@ class Fitting implements Fitted {
     return requests.length > 0;
   }
 
-  /** Makes the conversion write these values. Returns false if it already does. */
+  /** Rewrites a key conversion to write `values`. Returns false if no change was needed. */
   #copy(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
     const action = this.#actionOf(first);
     const find = (type: ClientRequest['type'], role: Mark['role']): number[] =>
@@ -188,7 +188,7 @@ class Fitting implements Fitted {
         role: 'key' in request ? 'convert' : 'setup',
       });
     for (const index of find('txn-put', 'convert')) this.replaced.set(index, []);
-    // If the original had nothing to copy, it has no transaction either.
+    // Add a whole transaction if the original conversion had nothing to copy, and therefore never began one.
     const transaction: ClientRequest[] = [{ type: 'begin', name: SETUP_TXN }, ...puts, COMMIT];
     this.replaced.set(
       place,
@@ -199,7 +199,7 @@ class Fitting implements Fitted {
     return true;
   }
 
-  /** Builds another request from the same client at the same instant. */
+  /** Builds a request with the same client and time as the command at `index`. */
   #asking(index: number, request: ClientRequest, mark: Mark): TimedCommand {
     const timed = this.#timed(index);
     const { command } = timed;
@@ -226,7 +226,7 @@ class Fitting implements Fitted {
 const requestIn = ({ command, mark }: TimedCommand, role: Mark['role']): ClientRequest | null =>
   command.type === 'request' && mark?.role === role ? command.request : null;
 
-/** Converts a raw write to a transaction. Returns nothing if there is no equivalent, or if it also writes keys that stay raw. */
+/** Converts a raw write to a transaction. Returns an empty list if it has no equivalent or touches keys that stay raw. */
 function asTransaction(request: ClientRequest, samples: readonly Bytes[]): ClientRequest[] {
   const writes = singleWrites(request).map(writeInTransaction);
   const fitting = writes.flatMap((write) =>

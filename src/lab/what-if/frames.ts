@@ -1,5 +1,5 @@
-// Captures both histories of a What if comparison as series of world snapshots, so that the page can play them without
-// folding a journal.
+// Captures both histories of a “What if” comparison as sequences of cluster snapshots, so that the page can animate them
+// without processing the journal.
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -16,7 +16,7 @@ export interface WorldFrame {
   readonly world: World;
 }
 
-/** A history from shortly before the first difference. The last frame is its end. */
+/** Snapshots of one history, from shortly before the two diverge to the end of the run. */
 export type HistoryFrames = Pick<HistoryOutcome, 'world' | 'operations'> & {
   readonly frames: readonly WorldFrame[];
 };
@@ -27,11 +27,11 @@ export type PlayableWhatIf = WhatIfComparison &
     readonly recording: Recording;
   };
 
-/** How much of the shared past is kept. */
+/** How much time before the divergence is included in the frames. */
 const LEAD: Micros = 1_000_000;
 const SHORTEST_STEP: Micros = 10_000;
 
-/** Frames get sparser farther from the first difference and in larger clusters, which limits memory use. */
+/** Returns the interval between frames. To limit memory use, it grows with cluster size and time since the divergence. */
 function stepAt(at: Micros, fork: Micros, world: World): Micros {
   const regions = Object.keys(world.regions).length;
   const coarseness = Math.min(20, 1 + regions / 10 + (hasLoad(world) ? 2 : 0));
@@ -52,7 +52,7 @@ export async function playableWhatIf(
     onRecord(side, { at }, world) {
       if (at <= due[side]) return;
       frames[side].push({ at: Math.max(from, world.at), world: keepWorld(world) });
-      // A frame right at the first difference keeps the change from showing late.
+      // Always capture a frame exactly where the histories diverge, so that the change does not appear late.
       const next = Math.max(at, due[side] + stepAt(at, fork, world));
       due[side] = due[side] < fork ? Math.max(at, Math.min(next, fork)) : next;
     },

@@ -1,4 +1,4 @@
-// Reads the key values of two histories as a client would see them, and pairs them up for What if's comparison.
+// Reads every key's value in two histories as a client would see it, and pairs them up for the “What if” comparison.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -39,11 +39,11 @@ function dataOf(world: World): Map<string, KeyContent> {
   return new Map([...raw, ...txn].map((datum) => [idOf(datum.space, datum.key), datum]));
 }
 
-/** Worlds track only so many transactional keys. Past that limit, a key that is missing may still exist. */
+/** Checks whether a state exceeds the limit on tracked transactional keys, in which case a missing key may still exist. */
 export const isPartial = (...worlds: readonly World[]): boolean =>
   worlds.some((world) => versionsGap(world) !== null);
 
-/** Every key that can be compared, in order. */
+/** Pairs up the keys of two histories in sorted order, skipping any that may be untracked in one of them. */
 export function keyPairs(yourWorld: World, otherWorld: World): KeyPair[] {
   const yours = dataOf(yourWorld);
   const other = dataOf(otherWorld);

@@ -1,5 +1,5 @@
-// Reads one history's journal and collects the results that What if compares: operations, elections and violated
-// invariants.
+// Reads one history's journal and collects the results that the “What if” view compares: operations, elections and
+// violated invariants.
 
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
@@ -29,7 +29,7 @@ export interface RequestedOp {
 export interface HistoryOutcome {
   readonly world: World;
   readonly operations: readonly RequestedOp[];
-  /** How many operations of workloads succeeded, and how many did not. */
+  /** The number of workload operations that succeeded (`ok`) and that did not (`other`). */
   readonly load: { readonly ok: number; readonly other: number };
   /** The number of elections won since the histories diverged. */
   readonly elections: number;

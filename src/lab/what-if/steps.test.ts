@@ -1,4 +1,4 @@
-// Tests that What if treats a transaction step as one action, and keeps the other steps in their transaction.
+// Tests that “What if” treats a transaction step as one action, and keeps the other steps in their transaction.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

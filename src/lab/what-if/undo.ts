@@ -1,5 +1,5 @@
-// Undoes an action that may affect the conversion of the sample keys to transactional ones. Unlike What if, it removes
-// the action's setup too.
+// Undoes an action when that may affect the conversion of the sample keys from raw to transactional. Unlike the “What if”
+// view, undo also removes the setup commands that prepared the action.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
@@ -9,7 +9,10 @@ import { droppedWords } from '../recording/divergence.ts';
 import { runChanged, type Replacements } from './change.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 
-/** Runs a conductor that has not reached the action yet. Returns a sentence for each command that is left out. */
+/**
+ * Replays the recording without the action at `index`, on a conductor that has not reached it yet. Returns a sentence for
+ * each other command that had to be dropped.
+ */
 export async function runWithout(
   conductor: Conductor,
   recording: Recording,

@@ -1,4 +1,4 @@
-// Compares the outcomes of two histories, and says what would have been different, the most important thing first.
+// Compares the outcomes of the two runs in the “What if” view, and describes the differences, most important first.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -110,7 +110,7 @@ export function whatIfVerdict(
   return { sentence: both, more: more.map(sentence) };
 }
 
-/** One run cannot show that a rule is useless, so the sentences about a rule speak only of this run. */
+/** Builds the verdict when nothing differs. It refers only to this run, because one run cannot prove a rule unnecessary. */
 function noDifferenceWords(isRuleOff: boolean, isUnsettled: boolean): string {
   if (isRuleOff)
     return isUnsettled
@@ -313,7 +313,7 @@ function answerClause([yours, other]: OpPair): string[] {
   });
   const was = operationStatus(yours);
   const would = operationStatus(other);
-  // A request whose client died may have taken effect all the same, so only the answer is known to differ.
+  // Say only that the request would have been answered, because it may have taken effect even though its client died.
   if (was === 'abandoned' && would === 'ok')
     return [t('{request} would have been answered', { request })];
   if (was !== would) return [WOULD_END[would](request, ENDING_NOUNS[was]())];

@@ -86,7 +86,7 @@ test('a client that dies one step earlier leaves the money where it was', async 
   );
   const text = await ask(lab, 'what-if 6 at before-primary-commit');
   expect(text).toContain('ann would be 100 instead of 90 and joe would be 30 instead of 40.');
-  // The transfer is committed in both histories, so only its answer differs.
+  // The transfer commits in both histories, so the only difference is whether the client gets a response.
   expect(await ask(lab, 'what-if without 6')).toContain(
     'request to move 10 from ann to joe would have been answered',
   );

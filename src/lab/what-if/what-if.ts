@@ -1,5 +1,5 @@
-// Implements What if: replays a recording up to the same instant twice, unchanged and with one change, and compares the
-// results.
+// Implements the “What if” comparison: replays a recording twice to the same instant, once unchanged and once with a
+// single change, and compares the results.
 
 import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';

@@ -9,10 +9,10 @@ import { CHALLENGES } from '../catalogue.ts';
 import { mainText } from '../../language/authored.ts';
 import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
 
-/** The reason that is given for the win; null if these lines do not win. */
+/** Plays an attempt, and returns the explanation shown for the win, or null if it does not win. */
 async function outcomeOf(id: string, lines: string): Promise<string | null> {
   const { lab, referee } = await playScene(sceneOf(CHALLENGES.find((scene) => scene.id === id)));
-  // Once the attempt is over, the referee refuses the remaining lines.
+  // Stop once the attempt has failed, because the challenge rejects further commands.
   for (const line of lines.split(' / '))
     if (referee?.attempt.failed === null) await runAll(lab, [line]);
   const { solvedAt, because } = must(referee, 'a referee').attempt;

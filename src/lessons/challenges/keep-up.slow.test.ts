@@ -1,4 +1,5 @@
-// Tests that each case of Keep up is solved by its own remedy, and by no other remedy or cheat.
+// Tests that each variant of the “keep up” challenge is solved by its own remedy, and not by another variant's or by
+// cheating.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -17,7 +18,7 @@ const moveLeader = (region: string): string[] => [
   'wait 2s',
 ];
 
-/** These are in the order of the cases that they solve. */
+/** The remedy for each variant of the challenge, in order. */
 const REMEDIES: readonly (readonly string[])[] = [
   ['split lee', 'wait 2s', 'split eve', 'wait 2s', 'split ron'],
   ['join s4', 'join s5', 'join s6'],
@@ -36,7 +37,7 @@ const CHEATS: readonly string[] = [
   'kill c1',
 ];
 
-/** Homework gives each student another seed. */
+/** Try several seeds, because homework gives each student a different one. */
 const SEEDS = Array.from({ length: sampled(1, 20) }, (_, i) => i + 2);
 
 describe.each(KEEP_UP.map((source, place) => ({ ...sceneOf(source), place })))(

@@ -7,7 +7,7 @@ import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scene
 interface Case {
   readonly id: string;
   readonly title: string;
-  /** Distinguishes the cases without revealing the bottleneck. */
+  /** Introduces the case without giving away its bottleneck. */
   readonly briefing: string;
   readonly config?: Readonly<Record<string, number>>;
   readonly split: string;

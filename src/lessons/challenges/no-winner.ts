@@ -2,7 +2,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-/** `a` is an event of a term that is over, had several candidates, and had no winner. */
+/** A condition that holds if event `a` belongs to a past term that had several candidates and no winner. */
 const IN_TIED_TERM =
   "region('r1').term > a.term && !seen('raft/became-leader', e => e.term == a.term) && ev('raft/became-candidate').filter(b => b.term == a.term).length >= 2";
 

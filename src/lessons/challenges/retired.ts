@@ -1,6 +1,6 @@
-// Earlier revisions of built-in challenges, oldest first. They are no longer playable, but still grade the hand-ins that
-// were made with them. Before changing how a challenge is graded, copy it here unchanged.
-// grading/challenge-revision.test.ts fails if a released revision is missing.
+// Earlier revisions of built-in challenges, oldest first. They are no longer playable, but are kept to grade old
+// submissions. Before changing how a challenge is graded, copy it here unchanged. grading/challenge-revision.test.ts
+// fails if a released revision is missing.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 

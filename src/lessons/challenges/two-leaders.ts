@@ -1,4 +1,4 @@
-// A challenge to make two stores both believe they are the leader, which ordinary faults can cause and is harmless.
+// A challenge to make two stores both believe they are the leader. Ordinary faults can cause this, and it is harmless.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

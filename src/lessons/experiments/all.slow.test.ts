@@ -9,7 +9,10 @@ import { labOfRecording } from '../../testing/harness/drivers/lab-of.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-/** An experiment's text is true only over all its runs, so the sample has fewer experiments rather than fewer seeds. */
+/**
+ * To save time, test fewer experiments rather than fewer seeds, because an experiment's conclusion holds only over all
+ * its runs.
+ */
 const TRIED: readonly string[] = sampled(['replicas', 'distance', 'commit-paths'], EXPERIMENT_IDS);
 
 const played = new Map<string, Promise<unknown>>();
@@ -27,7 +30,7 @@ function expectNear(value: number | null | undefined, middle: number, tolerance:
   expect(value).toBeLessThanOrEqual(middle + tolerance);
 }
 
-/** These expressions use no bound names, so they measure what a user finds in the opened recording. */
+/** Each experiment's metric, rewritten without script variables so that it can be evaluated on an exported recording. */
 const FROM_THE_RECORDING: Record<string, string> = {
   'election-range': "now - last('node/killed').t",
   'split-chance': "region('r1').term > first('raft/became-leader').term + 1",

@@ -45,7 +45,7 @@ export const electionRange = {
     { bind: { $others: 'stores().slice(1).map(s => s.id)' } },
     { until: "region('r1').stores.length > $others.length" },
     { do: ['set-timer s1 150ms', 'set-timer {{$others}} 300ms'], until: "leader('r1') == 's1'" },
-    // Unequal logs have three lengths, so that S2 and S3 cannot win.
+    // In the `unequal` case, hold back appends to create three log lengths, so that S2 and S3 cannot win.
     {
       do: ["hold MsgAppend from s1 to {{$logs == 'unequal' ? ['s2', 's3'] : []}}", 'put ann 1'],
       until: 'op(1).ended',

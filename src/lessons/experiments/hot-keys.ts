@@ -19,7 +19,7 @@ export const hotKeys = {
       'replication.max-replicas': 3,
       'coprocessor.region-max-keys': 15,
       'coprocessor.region-split-keys': 10,
-      // No leader fails here, and heartbeats and lease renewals would be nearly half of the events.
+      // Send fewer heartbeats and lease renewals. They would be nearly half of all events, and no leader fails here.
       'raftstore.raft-heartbeat-ticks': 5,
       'raftstore.check-leader-lease-interval': 3_600_000,
     },
@@ -35,7 +35,7 @@ export const hotKeys = {
   seeds: 4,
   script: [
     { until: "leader('r1') != null" },
-    // Half of the uniform load are reads, so it needs twice the rate.
+    // Double the rate of the uniform load, because only half of its requests are writes.
     {
       do: "load {{$keys}} {{$keys == 'uniform' ? 20 : 10}}/s",
       until: '20s',

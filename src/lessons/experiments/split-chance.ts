@@ -18,7 +18,7 @@ export const splitChance = {
     config: {
       'raftstore.prevote': false,
       'raftstore.check-quorum': false,
-      // A candidate saves its own vote before it asks, and that takes the remaining millisecond.
+      // Subtract the 1 ms that a candidate spends persisting its own vote before it requests votes.
       'network.latency': '{{$delay - 1}}',
       'network.jitter': 0,
       'disk.fsync': 1,

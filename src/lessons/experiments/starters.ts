@@ -1,4 +1,5 @@
-// Ready-made steps for "Change the setup", each with things to measure. They name no store, so they fit any cluster.
+// Script templates for an experiment's “Change the setup” form, each with its metrics. They name no store, so they fit
+// any cluster.
 
 import { FREE_NAME } from '../../experiments/setup/knobs.ts';
 import type { KnobRow, MeasureRow } from '../../experiments/setup/setup.ts';
@@ -35,7 +36,7 @@ const ofOperation = (label: string): [MeasureRow, ...MeasureRow[]] => [
   row('attempts', t('Requests sent'), 'op(2).attempts'),
 ];
 
-/** Waits for success, so that a failed operation counts as late. Otherwise its time would look like a valid result. */
+/** Waits for the operation to succeed, so that a failure counts as a timeout and not as a valid latency. */
 const oneOperation = (line: string, before = ''): string => `${WARM_UP}${before}- do: ${line}
   until: op(2).ok == true
   late: measure

@@ -1,5 +1,5 @@
-// Two withdrawals run at once, in an order that the student chooses. Without transactions, one can be lost. On TiKV none is,
-// but two transactions that write different keys can still be wrong together.
+// The isolation chapter's opening and closing. The student interleaves two withdrawals. Without transactions, an update
+// can be lost. TiKV prevents that, but still allows write skew.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 

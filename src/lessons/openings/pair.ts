@@ -1,10 +1,11 @@
-// Builds a chapter's opening and closing from one list of steps, so that both get the same clicks and the same faults.
+// Builds a chapter's opening (a naive design that the student breaks) and closing (the same test on TiKV) from one list
+// of steps, so that both get the same clicks and faults.
 
 import { defineScene, type SceneSource, type StepSource } from '../../scenes/scene-format.ts';
 
 type Side = 'opening' | 'closing';
 
-/** The result of a step under one design. It has no console lines, so it cannot add or skip a fault. */
+/** The result of a step in the opening or the closing. It cannot contain commands, so both always run the same faults. */
 type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'title' | 'say'>;
 
 /** The fields for the opening or the closing override the shared ones. */
@@ -33,10 +34,10 @@ export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
     });
   });
 
-/** S1 is the first leader, whatever the seed. */
+/** Returns election timeouts that make S1 the first leader, whatever the seed. */
 export const firstTimers = (stores: number): Record<string, string> =>
   stores === 1 ? { s1: '1s' } : { s1: '1s', s2: '1900ms', s3: '1900ms' };
 
-/** A request counts as unanswered after three seconds. Its client would keep trying for much longer. */
+/** Returns a condition that holds once the operation ends or has waited three seconds. The client would retry far longer. */
 export const answeredOrLate = (op: number): string =>
   `(op(${op}).ended || now >= op(${op}).started + 3000)`;

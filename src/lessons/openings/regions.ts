@@ -4,7 +4,7 @@
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';
 
-/** Followers take no part in a read, so all the work clearly falls on the leader. */
+/** Use a read-only load. Followers do not serve reads, so all the work visibly falls on the leader. */
 const reads = (rate: number): string => `load traffic ${rate}/s --reads 100%`;
 
 const THREE_REGIONS = { 'coprocessor.region-split-keys': 34, 'coprocessor.region-max-keys': 40 };

@@ -1,4 +1,5 @@
-// A step's conditions cannot see its schedule, so this checks what the openings and closings say about theirs.
+// Checks what chapter openings and closings say about their transaction schedules, which a step's own conditions cannot
+// inspect.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

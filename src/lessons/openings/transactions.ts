@@ -1,5 +1,5 @@
-// A client dies halfway through a transfer. If the transfer is two separate writes, money vanishes. In a transaction, the
-// student can kill anyone at any step.
+// The transactions chapter's opening and closing. A client dies midway through a transfer. With two separate writes,
+// money vanishes. With a transaction, the student can safely kill any node at any step.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 import { KEYS_APART } from '../scenes/accounts.ts';
@@ -9,7 +9,7 @@ const opening = defineScene({
   id: 'transactions-opening',
   title: 'Two separate writes',
   seed: 1,
-  // The accounts split into a Region each, so no single log entry can change both.
+  // Put each account in its own Region, so that no single log entry can change both.
   cluster: { stores: 3, clients: 2, config: KEYS_APART },
   steer: [{ electionTimeout: firstTimers(3) }],
   picture: 'answers',
@@ -25,7 +25,7 @@ const opening = defineScene({
     {
       id: 'halfway',
       action: { label: 'Move 30 to bob', on: 'client:c1' },
-      // A key's second version would otherwise split its Region again.
+      // Raise the split limit first. Otherwise, writing a second version of the key would split its Region again.
       do: ['config set coprocessor.region-max-keys 24', 'put ann 70'],
       until: "client('c1').last.ok && quiet()",
       expect: ["key('ann').value == '70' && key('bob').value == '100'"],

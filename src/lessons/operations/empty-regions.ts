@@ -1,4 +1,4 @@
-// A dropped table leaves empty Regions behind, and two settings keep PD from merging them.
+// An operator challenge in which a dropped table leaves empty Regions behind, and two settings keep PD from merging them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,5 @@
-// Two of three disks are full. Writes are refused, but membership changes still pass, so the replicas can move away.
+// An operator challenge with two of three disks full. Writes are rejected, but membership changes still work, so replicas
+// can be moved.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';

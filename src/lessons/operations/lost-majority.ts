@@ -1,4 +1,5 @@
-// Two of three disks are lost. Unsafe recovery lets the surviving store continue, without the write that it missed.
+// An operator challenge with two of three disks lost. Unsafe recovery lets the last store continue, but loses a write
+// that it missed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { THREE_VOTERS } from './cluster.ts';

@@ -1,4 +1,4 @@
-// A store is lost with its disk, and PD has nowhere to rebuild its replicas.
+// An operator challenge in which a store and its disk are lost, and PD has nowhere to rebuild the replicas.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';

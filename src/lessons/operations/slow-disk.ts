@@ -1,4 +1,5 @@
-// A disk hangs while its store keeps sending heartbeats, so nothing fails over until PD looks at slow scores.
+// An operator challenge in which a disk hangs but its store still sends heartbeats, so nothing fails over until PD uses
+// slow scores.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

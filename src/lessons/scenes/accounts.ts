@@ -2,7 +2,7 @@
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
-/** Keeps PD from moving anything, so that everything that happens is part of the story. */
+/** Disables PD's leader and replica balancing, so that it makes no moves that are unrelated to the lesson. */
 export const STILL_PD = {
   'schedule.leader-schedule-limit': 0,
   'schedule.region-schedule-limit': 0,
@@ -15,7 +15,7 @@ export const STEADY = {
   ...STILL_PD,
 };
 
-/** Each account splits off into a Region of its own. */
+/** Settings that make each account split into its own Region. */
 export const KEYS_APART = {
   ...STEADY,
   'coprocessor.region-split-keys': 1,

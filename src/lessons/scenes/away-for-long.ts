@@ -1,4 +1,4 @@
-// A follower was away so long that the leader has deleted the log entries it needs, so it gets a snapshot.
+// A lesson in which a follower is down so long that the log entries it needs are compacted, so it gets a snapshot.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { powerSwitch } from './power-switch.ts';

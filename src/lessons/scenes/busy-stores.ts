@@ -1,5 +1,5 @@
-// The cluster setup for every course item that measures traffic. A challenge's revision includes its settings, so these
-// are kept separate from the settings of Traffic in the workbench.
+// The cluster setup for every course item that measures traffic. It is separate from the workbench's Traffic view
+// settings, because changing it creates a new revision of each challenge that uses it.
 
 import { evenSplitKeys, PEOPLE } from '../../base/people.ts';
 
@@ -7,20 +7,20 @@ import { evenSplitKeys, PEOPLE } from '../../base/people.ts';
 export const BUSY_STORES = {
   'cpu.request-time': 40,
   'replication.max-replicas': 3,
-  // No Region splits by its size, and no log is trimmed past a replica that is still catching up.
+  // Prevent size-based splits, and keep enough log for a lagging replica to catch up without a snapshot.
   'coprocessor.region-max-keys': 10_000,
   'coprocessor.region-max-size': 1_048_576,
   'raftstore.capacity': 67_108_864,
   'raftstore.raft-log-gc-threshold': 50,
   'raftstore.raft-log-gc-count-limit': 250,
-  // A request at the end of a full queue is still answered in time.
+  // Long enough that a request at the back of a full queue does not time out.
   'client.rpc-timeout': 8000,
 } as const;
 
-/** Earlier editions measure load only in bytes. With short values, they overlook two hot Regions on one full store. */
+/** Pad the values. Older engine versions measure load only in bytes, and would miss two hot Regions on a saturated store. */
 const VALUE = '0'.repeat(20);
 
-/** Writes every key that `load traffic` uses. The keys do not fit on one console line. */
+/** Writes every key that `load traffic` uses, in two batches because they do not fit on one console line. */
 export const PUT_EVERYONE: readonly string[] = [PEOPLE.slice(0, 50), PEOPLE.slice(50)].map(
   (names) => `batch-put ${names.map((name) => `${name} ${VALUE}`).join(' ')}`,
 );

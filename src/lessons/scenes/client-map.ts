@@ -1,4 +1,4 @@
-// A client finds Regions in a cached map. PD fills it on request, and stores correct it by rejecting stale requests.
+// A lesson on the client's Region cache. PD fills it on request, and stores correct it by rejecting stale requests.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';

@@ -1,4 +1,5 @@
-// Without PreVote, a store that was cut off comes back with a higher term: it cannot win, but it forces an election.
+// A lesson on disruptive servers. Without PreVote, an isolated store rejoins with a higher term and forces an election
+// that it cannot win.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { returnOfS3 } from './timer-handles.ts';

@@ -1,4 +1,4 @@
-// Why three stores need one leader, and how timers, votes and heartbeats provide one. A later lesson covers pre-votes.
+// A lesson on why three stores need one leader, and how timeouts, votes and heartbeats elect it. PreVote comes later.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';

@@ -1,4 +1,4 @@
-// Why an entry on a majority of disks may still not be committed: figure 8 of the Raft paper, played on TiKV's stores.
+// A lesson on Figure 8 of the Raft paper: why an entry stored on a majority may still not be committed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

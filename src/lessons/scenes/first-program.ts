@@ -1,5 +1,5 @@
-// A first program: the requests that TiKV's official client sends for one transfer. A script cannot use a response in a
-// later request, so the timestamps that PD returns in this run are hard-coded, and the steps check them.
+// A lesson on the requests that TiKV's official client sends for one transfer. A script cannot use a response in a later
+// request, so the timestamps that PD returns in this run are hard-coded, and the steps check them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

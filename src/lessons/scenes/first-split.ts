@@ -1,4 +1,5 @@
-// A Region that is too large becomes two. The split is a log entry that each store applies itself, so no key is copied.
+// A lesson in which an oversized Region splits. The split is a log entry that each store applies locally, so no data is
+// copied.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';
@@ -23,7 +24,7 @@ export const firstSplit = defineScene({
     {
       id: 'too-large',
       action: { label: 'Write 30 keys', on: 'client:c1' },
-      // A phone's tiles have room for three letters.
+      // Skip the four-letter names, because only three letters fit in a key's box on a phone.
       do: ['load names 20/s for 1550ms --except cleo,dora,eric,finn'],
       until: "seen('pd/split-ids-given') && ops().every(o => o.ended)",
       within: '10s',

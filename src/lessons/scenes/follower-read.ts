@@ -1,4 +1,4 @@
-// A follower serves a read: it asks the leader for a read index, and waits until it has applied that entry.
+// A lesson on follower reads. The follower asks the leader for a read index, and waits until it has applied that entry.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

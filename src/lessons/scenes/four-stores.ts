@@ -1,4 +1,4 @@
-// Why an even number of replicas gains nothing: a majority of four is three, because any two majorities must overlap.
+// A lesson on why an even number of replicas gains nothing. Any two majorities must overlap, so four replicas need three.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

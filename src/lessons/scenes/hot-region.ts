@@ -1,11 +1,11 @@
-// One Region gets more requests than a store can serve. Moving the Region only moves the queue, but splitting it
-// eliminates the queue.
+// A lesson on a Region that gets more requests than one store can serve. Moving it only moves the queue, but splitting it
+// helps.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';
 import { BUSY_STORES, SPLIT_UNEVENLY } from './busy-stores.ts';
 
-/** The text reports the last second, to match the charts beside it. */
+/** Measure over the last second, so that the lesson's text matches the charts beside it. */
 const DONE = 'traffic(1).done';
 const TYPICAL_SECONDS = 'round(traffic(1).median / 100) / 10';
 

@@ -1,4 +1,5 @@
-// A leader is cut off. It serves reads alone until its lease expires, and then stops rather than risk a stale answer.
+// A lesson on lease reads. An isolated leader serves reads until its lease expires, then stops rather than risk a stale
+// read.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -77,7 +77,8 @@ export const losePdLeader = defineScene({
       say: 'PD2 cannot know which timestamp PD1 gave out last. It knows only the [saved bound](mark:bound), which PD1 never passed. So PD2 [jumps above it](mark:jump), even though we set its clock 4 seconds slow.',
       try: {
         say: 'Drag PD2’s clock as far back as it goes. Does its timestamp fall below the bound?',
-        // A clock never runs backward, but PD2's is still far behind at this step. So every offset takes effect at once.
+        // Restart from the `skip` step. Clocks never run backward, but PD2's is still far behind there, so any offset
+        // applies immediately.
         from: 'skip',
         handles: [
           {

@@ -1,4 +1,4 @@
-// A leader dies after a write: the write survives, and the other stores elect a new leader.
+// A lesson in which the leader dies after a write. The write survives, and the other stores elect a new leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

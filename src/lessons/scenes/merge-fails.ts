@@ -1,5 +1,5 @@
-// A merge fails because its target Region splits first. The source Region has already stopped taking writes, and
-// resumes only after a majority of its replicas ask to roll the merge back.
+// A lesson in which a merge fails because its target Region splits first. The source Region has already stopped taking
+// writes, and resumes only after a majority of its replicas ask to roll the merge back.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STEADY } from './accounts.ts';
@@ -17,7 +17,7 @@ export const mergeFails = defineScene({
     config: {
       ...STEADY,
       'schedule.hot-region-schedule-limit': 0,
-      // These limits make the first step's seven keys split at joe.
+      // With these limits, the seven keys written in the first step split at the key `joe`.
       'coprocessor.region-split-keys': 3,
       'coprocessor.region-max-keys': 6,
     },

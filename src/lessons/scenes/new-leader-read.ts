@@ -1,4 +1,5 @@
-// A new leader has every committed entry, but does not know which ones they are until it commits one of its own term.
+// A lesson on reads from a new leader. It has every committed entry, but cannot tell which they are until it commits one
+// in its own term.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

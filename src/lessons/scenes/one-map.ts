@@ -1,4 +1,4 @@
-// TiKV is one ordered map: each key belongs to one Region, and Seek and Next read across all of them.
+// A lesson on TiKV as a single ordered map. Each key belongs to one Region, and Seek and Next read across Regions.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';

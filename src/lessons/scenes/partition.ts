@@ -1,5 +1,5 @@
-// A network partition leaves the old leader in the minority, with an entry that it cannot commit. The majority elects a
-// new leader.
+// A lesson in which a partition strands the old leader in the minority with an entry that it cannot commit, while the
+// majority elects a new leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// One store rebuilds its data from its log. Then all stores lose power in the middle of a write.
+// A lesson on durability. One store rebuilds its data from its log, and then all stores lose power during a write.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

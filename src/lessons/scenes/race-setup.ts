@@ -1,4 +1,4 @@
-// The shared setup of the lessons that use the Race figure: their first steps, and the handle that moves c2's start.
+// The shared setup of the lessons in which two clients race: their first steps, and the control for c2's start time.
 
 import type { HandleSource, StepSource } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
@@ -12,7 +12,7 @@ export const ACCOUNTS: StepSource = {
   say: 'The accounts [ann](key:ann) and [bob](key:bob) have 100 each. The total is 200, and no transfer may change it.',
 };
 
-/** The Race figure does not draw Regions, so these steps use the bank picture. */
+/** Steps that create two accounts in different Regions. They use the `bank` picture, because the Race figure shows no Regions. */
 export const ACCOUNTS_APART: readonly StepSource[] = [
   { ...ACCOUNTS, picture: 'bank' },
   {
@@ -27,10 +27,10 @@ export const ACCOUNTS_APART: readonly StepSource[] = [
 export const linesOf = (client: string, lines: readonly string[]): string[] =>
   lines.map((line) => `${client}: ${line}`);
 
-/** The clients have nothing left to do. */
+/** A condition that holds once neither client has an operation in progress. */
 export const ALL_DONE = "client('c1').open.length == 0 && client('c2').open.length == 0";
 
-/** The handle moves in steps of a tenth of a second. `WAIT_FOR_C2` waits for the chosen time. */
+/** Creates the draggable control for c2's start time, in steps of 0.1 s. `WAIT_FOR_C2` then waits for that long. */
 export function startOfC2(start: number, latest = 1): HandleSource {
   const values = Array.from({ length: Math.round(latest * 10) + 1 }, (_, tenths) => tenths / 10);
   const label = values.map((late) =>

@@ -1,5 +1,5 @@
-// Compares leader, follower and stale reads by a client far from the leader. Only a stale read avoids contacting the
-// leader, provided that it reads at or before the follower's safe timestamp.
+// A lesson that compares leader, follower and stale reads by a client far from the leader. Only a stale read avoids
+// contacting the leader, provided that it reads at or before the follower's safe timestamp.
 
 import { defineScene, type HandleSource } from '../../scenes/scene-format.ts';
 
@@ -154,7 +154,8 @@ export const readNearby = defineScene({
       id: 'lock',
       show: ['no-replicas', 'no-read'],
       action: { label: 'Write 40, but hold its commit' },
-      // A pessimistic transaction keeps renewing its lock, which would otherwise expire after three seconds.
+      // Use a pessimistic transaction because it keeps renewing its lock, which would otherwise expire after three
+      // seconds.
       do: [
         'hold kv-commit from c1',
         'c1: begin pessimistic as B',

@@ -1,4 +1,4 @@
-// A store dies for good: PD waits, treats it as lost, and has its replicas created on another store.
+// A lesson in which a store fails permanently. PD waits, declares it down, and rebuilds its replicas on another store.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

@@ -1,4 +1,4 @@
-// Three stores cannot keep up. A fourth joins, and PD moves replicas to it until the stores share the work.
+// A lesson on scaling out. Three stores are overloaded, a fourth joins, and PD moves replicas until they share the work.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BUSY_STORES, PUT_EVERYONE } from './busy-stores.ts';
@@ -16,7 +16,7 @@ export const storeJoins = defineScene({
       ...BUSY_STORES,
       'coprocessor.region-split-keys': 25,
       'coprocessor.region-max-keys': 30,
-      // One move at a time is easier to follow.
+      // Move one replica at a time, so that the student can follow along.
       'schedule.region-schedule-limit': 1,
     },
   },

@@ -3,11 +3,11 @@
 
 import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
 
-/** Nothing can happen without a majority, so every wait ends on this condition. */
+/** Holds when a majority of the voters is down. Every wait also ends on this condition, since no progress is possible. */
 const STOPPED =
   "region('r1').voters.filter(s => store(s).up).length * 2 <= region('r1').voters.length";
 
-/** A click on one of these stores kills or restarts it. */
+/** Creates a power switch for each of these stores, which kills or restarts it on a click. */
 export const powerOf = (...stores: string[]): HandleSource[] =>
   stores.map((store) => ({
     name: `$${store}`,
@@ -17,7 +17,10 @@ export const powerOf = (...stores: string[]): HandleSource[] =>
     do: [`{{$${store}}} ${store}`],
   }));
 
-/** An unreached replica count is reverted. Otherwise it would take effect later, when the learner no longer expects it. */
+/**
+ * Creates the control for the replica count. It reverts if the count is not reached, so that it cannot take effect
+ * unexpectedly later.
+ */
 export function replicasUpTo(most: number, start: number): HandleSource {
   const values = Array.from({ length: most }, (_, i) => i + 1);
   return {
@@ -49,10 +52,10 @@ export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
   ],
 });
 
-/** A line that does nothing unless the condition holds. */
+/** Returns an expression that yields the console line if the condition holds, and a no-op otherwise. */
 const lineIf = (condition: string, line: string): string => `${condition} ? ${line} : 'wait 1ms'`;
 
-/** All handles for a cluster of three stores. S4 and S5 join only when a replica needs them. */
+/** Creates the power and replica controls for a three-store cluster. S4 and S5 join only when more replicas are requested. */
 export function upToFiveStores(key: string): Omit<TrySource, 'say'> {
   const write = thenWrite(key);
   const replicas = replicasUpTo(5, 3);

@@ -3,13 +3,13 @@
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BANK } from './accounts.ts';
 
-/** Every request has its answer, and no lock is left. Unlike `settled()`, this is false while a client is blocked. */
+/** Holds once every request has completed and no locks remain. Unlike `settled()`, it is false while a client is blocked. */
 export const ALL_FINISHED = 'ops().every(o => o.ended) && locks().length == 0';
 
-/** The timestamp of the key's newest version, as the pictures number it. */
+/** Returns an expression for the commit timestamp of the key's newest version, in the short form shown on screen. */
 export const newestStamp = (key: string): string => `position(versions('${key}').at(0).commitTs)`;
 
-/** The table hides any transaction named `setup`. */
+/** Returns console lines that set each key to 100. The transaction is named `setup`, which hides it from the table. */
 export const hundredEach = (...keys: readonly string[]): string[] => [
   'begin as setup',
   ...keys.map((key) => `put ${key} 100`),
@@ -17,7 +17,7 @@ export const hundredEach = (...keys: readonly string[]): string[] => [
   `wait until {${ALL_FINISHED} && quiet()}`,
 ];
 
-/** ann and bob have 100 each. S1 leads her Region, and S2 leads his. */
+/** Two accounts with 100 each. S1 leads the Region of `ann`, and S2 leads the Region of `bob`. */
 export const ACCOUNTS_IN_TABLE = {
   ...BANK,
   picture: 'steps',

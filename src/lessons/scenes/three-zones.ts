@@ -1,4 +1,4 @@
-// Three zones: PD puts one replica in each, a write waits for the nearest other zone, and one zone fails.
+// A lesson on three zones. PD puts one replica in each, a write waits for the nearest other zone, and then a zone fails.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

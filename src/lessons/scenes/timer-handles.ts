@@ -7,7 +7,10 @@ const stepsOf = (first: number, last: number, step: number): number[] =>
 
 const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
-/** The end of a store's timer, from 1 s to `longest` in steps of one tick. Its value is bound to the store's name, as in `$s1`. */
+/**
+ * Creates a draggable control for a store's election timeout, from 1 s to `longest` in 100 ms ticks. It sets a variable
+ * such as `$s1`.
+ */
 export function timerHandle(store: string, start: number, longest = 1900): HandleSource {
   const values = stepsOf(1000, longest, 100);
   return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };

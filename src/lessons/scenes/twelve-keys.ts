@@ -4,7 +4,7 @@ import type { StepSource } from '../../scenes/scene-format.ts';
 
 export const ALL_ENDED = 'ops().every(o => o.ended)';
 
-/** PD can split a Region only once its leader has reported to it. */
+/** Wait until the leader has sent PD a heartbeat, because PD cannot split the Region before that. */
 export const PD_IS_READY = 'now > 3000 && quiet()';
 
 export const FOUR_REGIONS: Omit<StepSource, 'say'> = {

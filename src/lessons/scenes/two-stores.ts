@@ -1,4 +1,4 @@
-// Why a cluster of two stores tolerates no failure: its majority is both of them.
+// A lesson on why a cluster of two stores tolerates no failures: a majority of two is two.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { upToFiveStores } from './store-power.ts';

@@ -1,4 +1,5 @@
-// A reader recovers an async commit whose client died: once with every lock in place, and once with one missing.
+// A lesson in which a reader recovers an async commit whose client died: once with all locks in place, and once with one
+// missing.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

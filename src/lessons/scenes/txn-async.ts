@@ -1,4 +1,4 @@
-// Async commit: the client dies before it writes any commit record, but the transaction is still committed.
+// A lesson on async commit. The client dies before writing any commit record, but the transaction is still committed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';

@@ -1,12 +1,12 @@
-// A client dies before the commit point, and the next reader removes its locks. A client that was only slow loses its
-// locks in the same way, and that is safe because its commit is then rejected.
+// A lesson in which a client dies before the commit point, and the next reader removes its locks. A merely slow client
+// loses its locks too, which is safe because its commit is then rejected.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_IN_TABLE, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 const WRITE_BOTH = ['try step write ann 70', 'try step write bob 130'];
 
-/** A commit pauses three times: before taking its locks, between them, and before committing the primary. */
+/** Advances a single-stepped commit until both keys are locked. It pauses before each lock and before committing the primary. */
 const LOCK_BOTH = Array.from({ length: 3 }, () => 'try step commit --step');
 
 const readBob = (name: string): string[] => [`c2: begin as ${name}`, 'c2: get bob'];

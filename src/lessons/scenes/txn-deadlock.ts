@@ -1,4 +1,4 @@
-// Two pessimistic transactions wait for each other. The deadlock detector rejects the request that closes the cycle.
+// A lesson in which two pessimistic transactions deadlock. The detector rejects the request that closes the cycle.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';

@@ -1,4 +1,5 @@
-// Optimistic and pessimistic transactions run the same race. One pays with wasted work, and the other with a wait.
+// A lesson that runs the same conflict with optimistic and pessimistic transactions. The former waste work, and the
+// latter wait.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';

@@ -1,4 +1,5 @@
-// A reader that meets a lock does not wait. It forces the writer to commit at a timestamp later than the read's.
+// A lesson in which a reader finds a lock and, instead of waiting, forces the writer to commit after the read's
+// timestamp.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';
@@ -95,7 +96,8 @@ export const txnReader = defineScene({
         ],
         answer: "client('c2').last.value == '100' ? 'old' : 'new'",
         rule: 'All reads of a transaction see the same moment.',
-        // The client serves the second read from its cache, so the rule was evaluated only for the first.
+        // Refer to the first read's step, because the second read comes from the client's cache and never evaluates this
+        // rule.
         decidedBy: { rule: 'mvcc/version-visible', step: 'reads' },
       },
       action: { label: 'Let B read ann again' },

@@ -1,4 +1,5 @@
-// Two clients change the same key. The second commit is rejected, so no update is lost, and its client starts over.
+// A lesson on write conflicts. Two clients change the same key, and the second commit is rejected and retried, so no
+// update is lost.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';

@@ -1,4 +1,5 @@
-// Write skew: two transactions are each correct, but together break a constraint. Locking the keys they read fixes it.
+// A lesson on write skew. Two transactions are each correct, but together break a constraint. Locking the keys they read
+// fixes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';

@@ -1,4 +1,5 @@
-// A Region splits while a transaction commits. The store rejects the commit, and the client retries in the new Region.
+// A lesson in which a Region splits during a commit. The store rejects the commit, and the client retries in the new
+// Region.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
@@ -13,7 +14,7 @@ export const txnSplit = defineScene({
   script: [
     {
       ...TWO_REGIONS,
-      // c2 opens the accounts, so that c1 does not cache the Region before the first split.
+      // Have c2 create the accounts, so that c1 does not cache the Region before the first split.
       do: (TWO_REGIONS.do ?? []).map((line) => `c2: ${line}`),
       highlight: ['key:ann', 'key:bob'],
       title: 'Two accounts start in one Region.',

@@ -1,5 +1,5 @@
-// The start timestamp decides what a transaction reads, and the commit timestamp decides who sees its writes. The safe
-// point decides which versions garbage collection may remove.
+// A lesson on timestamps. The start timestamp decides what a transaction reads, and the commit timestamp decides who sees
+// its writes. The safe point decides which versions garbage collection may remove.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';
@@ -13,7 +13,7 @@ export const txnTimestamps = defineScene({
   minutes: 5,
   seed: 3,
   ...ACCOUNTS_IN_TABLE,
-  // Deposits change the total, so this lesson declares no accounts.
+  // Declare no accounts, which disables the check that their total is constant. Deposits in this lesson change the total.
   cluster: { ...ACCOUNTS_IN_TABLE.cluster, accounts: [] },
   setup: hundredEach('bob'),
   script: [

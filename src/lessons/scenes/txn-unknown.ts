@@ -1,4 +1,4 @@
-// The response to a commit is lost. The client cannot know the outcome, but the primary key records it.
+// A lesson in which the response to a commit is lost. The client cannot know the outcome, but the primary key records it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_APART, RACE_IN_BANK } from './race-setup.ts';

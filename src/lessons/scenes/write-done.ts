@@ -1,4 +1,5 @@
-// A write is done once a majority has it. The leader's copy is not enough, and there is no need to wait for all stores.
+// A lesson on when a write is done: once a majority has it. The leader's copy is not enough, but not every store is
+// needed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

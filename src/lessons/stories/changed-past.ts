@@ -1,4 +1,5 @@
-// A new leader computes an async commit's timestamp without knowing the reads that the old leader served.
+// A lesson about a real bug. A new leader computes an async commit's timestamp, unaware of reads that the old leader
+// served.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';

@@ -1,5 +1,5 @@
-// The response to an async commit's prewrite is lost. After a split, the client forgets that the outcome is unknown,
-// and rolls back a transaction that a reader has already seen as committed.
+// A lesson about a real bug. The response to an async commit's prewrite is lost. After a split, the client forgets that
+// the outcome is unknown, and rolls back a transaction that a reader has already seen as committed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS, RACE_IN_BANK } from '../scenes/race-setup.ts';

@@ -1,5 +1,5 @@
-// A true story in which a store restarts and votes immediately, while the old leader still trusts the lease that the same
-// store renewed.
+// A lesson about a real bug. A store restarts and votes immediately, while the old leader still trusts a lease that this
+// store helped renew.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

@@ -1,4 +1,5 @@
-// A leader gives up a leadership transfer and trusts its lease again. Then its old MsgTimeoutNow arrives.
+// A lesson about a real bug. A leader aborts a leadership transfer and trusts its lease again, but its delayed
+// MsgTimeoutNow then arrives.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

@@ -1,4 +1,4 @@
-// A member of PD regains the leadership, and hands out an outdated timestamp left over from its previous term.
+// A lesson about a real bug. A PD member regains the leadership, and issues a stale timestamp from its previous term.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

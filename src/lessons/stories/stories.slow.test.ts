@@ -1,4 +1,4 @@
-// Tests that each true story causes its harm with the guard off, and none with it on.
+// Tests that each lesson about a real bug reproduces the bug with its safety rule off, and not with the rule on.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ test.each(STORIES.map((story) => [story.scene.id, story] as const))(
   async (_, { scene, guard, clue }) => {
     const read = readScene(scene);
     if (!read.ok) throw new Error(read.problem.message);
-    // The tools stay available while the question that follows the clue is open.
+    // The clue must be followed by a question, because the investigation tools stay available while a question is open.
     const clueAt = scene.script.findIndex(({ id }) => id === clue.step);
     expect(scene.script[clueAt + 1]?.ask).toBeDefined();
     const recording = (await playScene(read.scene)).lab.conductor.recording();

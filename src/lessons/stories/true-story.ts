@@ -3,11 +3,14 @@
 import type { SceneSource } from '../../scenes/scene-format.ts';
 
 export interface TrueStory {
-  /** The scene's first line turns the guard off, so that “What if” can omit that line. The last step names the guard. */
+  /**
+   * The reenactment. Its first command disables `guard`, so that the “What if” view can omit that command. The last step
+   * names the rule.
+   */
   readonly scene: SceneSource;
-  /** The rule that prevents the harm; null if TiKV has none yet. */
+  /** The safety rule that prevents the bug, or null if TiKV has none yet. */
   readonly guard: string | null;
-  /** The step that shows the harm, and the node or transaction that “why” should be asked about. */
+  /** The step at which the bug shows, and the node or transaction to ask “Why?” about. */
   readonly clue: { readonly step: string; readonly about: string };
   readonly reports: readonly { readonly name: string; readonly address: string }[];
 }

@@ -1,5 +1,5 @@
-// A manual recovery edits the survivors' member lists without going through the Raft log. One survivor then applies an
-// older membership change from its log, and the two lists end up different.
+// A lesson about a real bug. A manual recovery edits the survivors' member lists, bypassing the Raft log. One survivor
+// then applies an older membership change from its log, and the two lists diverge.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

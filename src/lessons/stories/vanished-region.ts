@@ -1,4 +1,5 @@
-// A leader keeps serving reads under its lease, although the other stores have merged its Region into another one.
+// A lesson about a real bug. A leader keeps serving lease reads after the other stores have merged its Region into
+// another.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

@@ -1,5 +1,5 @@
-// Folds records into the activity list that the narrator reads. The cluster's own actions are merged by kind, but never
-// across a user action, so that causes stay before their effects.
+// Folds journal records into the activity list, from which the on-screen narration is written. Cluster events of the same
+// kind are merged, but never across a user action, so that causes stay before their effects.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { isSplitByLoad } from '../state/cluster.ts';
@@ -32,7 +32,7 @@ import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
-/** Appends an item, removing the earlier item that it continues. */
+/** Appends an item to the activity list. If `earlier` is given, the new item replaces it and continues its count. */
 export function putActivity(
   world: World,
   at: Micros,
@@ -66,9 +66,9 @@ function putSingle(world: World, at: Micros, topic: ActivityTopic, single: Singl
   putActivity(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
 }
 
-/** Call this before the command is folded. */
+/** Adds a command to the activity list. Must be called before the command is applied to the `World`. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
-  // The client's own events cover these two commands.
+  // Skip these two commands, because the client's own events already report them.
   if (command.type === 'request' || command.type === 'outside') return;
   const given = issuedIn(world, command);
   const hitsLeader =
@@ -90,7 +90,7 @@ const NO_SETUP: SingleEvent & { type: 'setup' } = {
   started: [],
 };
 
-/** Merges all the setup commands of one action into one item. */
+/** Merges the commands that prepare the cluster for one user action into a single activity item. */
 export function noteSetup(world: World, at: Micros, command: Command, mark: Mark = {}): void {
   const item = mergeableItem(world, 'single');
   const earlier =
@@ -125,7 +125,10 @@ function commandTopic(world: World, command: Command): ActivityTopic {
   return command.type === 'pd' && command.request.type === 'delete-store' ? 'retire' : 'command';
 }
 
-/** Call this before the new leader is folded. An election that ends a split or a leader transfer is not listed separately. */
+/**
+ * Adds an election to the activity list, unless it completes a split or a leader transfer. Must be called before the new
+ * leader is applied to the `World`.
+ */
 export function noteElection(
   world: World,
   at: Micros,
@@ -151,7 +154,7 @@ export function noteElection(
   );
 }
 
-/** Call before the split is folded. Only the first store that applies it counts. */
+/** Adds a split to the activity list when the first store applies it. Must be called before the `World` is updated. */
 export function noteSplit(
   world: World,
   at: Micros,
@@ -179,7 +182,10 @@ export function noteSplit(
   );
 }
 
-/** Call before the step is folded. Only the first store that applies it counts. */
+/**
+ * Adds a merge or its rollback to the activity list when the first store applies it. Must be called before the `World` is
+ * updated.
+ */
 export function noteMerge(
   world: World,
   at: Micros,
@@ -199,7 +205,7 @@ export function noteMerge(
   );
 }
 
-/** Call before the event is folded. */
+/** Adds a notable PD event to the activity list. Must be called before the event is applied to the `World`. */
 export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent): void {
   if (event.type === 'pd/became-leader' && world.pd.group.last !== null)
     putSingle(world, at, 'pd-leader', { type: 'pd-leader', member });
@@ -221,14 +227,14 @@ export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent)
 }
 
 function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {
-  // The merge gets its own item.
+  // Skip merge operators, because merges are listed separately.
   if (steps.some(({ type }) => type === 'MergeRegion')) return null;
   if (steps.some(({ type }) => type === 'AddLearner' || type === 'RemovePeer'))
     return 'replica-moves';
   return steps.some(({ type }) => type === 'TransferLeader') ? 'leader-moves' : null;
 }
 
-/** The number of replicas on each store, or null if the stores differ. */
+/** Returns the number of replicas per store if all stores have the same number, and null otherwise. */
 function replicasOnEach({ pd, regions }: World): number | null {
   const peers = Object.values(regions).flatMap(({ region }) => region.peers);
   const counts = Object.values(pd.stores)
@@ -237,14 +243,15 @@ function replicasOnEach({ pd, regions }: World): number | null {
   return new Set(counts).size === 1 ? (counts[0] ?? null) : null;
 }
 
-/** Call after the event is folded, when an operation has all its facts. */
+/** Adds a client event to the activity list. Must be called after the `World` is updated, so that the operation is complete. */
 export function noteClient(world: World, at: Micros, client: NodeId, event: ClientEvent): void {
   if (event.type === 'client/trap-met')
     putSingle(world, at, 'kill-client', { type: 'client-died', client, step: event.step });
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
-    // The traffic charts count the traffic's requests, including those that end after it has stopped.
+    // Skip requests from generated traffic, even those that end after it stops, because the traffic charts already count
+    // them.
     const running = world.clients[client]?.load;
     if (running?.load.kind === 'traffic') return;
     const earlier = mergeableItem(world, 'load', (item) => item.client === client);
@@ -273,8 +280,8 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
 }
 
 /**
- * Whether the operation is only an intermediate step. A whole-transaction action lists only its commit, and a manual step
- * lists one outcome unless it only writes.
+ * Checks whether an operation is an intermediate step to leave out of the activity list. A one-click transaction lists
+ * only its commit. A manual step lists one result, or none if it only writes.
  */
 function isIntermediate(world: World, { op, request, outcome }: Operation): boolean {
   if (outcome?.status !== 'ok') return false;

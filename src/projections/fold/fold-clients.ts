@@ -1,4 +1,5 @@
-// Folds client events into the world: each client's Region cache, its operations and their calls.
+// Applies (“folds”) client events to the `World`, the UI's model of the cluster: each client's Region cache, operations
+// and RPC calls. `own` returns a writable copy of a part of the `World`.
 
 import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -56,7 +57,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/region-cached': {
       const { region, leader } = event;
       const cache = own(world, client, 'cache');
-      // The client evicts every cached Region that the new one overlaps, without writing a record.
+      // Evict every cached Region that overlaps the new one. The client does the same, but emits no event for it.
       for (const other of Object.values(cache))
         if (regionsOverlap(other.region, region)) delete cache[other.region.id];
       cache[region.id] = { region, leader: leaderNode(leader), since: at };
@@ -86,7 +87,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/read-ts-chosen':
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, node, (each) => each.op === event.op);
-      // A read that chooses a new timestamp starts over.
+      // Clear the earlier calls, because a read starts over when it chooses a new timestamp.
       if (operation !== undefined) Object.assign(operation, { readTs: event.readTs, reads: [] });
       return;
     }
@@ -128,7 +129,7 @@ function noteTry(
   operation.tries = tries.map((each) => (each.call === call ? withFields(each, changes) : each));
 }
 
-/** Like `noteTry`, for the client's open operation that made the call. */
+/** Updates the record of one call, in whichever of the client's open operations made that call. */
 function noteCall(world: World, node: NodeId, call: number, changes: Partial<CallAttempt>): void {
   const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
   if (operation !== undefined) noteTry(operation, call, changes);
@@ -233,7 +234,10 @@ export function foldLookup(world: World, at: Micros, node: NodeId): void {
   if (client !== undefined) client.askedPdAt = at;
 }
 
-/** Folds a sent message, which is either a call by the operation that has just chosen that store or an update on such a call. */
+/**
+ * Applies a sent message to the client operation that it concerns. A request belongs to the operation that was just
+ * routed to that store, and other messages update an existing call.
+ */
 export function foldCall(
   world: World,
   at: Micros,
@@ -278,7 +282,7 @@ export function foldCall(
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }
 
-/** A read sends its calls for several Regions together, so each call is matched with its own route. */
+/** Records a read's call to a store. A read may call several Regions at once, so each call consumes one pending route. */
 function foldRead(
   world: World,
   client: Writable<ClientState>,
@@ -316,7 +320,7 @@ function noteRead(
   const matches = (each: ReadCall): boolean => each.call === call;
   const operation = ownOperation(world, node, ({ reads }) => reads?.some(matches) === true);
   if (operation?.reads === undefined) return;
-  // The network may deliver a request twice, and the client takes the first answer.
+  // Keep only the first response to a call, as the client does, because the network may deliver a request twice.
   operation.reads = operation.reads.map((each) =>
     matches(each) && each.state === undefined ? { ...each, ...changes() } : each,
   );
@@ -325,7 +329,7 @@ function noteRead(
 const hasLock = (response: Parameters<typeof errorsIn>[0]): boolean =>
   errorsIn(response).some(({ kind }) => kind === 'KeyIsLocked');
 
-/** Whether the answers to all of the operation's calls have arrived, so that it is about to take its next step. */
+/** Checks whether all of the operation's calls have been answered, which means that it is about to take its next step. */
 function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
   if (tries.length === 0 || waiting !== null || pdCall !== undefined) return false;
   if (!tries.every(({ isAnswered, failure }) => isAnswered === true || failure)) return false;
@@ -337,7 +341,7 @@ function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Ope
   );
 }
 
-/** A call to PD does not name its operation, so attribute it to the one that could have made it. */
+/** Attributes a PD call to the open operation most likely to have made it, because the call carries no operation ID. */
 function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   if (isRoutineCall(id) || (call.type !== 'tso' && call.type !== 'get-region')) return;
   const wants = call.type === 'tso' ? 'timestamp' : 'region';
@@ -363,7 +367,10 @@ function firstKeyOf(request: StoreRequest): Bytes {
   return typeof first === 'string' ? first : first.key;
 }
 
-/** A follower asks for read indexes in the order of its reads, and the leader's answer names the request. */
+/**
+ * Matches a ReadIndex message to its replica read. A follower sends these requests in the order of its reads, and the
+ * leader's response identifies the request.
+ */
 function foldReadIndex(world: World, from: NodeId, to: NodeId, sent: RaftMessage): void {
   const { msgType: type, entries, index } = sent.message;
   if (type !== 'MsgReadIndex' && type !== 'MsgReadIndexResp') return;

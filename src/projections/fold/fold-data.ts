@@ -1,4 +1,4 @@
-// Tracks each Region's raw data, which advances when the first replica applies an entry.
+// Tracks each Region's raw key-value data for the UI. The data is updated when the first replica applies an entry.
 
 import { NONE } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -49,7 +49,7 @@ function overwritten(region: RegionState, content: EntryContent): AppliedEntry['
     : NONE;
 }
 
-/** The indexes at which a key range begins and ends in the data. */
+/** Returns the start and end positions of a key range in the Region's sorted data. */
 function indexRangeOf(
   region: RegionState,
   { from, to }: { from: string; to: string },
@@ -57,7 +57,7 @@ function indexRangeOf(
   return [keyIndexOf(region, from), to === '' ? region.data.length : keyIndexOf(region, to)];
 }
 
-/** Remembers the entry, because an unsafe recovery may have to name it and undo it. */
+/** Keeps the applied entry, because an unsafe recovery may later have to undo it and report it as lost. */
 function remember(world: World, entry: AppliedEntry): void {
   const recovery = own(world, world, 'recovery');
   const applied = own(world, recovery, 'applied');
@@ -104,7 +104,7 @@ function apply(world: World, region: Writable<RegionState>, content: EntryConten
   }
 }
 
-/** Merges in one pass, because inserting the keys one by one would shift the others each time. */
+/** Returns the Region's data with `writes` applied. Uses a single pass, because inserting each key would shift the array. */
 function merged(
   region: RegionState,
   writes: ReadonlyMap<string, string | null>,

@@ -1,5 +1,5 @@
-// Tracks ranges removed by UnsafeDestroyRange, which bypasses the Raft log and so is not replayed after a power loss.
-// Until its write is on disk, the world keeps the rows that would come back.
+// Tracks ranges removed by UnsafeDestroyRange, which bypasses the Raft log and so is not replayed after a power loss. The
+// removed rows are kept until the deletion is on disk, so that they can be restored.
 
 import { isInRange, type BytesRange } from '../../base/bytes.ts';
 import { UNSYNCED_AFTER } from '../../sim/disk.ts';
@@ -32,7 +32,7 @@ export function foldRangeDestroyed(
   foldRangeGone(world, at, store, range);
 }
 
-/** The first synced write to the kv queue after a range was destroyed is the one that carries it. */
+/** Tracks when a range deletion becomes durable. The deletion is part of the next synced write to the kv queue. */
 export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event: DiskEvent): void {
   const { destroyed } = world.transactions;
   if (destroyed.length === 0 || event.type === 'disk/fault-set' || event.queue !== 'kv') return;
@@ -48,7 +48,10 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
   );
 }
 
-/** Restores the rows after a store loses power. If two ranges hold the same key, the earlier one has the row that is on disk. */
+/**
+ * Restores the rows of unsynced range deletions after a power loss. If two deletions cover the same key, the earlier one
+ * holds the row that is on disk.
+ */
 export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;
   if (destroyed.length === 0) return;

@@ -1,6 +1,6 @@
-// Measures where the operations of raw loads spend their time, as a sampling profiler would. It follows each call
-// through its stages, and about 16 times a second it notes what every open operation is waiting for. Operations that
-// later fail or never end are therefore counted like all others.
+// Measures where the operations of a raw workload spend their time, like a sampling profiler. It follows each call
+// through its stages, and about 16 times a second records what every open operation is waiting for. Operations that later
+// fail or never end are therefore counted too.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
@@ -14,7 +14,7 @@ import type { RegionSamples } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { currentWaits } from '../topics/traffic/current-waits.ts';
 
-/** No load's interval is a simple fraction of this, so the samples do not keep catching requests at the same stage. */
+/** Deliberately not a multiple of any workload's request interval, so that samples catch requests at different stages. */
 const SAMPLE_INTERVAL: Micros = 61_803;
 
 function advance(world: World, node: NodeId, call: number, progress: CallProgress): void {
@@ -27,7 +27,7 @@ function advance(world: World, node: NodeId, call: number, progress: CallProgres
   if (operation !== undefined) operation.progress = progress;
 }
 
-/** Call this after `foldCall`, which adds a new call to its operation. */
+/** Updates a call's stage when its request or response is sent. Must run after `foldCall`, which registers new calls. */
 export function followMessage(world: World, event: EventOfType<'network/sent'>): void {
   const { from, to, message, arrivesAt } = event;
   if (message.type === 'kv-request')
@@ -69,7 +69,7 @@ function sampleClient(world: World, { open, load }: ClientState, at: Micros): vo
       waits[key] = { ...wait, weight: wait.weight + (waits[key]?.weight ?? 0) };
     }
   }
-  // Other loads have one limit for all Regions, so no single Region throttles them.
+  // Only `traffic` workloads limit in-flight requests per Region. The others share one limit across all Regions.
   if (load?.load.kind !== 'traffic') return;
   const { keys } = trafficOptions(load.load);
   for (const [region, count] of inFlight)

@@ -1,5 +1,5 @@
-// Folds Region merges. The source Region leaves the world when the first store applies the merge, and its replicas are
-// removed one by one.
+// Applies Region merge events to the `World`, and records each merge's progress on the timeline as a `MergeMark`. The
+// source Region disappears when the first store applies the merge, and its replicas are removed one by one.
 
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -43,7 +43,7 @@ function begin(
 const isOpen = ({ timeline }: World, source: RegionId): boolean =>
   timeline.merges.findLast((mark) => mark.source.id === source)?.endedAt === null;
 
-/** Call before the event is folded. */
+/** Tracks the progress of PD's merge operators. Must be called before the PD event is applied to the `World`. */
 export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   if (!('operator' in event)) return;
   const plan =
@@ -55,7 +55,7 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   const { from: source, to: target } = merge;
   const { steps, reason } = plan;
   if (event.type === 'pd/operator-created') {
-    // PD may order a merge again while the stores are still working on it.
+    // PD may order the same merge again. End the earlier attempt, unless it has already frozen the source Region.
     updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
     if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
     const lacking = (a: Region, b: Region) =>
@@ -74,14 +74,14 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
     updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
 }
 
-/** Ends the merges that have not frozen yet, because PD loses its operators when it restarts. */
+/** Ends the merges whose source Region is not frozen yet, because PD loses its operators when it restarts. */
 export function dropMergeOrders(world: World, at: Micros): void {
   for (const { source, frozenAt, endedAt } of world.timeline.merges)
     if (frozenAt === null && endedAt === null)
       updateMerge(world, source.id, () => ({ endedAt: at }));
 }
 
-/** Call before the event is folded. Only the first store that applies a step counts. */
+/** Advances a merge when the first store applies each step. Must be called before the event is applied to the `World`. */
 export function foldMerge(world: World, at: Micros, store: NodeId, event: RaftstoreEvent): void {
   switch (event.type) {
     case 'raftstore/merge-prepared':
@@ -101,7 +101,8 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
       if (hasNewerVersion(world, event.to))
         updateMerge(world, event.source.id, () => ({ index: event.index }));
       return takeOver(world, at, event.to);
-    // A store that lost power may have persisted a step that it never reported.
+    // Catch up from a restarted peer's state, because a store that lost power may have persisted a merge step without
+    // reporting it.
     case 'raftstore/peer-started': {
       const { region, mergingInto = 0 } = event;
       const target = world.regions[mergingInto]?.region;
@@ -133,7 +134,7 @@ function freeze(world: World, at: Micros, source: Region, target: Region): void 
   }));
 }
 
-/** Removes the older Regions that this one now covers, and gives it their data. */
+/** Removes the older Regions that `region` now covers, and moves their data into it. */
 function takeOver(world: World, at: Micros, region: Region): void {
   const known = world.regions[region.id];
   if (known === undefined || !hasNewerVersion(world, region) || covers(known.region, region))
@@ -153,7 +154,7 @@ function takeOver(world: World, at: Micros, region: Region): void {
   regions[region.id] = { ...known, region, data, whole: parts.every(({ whole }) => whole) };
 }
 
-/** The merge ends when the last replica of its source is removed. */
+/** Ends the merge if this store held the last replica of the source Region. */
 function leave(world: World, at: Micros, store: NodeId, region: RegionId): void {
   if (world.regions[region] !== undefined) return;
   const isLeft = Object.entries(world.replicas).some(
@@ -162,14 +163,14 @@ function leave(world: World, at: Micros, store: NodeId, region: RegionId): void 
   if (!isLeft) updateMerge(world, region, () => ({ endedAt: at }));
 }
 
-/** A store that missed a merge starts a replica of a Region that no longer exists. */
+/** Checks whether a Region has been merged into another. A store that missed the merge may still start a replica of it. */
 export const isMergedAway = ({ regions, timeline }: World, region: Region): boolean =>
   timeline.merges.some(({ source, mergedAt }) => source.id === region.id && mergedAt !== null) ||
   Object.values(regions).some(
     ({ region: other }) => other.epoch.version > region.epoch.version && covers(other, region),
   );
 
-/** Whether the newest entry the store applied to some Region is this source's CommitMerge. If so, the source's data stays. */
+/** Checks whether the store has just applied the CommitMerge for `source`, in which case the source's data is kept. */
 export const isTakenOver = ({ replicas }: World, store: NodeId, source: RegionId): boolean =>
   Object.values(replicas[store] ?? {}).some(({ log, applied }) => {
     const content = entryAt(log, applied)?.content;

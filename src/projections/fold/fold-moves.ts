@@ -1,4 +1,4 @@
-// Records each leader or replica move on the timeline while a load runs, and measures how much of the load moves with it.
+// Records each leader or replica move on the timeline while a workload runs, and measures how much load moves with it.
 
 import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
@@ -8,7 +8,7 @@ import type { SecondCounts } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { mapRegions } from '../topics/cluster/region-map.ts';
 
-/** A move is measured afterward, because a Region that a split has just made has no earlier counts. */
+/** How long to measure a Region's load after it moves. Earlier counts can't be used, because a newly split Region has none. */
 const MEASURED_SECONDS = 5;
 
 type Move = Pick<MoveMark, 'at' | 'part' | 'from' | 'to' | 'by'>;
@@ -23,7 +23,10 @@ function markMove(world: World, id: RegionId, move: Move): void {
 const initiatorOf = ({ plan }: OperatorState): MoveMark['by'] =>
   plan.reason.type === 'asked' ? 'user' : 'pd';
 
-/** Call this before the new leader's term is marked. An election that nobody ordered is not a move. */
+/**
+ * Records a leader change as a move if PD or the user ordered it. Must be called before the new term is added to the
+ * timeline.
+ */
 export function markLeaderMove(world: World, at: Micros, region: RegionId, to: NodeId): void {
   const last = world.timeline.terms[region]?.findLast(({ leader }) => leader !== null);
   if (!last?.leader || last.leader === to) return;
@@ -42,7 +45,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   if (isAsked) markMove(world, region, { ...move, by: 'user' });
 }
 
-/** Call this when an operator finishes a step. A replica's work leaves a store only when the old peer is removed. */
+/** Records a replica move if the operator has just removed the old peer, which is when the load leaves the old store. */
 export function markReplicaMove(world: World, at: Micros, operator: OperatorState): void {
   const { steps, regionId } = operator.plan;
   const step = steps[operator.step - 1];
@@ -55,7 +58,7 @@ export function markReplicaMove(world: World, at: Micros, operator: OperatorStat
   markMove(world, regionId, { at, part: 'replica', from, to, by: initiatorOf(operator) });
 }
 
-/** Adds a finished second to the moves that came shortly before it. */
+/** Adds the request counts of a completed second to the moves that happened shortly before it. */
 export function measureMoves(world: World, counts: SecondCounts): void {
   const begin = counts.second * SECOND;
   const { moves } = world.timeline;
@@ -74,8 +77,8 @@ export function measureMoves(world: World, counts: SecondCounts): void {
 }
 
 /**
- * The requests that moved. A leader takes all of its Region's requests, and a follower only the writes and the reads that
- * it serves itself.
+ * Counts the requests that followed a move. A leader takes all of its Region's requests, and a follower only the writes
+ * and the reads that it serves itself.
  */
 function requestsOf(
   world: World,

@@ -24,13 +24,13 @@ import { noteChange, noVersions, ownStored, ownVersions, storeRow } from './stor
 import { own, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
-/** A store reports the rows of an entry before it reports the entry as applied. */
+/** Stores a row under index `applied + 1`, because a store reports an entry's rows before reporting the entry as applied. */
 function applyRow(world: World, node: NodeId, region: RegionId, row: KeyVersions): void {
   const replica = world.replicas[node]?.[region];
   noteChange(world, replica, (replica?.applied ?? 0) + 1, storeRow(world, node, row));
 }
 
-/** Folds a store's removal of all versions and locks in a range. Without a Region, the removal bypassed the log. */
+/** Removes all of a store's versions and locks in a range. `region` is unset if the deletion bypassed the Raft log. */
 export function foldRangeGone(
   world: World,
   at: Micros,
@@ -104,7 +104,7 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
   }
 }
 
-// These two list each field, because a rest pattern is many times slower and every replica reports every key.
+// `lockRowOf` and `writeRowOf` copy field by field, because a rest pattern is many times slower and this is a hot path.
 
 const lockRowOf = (lock: LockRow): LockRow => ({
   lockType: lock.lockType,
@@ -130,7 +130,10 @@ const writeRowOf = (write: WriteRow): WriteRow => ({
   shortValue: write.shortValue,
 });
 
-/** Only garbage collection removes a Put or a Delete. A long value is noted with whichever of its two records goes first. */
+/**
+ * Records a Put or Delete version as garbage-collected, since nothing else removes one. A long value has two records, so
+ * the version is recorded when the first is removed.
+ */
 function noteCollected(
   versions: Writable<KeyVersions>,
   isRemoved: (write: WriteRow) => boolean,
@@ -198,7 +201,8 @@ export function foldRemoved(
   const others = Object.values(rest);
   for (const row of world.transactions.versions[node]?.filter((each) => each.region === region) ??
     []) {
-    // A store that lost power may have persisted a split that it never reported.
+    // Keep the row if another replica on this store now covers it. A store that lost power may have persisted a split
+    // without reporting it.
     const bound = encodeKey(row.key);
     const successor = others.find(({ described }) => described && regionHolds(described, bound));
     if (successor !== undefined) storeRow(world, node, { ...row, region: successor.region });

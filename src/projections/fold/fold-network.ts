@@ -92,7 +92,7 @@ export function foldSend(world: World, at: Micros, id: RecordId, event: SentEven
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
   addFlight(world, {
-    // List the fields one by one, because a spread followed by this many fields would take half of the fold's time.
+    // Copy the fields one by one. With a spread, this object literal would take half of all event-processing time.
     kind: traits.kind,
     region: traits.region,
     term: traits.term,
@@ -124,7 +124,7 @@ function doomAtStart(
   return isAlive(world, link.to) ? null : { reason: 'receiver-down', since: at };
 }
 
-/** Copies of one message beyond this number are not distinguished. */
+/** The maximum number of copies of a duplicated message that are tracked separately. */
 const COPIES_MAX = 4;
 
 const copyId = (sent: RecordId, n: number): string => `${idText(sent)}/${n}`;
@@ -183,7 +183,7 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
   const before = flight.arrivesAt ?? flight.lostAt;
   const after = event.arrivesAt ?? event.lostAt;
   const later = (after ?? 0) >= (before ?? 0);
-  // A message that is delivered by hand is no longer lost on its link.
+  // If the user delivers a message manually, it is no longer going to be lost on its link.
   const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
   putFlight(world, {
     ...flight,
@@ -196,7 +196,7 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
   });
 }
 
-/** Tracks the rules that hold messages as soon as they are sent. */
+/** Tracks the rules that hold back certain kinds of messages as soon as they are sent. */
 export function foldHolds(world: Writable<World>, command: Command): void {
   if (command.type === 'release' && command.message === null) world.holds = [];
   if (command.type !== 'hold-kind' && command.type !== 'release-kind') return;
@@ -236,10 +236,10 @@ export function receive(world: World, at: Micros, flight: Flight): void {
   const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';
   const replica = fromLeader ? ownReplica(world, flight.to, message.regionId) : undefined;
   if (replica === undefined || term < replica.term) return;
-  // A restarted replica has no timer until its store starts it, and accepts no messages before then.
+  // Ignore messages to a restarted replica that its store has not started yet. Such a replica has no timer.
   if (replica.timer === null && (world.nodes[flight.to]?.incarnation ?? 1) > 1) return;
   replica.heardAt = at;
-  // This is how a follower learns the leader of its term, and there is no separate event for it.
+  // A follower learns who leads from an append or heartbeat. The engine emits no event for that, so infer it here.
   if (term === replica.term && replica.role === 'follower') {
     replica.leaderId = from;
     replica.leader = flight.from;
@@ -262,7 +262,7 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
 function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   const dueAt = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
   let first = flightSentBy(world, sent) ?? null;
-  // No copy can be due before an original that is due now.
+  // Skip the search through the duplicates if the original is due now, because none of them can be due earlier.
   if (first === null || dueAt(first) !== at)
     for (const flight of copiesOf(world, sent))
       if (first === null || dueAt(flight) < dueAt(first)) first = flight;
@@ -270,7 +270,7 @@ function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   return first;
 }
 
-/** Messages in flight to a node that has gone down will be lost on arrival, unless it comes back in time. */
+/** Marks the messages in flight to a downed node as doomed. They are lost on arrival, unless the node comes back in time. */
 export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
   for (const flight of world.flights)
     if (flight.to === node && flight.doomed === null)

@@ -1,4 +1,4 @@
-// Folds the leadership of a PD group with several members, and the state that a new leader loads.
+// Tracks the leadership of a multi-member PD cluster in the `World`, and the state that a new PD leader loads.
 
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -7,9 +7,9 @@ import type { PdGroupState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { foldPdDown } from './fold-pd.ts';
 
-/** Call this after the event's own fold. */
+/** Updates the PD members' roles and leadership. Must be called after the event's main handler. */
 export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEvent): void {
-  // A power loss never undoes a group's changes here, because its next leader reports the state that it loaded.
+  // Don't track unsynced changes for a multi-member PD, because its next leader reports the state that it loaded.
   if (world.pd.unsynced.length > 0) own(world, world, 'pd').unsynced = [];
   const { group } = world.pd;
   if (event.type === 'pd/member-changed') {

@@ -127,7 +127,7 @@ export function foldOrder(
   if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
 }
 
-/** An order can also fail after the leader accepted it: the target declines the leadership, or the split is not proposed. */
+/** Records that PD's order failed after the leader accepted it: the target declined leadership, or the split was not proposed. */
 export function foldLateRefusal(
   world: World,
   store: NodeId,
@@ -148,7 +148,7 @@ function noteConfig(world: World, pd: Writable<PdState>): void {
   own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
-/** PD persists a store's labels and membership, but not its liveness. */
+/** Records an unsynced change if the store's labels or membership changed. Liveness is ignored, as PD does not persist it. */
 function noteStore(world: World, pd: Writable<PdState>, store: StoreInfo): void {
   const before = pd.stores[store.id];
   const stored = ({ state, labels }: StoreInfo) => [
@@ -160,7 +160,7 @@ function noteStore(world: World, pd: Writable<PdState>, store: StoreInfo): void 
     own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
-/** A change is persisted by the first write that PD starts after it. */
+/** Tracks which of PD's changes are durable. Each change is persisted by the first disk write that starts after it. */
 export function foldPdDisk(world: World, event: SimEvent): void {
   const { unsynced } = world.pd;
   if (unsynced.length === 0) return;
@@ -175,13 +175,13 @@ export function foldPdDisk(world: World, event: SimEvent): void {
     pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
 }
 
-/** A paused PD is not notified when its writes finish, but they still survive a power loss. */
+/** Treats writes that finished before the kill as durable. A paused PD is never told about them, but they survive. */
 export function foldPdKilled(world: World, at: Micros): void {
   const pd = own(world, world, 'pd');
   pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);
 }
 
-/** PD starts from its disk, which holds no operators and none of the unsynced changes. */
+/** Resets PD to the state on its disk, which drops all operators and reverts the unsynced changes. */
 export function foldPdDown(world: World): void {
   const pd = own(world, world, 'pd');
   pd.operators = {};
@@ -191,7 +191,7 @@ export function foldPdDown(world: World): void {
     if ('id' in before) own(world, pd, 'stores')[before.id] = before;
     else Object.assign(pd, before);
   pd.unsynced = [];
-  // Liveness is not on disk either, so each store is disconnected until PD hears from it again.
+  // PD does not persist liveness, so each store counts as disconnected until PD hears from it again.
   for (const store of Object.values(pd.stores))
     if (store.state === 'Up' || store.state === 'Down')
       own(world, pd, 'stores')[store.id] = { ...store, state: 'Disconnected' };

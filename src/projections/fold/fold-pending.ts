@@ -17,7 +17,7 @@ import { errorsIn } from '../topics/programs/wire.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
 import { routedAt } from './fold-clients.ts';
 
-/** Applies the change, and drops everything that has expired or ended. */
+/** Updates a client's pending work, and drops the calls, backoffs and lock waits that have expired or ended. */
 function update(
   world: Writable<World>,
   at: Micros,
@@ -36,7 +36,10 @@ function update(
   world.changes += 1;
 }
 
-/** Call this before `foldCall`, which uses up the route that names the call's operation. */
+/**
+ * Records a client's outgoing call. Must run before `foldCall`, which consumes the route that links the call to its
+ * operation.
+ */
 export function foldPendingCall(
   world: World,
   at: Micros,
@@ -50,7 +53,7 @@ export function foldPendingCall(
     const least = request?.type === 'acquire-pessimistic-lock' ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
     const timesOutAt = at + Math.max(least, microsOf(world.settings['client.rpc-timeout']));
     const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
-    // A lookup keeps its id when it moves on to another PD member.
+    // Replace any call with the same ID, because a lookup keeps its ID when it is retried at another PD member.
     update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });
   };
   if (message.type === 'pd-request') {
@@ -63,7 +66,7 @@ export function foldPendingCall(
     add(op, message.request);
 }
 
-/** An answer replaces what its operation knew about the locks on the keys that it asked for. */
+/** Returns the locks blocking a client after a response, which replaces what was known about the requested keys. */
 function locksAfter(
   known: readonly BlockingLock[],
   by: PendingCall,
@@ -95,7 +98,7 @@ export function foldPendingAnswer(world: World, at: Micros, { to, message }: Fli
   });
 }
 
-/** A dead client's call may still change a key, so it is tracked until it or its answer is lost. */
+/** Stops tracking a dead client's call once the request or its response is lost. Until then, the call may still change a key. */
 export function foldPendingLoss(world: World, at: Micros, { from, to, message }: Flight): void {
   const client = world.clients[from] === undefined ? to : from;
   if (!('id' in message) || isAlive(world, client)) return;
@@ -145,7 +148,8 @@ function backOff(
 ): void {
   if (kind === 'txnLock' || kind === 'txnLockFast') return;
   const { calls, backoffs, locks, active } = pendingOf(world, node);
-  // After any other error, the operation waits for the cluster and no longer for a lock.
+  // Update the status of the operation's locks. Unless the error is `txnNotFound`, it now waits for the cluster, not for
+  // a lock.
   const found = kind === 'txnNotFound' ? 'no-primary' : null;
   if (locks.some(({ by }) => by.op === op))
     update(world, at, node, {

@@ -1,5 +1,6 @@
-// Folds the transactions of outside programs. Their client library reports nothing to Loom, so the steps are inferred
-// from the RPCs. A transaction is listed from its first lock, because a read-only one never says that it has ended.
+// Tracks the transactions of external programs connected to Loom. Their client library reports nothing to Loom, so the
+// steps are inferred from the RPCs. A transaction is listed only once it takes a lock, because a read-only one never
+// signals its end.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -27,7 +28,7 @@ import { txnOf } from '../topics/transactions/transaction.ts';
 import { foldTransactions } from './fold-transactions.ts';
 import { log } from './fold-txn-log.ts';
 
-/** The views show this many of a transaction's writes. */
+/** The maximum number of writes to keep per transaction for display. */
 const BUFFER_KEPT = 64;
 
 const ownProgram = (world: World): Writable<ProgramState> =>
@@ -81,7 +82,7 @@ function logRead(world: World, node: NodeId, exchange: ProgramRpc): void {
     log(world, node, { type: 'program-read', startTs, values });
 }
 
-/** Abandons the open calls when the relaying client goes down, because no answer will come. */
+/** Abandons an external program's open calls when the client that relays them goes down, because no response will come. */
 export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
   if (world.program?.client !== node) return;
   const program = Object.assign(ownProgram(world), { open: [] });
@@ -143,7 +144,7 @@ const SETTLED = {
   PessimisticRollBack: 'unlocked',
 } as const satisfies Record<TxnStatus, string>;
 
-/** The events that Loom's own client would have reported on receiving this answer. */
+/** Returns the events that Loom's own client would have reported on receiving this response. */
 function eventsOnAnswer(world: World, exchange: ProgramRpc): ClientEvent[] {
   const { op, message } = exchange;
   const startTs = requestStartTs(message);
@@ -154,7 +155,8 @@ function eventsOnAnswer(world: World, exchange: ProgramRpc): ClientEvent[] {
     const { key, primary, lockVersion } = error;
     return [{ type: 'client/lock-met', op, startTs, key, primary, lockTs: Number(lockVersion) }];
   });
-  // A read-only transaction is not listed, and looking for it would scan the whole list.
+  // Return early for reads. A read-only transaction is never listed, so looking it up would scan the whole list for
+  // nothing.
   if (message.type === 'txn-request' && isReadOnly(message.request)) return steps;
   const txn = txnOf(world, startTs);
   if (txn === null) return steps;
@@ -173,7 +175,10 @@ function eventsOnAnswer(world: World, exchange: ProgramRpc): ClientEvent[] {
 
 type End = Pick<EventOfType<'client/txn-ended'>, 'status' | 'commitTs'>;
 
-/** Another client's status check on the primary also ends a transaction whose program has died. */
+/**
+ * Returns how an RPC ended its transaction, or null if it did not. If the program has died, another client's
+ * CheckTxnStatus can end the transaction.
+ */
 function endOf(exchange: ProgramRpc): End | null {
   const answer = txnAnswerIn(exchange);
   const committed = (ts: number | 'max'): End => ({ status: 'committed', commitTs: Number(ts) });

@@ -117,7 +117,10 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
   updateTermSpan(world, { region: region.id, term, at });
 }
 
-/** After its first snapshot, a peer reports its on-disk state. Its in-memory Raft state may be newer, so keep that. */
+/**
+ * Returns the in-memory Raft state to keep when a peer starts from its first snapshot. The peer reports its on-disk
+ * state, which may be older.
+ */
 function inMemory(old: Replica, { region, lastIndex, commit }: PeerStarted): Partial<Replica> {
   const { role, term, vote, leaderId, timer, heardAt } = old;
   return {
@@ -189,7 +192,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
   }
 }
 
-/** A placeholder, because an entry's content arrives in a later record. */
+/** Placeholder content for a newly appended entry. The real content arrives in a later event. */
 const EMPTY = { type: 'empty' } as const;
 
 function foldLog(world: World, replica: Writable<Replica>, at: Micros, event: RaftEvent): void {
@@ -205,7 +208,7 @@ function foldLog(world: World, replica: Writable<Replica>, at: Micros, event: Ra
           content: EMPTY,
         })),
       );
-    // A snapshot replaces the whole log, even entries beyond its own index.
+    // Treat a snapshot as a truncation, because it replaces the whole log, even entries beyond its own index.
     case 'raft/snapshot-restored':
     case 'raft/truncated': {
       const from = 'from' in event ? event.from : event.index + 1;
@@ -227,7 +230,7 @@ function foldLog(world: World, replica: Writable<Replica>, at: Micros, event: Ra
   }
 }
 
-/** A new term clears the previous term's vote and leader. */
+/** Moves a replica to a new term, which clears its vote and ends its leadership. */
 function changeTerm(world: World, replica: Writable<Replica>, term: number, at: Micros): void {
   if (term === replica.term) return;
   if (replica.role === 'leader') endLeadership(world, replica, at);
@@ -318,7 +321,7 @@ function setTimer(
   replica.timer = timer;
 }
 
-/** The last tick of a store at or before an instant. */
+/** Returns the time of the store's last Raft tick at or before `at`. */
 function lastTickAt(world: World, { store }: Replica, at: Micros, tickMicros: Micros): Micros {
   const phase = world.nodes[store]?.tickAt ?? at;
   return phase + Math.floor((at - phase) / tickMicros) * tickMicros;
@@ -339,7 +342,7 @@ function deadlineOf(world: World, replica: Replica, timer: NonNullable<Replica['
   return lastTick + Math.max(1, ticks - elapsed) * tickMicros;
 }
 
-/** No ticks count during hibernation, so the timer resumes where it stopped. */
+/** Resumes the election timer where it stopped, because no ticks are counted during hibernation. */
 function resumeTimer(world: World, at: Micros, replica: Writable<Replica>): void {
   const { timer, sleep } = replica;
   if (timer === null || !sleep.asleep) return;

@@ -1,5 +1,5 @@
-// Tracks the calls of a client's read, and which of their answers it used. An answer may be lost or late, so no store is
-// credited until the read has ended.
+// Tracks the RPCs of a client's read, and which responses it used. A response may be lost or late, so no store is
+// credited with serving the read until the read has ended.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -18,14 +18,17 @@ const READS: readonly ClientRequest['type'][] = [
   'txn-scan',
 ];
 
-/** A load's many reads are not tracked, because no text says which store served them. */
+/**
+ * Checks whether to track a read's calls. Reads from generated workloads are skipped, because the UI never says who
+ * served them.
+ */
 export const isFollowed = ({ op, request }: Operation): boolean =>
   READS.includes(request.type) && !isLoadOp(op);
 
 const asksFor = (keys: readonly Bytes[], call: ReadCall): boolean =>
   call.keys.some((key) => keys.includes(key));
 
-/** A read keeps only its first and newest call to one store for the same keys, so retries do not grow the list. */
+/** Appends a call. Only the first and newest calls to a store for the same keys are kept, so retries do not grow the list. */
 export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[] {
   const [, repeated] = reads.filter(
     ({ store, keys }) => store === next.store && keys.every((key) => next.keys.includes(key)),
@@ -35,7 +38,10 @@ export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[]
 
 type Credit = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
 
-/** A successful read retries until it has every key, so the last call for a key is the one that it used. */
+/**
+ * Works out which stores served a successful read. A read retries until it has every key, so the last call for each key
+ * is the one used.
+ */
 export function creditFor(world: World, operation: Operation): Credit {
   const { reads = [] } = operation;
   const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
@@ -49,11 +55,11 @@ export function creditFor(world: World, operation: Operation): Credit {
   return { served, used, fallback: { ...detour, others: [...others] } };
 }
 
-/** A call with an outdated Region says nothing about its replica. */
+/** Checks whether a call failed because the client's Region epoch was stale, which says nothing about the replica. */
 const isOutdated = ({ error, version }: ReadCall): boolean =>
   error?.type === 'EpochNotMatch' && !hasOlderEpoch(error, version);
 
-/** Returns null if this call went to the requested store and used the requested read path. */
+/** Describes how a read fell back to another store or read path. Returns null if it was served as requested. */
 function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFallback | null {
   const { request, reads = [] } = operation;
   const read = 'read' in request ? request.read : undefined;
@@ -75,7 +81,8 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFal
     why,
     ...(path === read.type && { isSamePath: true }),
   });
-  // A leader whose safe-ts is too old answers a stale read from its lease.
+  // If the requested store did serve a stale read, it must be a leader that used its lease because its safe-ts was too
+  // old.
   if (there === used) return used.isStale ? because('not-ready') : null;
   if (there?.error?.type === 'DataIsNotReady') return because('not-ready');
   if (there?.hasMetLock) return because('locked');

@@ -39,7 +39,8 @@ export function foldRecoveryStage(
   const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
   if (before === null) recovery.salvageable = {};
-  // Every key has been reverted by now, so the next recovery cannot lose these entries again.
+  // Forget the lost entries once the recovery has reverted all their keys, so that a later recovery cannot lose them
+  // again.
   if (stage === 'Finished' && before !== null)
     recovery.applied = except(recovery.applied, before.lost);
   // A failed store never starts again, so the versions on its disk no longer count.
@@ -57,7 +58,7 @@ function except(entries: readonly AppliedEntry[], others: readonly AppliedEntry[
   return entries.filter((entry) => !keys.has(entryKey(entry)));
 }
 
-/** PD has restarted, so it no longer knows of the recovery. */
+/** Marks a running recovery as forgotten, because PD does not remember it after a restart. */
 export function forgetRecovery(world: World): void {
   const { run } = world.recovery;
   if (run !== null && isRecovering(world.recovery))
@@ -69,7 +70,7 @@ export function foldForced(world: World, store: NodeId, region: RegionId): void 
   if (replica !== undefined) replica.forcedTerm = replica.term;
 }
 
-/** Call before the event is folded, while the replica still has its log. */
+/** Saves an outdated replica's unapplied entries for later salvage. Must be called before the replica and its log are removed. */
 export function foldOutdated(world: World, store: NodeId, region: RegionId): void {
   const replica = world.replicas[store]?.[region];
   if (replica === undefined || !isRecovering(world.recovery)) return;
@@ -92,7 +93,8 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
-  // New entries will reuse the indexes of those that a survivor missed, which must not count as catching up.
+  // Stop tracking stores that are catching up on this Region. New entries will reuse the missed indexes, and would look
+  // like catching up.
   world.returning = world.returning.filter(({ lacks }) =>
     lacks.every((lack) => lack.region !== region.id),
   );
@@ -105,8 +107,8 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
 }
 
 /**
- * PD forces a replica to finish its merge even if a later Region covering some of the keys has survived. That Region
- * keeps its keys, and the others are salvaged afterward.
+ * Returns the parts of a merge target that no newer surviving Region covers. PD forces the merge to finish anyway, but
+ * the newer Region keeps its keys, and the rest are salvaged afterward.
  */
 function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
   const version = mergedVersion([target, ...sources]);
@@ -116,7 +118,7 @@ function unclaimedParts(world: World, target: Region, sources: readonly Region[]
     .flatMap(({ described }) => described ?? [])
     .filter((other) => other.epoch.version > version && regionsOverlap(other, target));
   if (later.length === 0) return [target];
-  // The parts get the merge's version now, so that the merge does not widen them again.
+  // Give the parts the post-merge version now, so that applying the merge does not widen them again.
   return partsOutside({ ...target, epoch: { ...target.epoch, version } }, later);
 }
 
@@ -128,7 +130,7 @@ function revertToSurvivor(
 ): void {
   const known = world.regions[region.id];
   const survivor = survivorIn(event);
-  // A CommitMerge in the survivor's log brings the source's entries with it, whatever their version.
+  // Entries of a merge source are not lost, whatever their version, because the survivor's CommitMerge carries them.
   const isCarried = ({ region: of }: AppliedEntry): boolean =>
     event.type === 'raftstore/leader-forced' &&
     of.id !== region.id &&
@@ -138,7 +140,7 @@ function revertToSurvivor(
   const isComplete = !Object.values(world.recovery.dropped).some((place) =>
     lacksWithin(region, survivor, place),
   );
-  // After a lost merge and split, the Region with this id may hold none of the survivor's keys.
+  // Match by ID as well as by range. After a lost merge and split, the Region with this ID may not overlap the survivor.
   const parts = Object.values(world.regions).filter(
     (part) => part === known || regionsOverlap(part.region, region),
   );
@@ -201,7 +203,7 @@ function survivorIn(event: LossEvent): SurvivingLog {
     : null;
 }
 
-/** The part of a Region that remains until the survivor of its other keys is forced too. */
+/** Returns `region` without the range of `taken`. The remainder lasts until its own surviving replica is forced to lead. */
 const without = (region: Region, taken: Region): Region =>
   region.startKey < taken.startKey
     ? { ...region, endKey: taken.startKey }

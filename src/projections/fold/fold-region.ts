@@ -29,7 +29,7 @@ export function putReplica(world: World, replica: Replica): void {
   all[store] = { ...all[store], [region]: replica };
 }
 
-/** A follower with an empty log. */
+/** Creates a replica that is a follower with an empty log. */
 export function newReplica(store: NodeId, region: number, peer: number): Replica {
   return {
     store,

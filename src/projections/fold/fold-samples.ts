@@ -1,4 +1,5 @@
-// Tracks the page's sample keys through the commands that write them and convert them from raw to transactional.
+// Tracks the sample keys that Loom puts in a new cluster, through the commands that write them and convert them from raw
+// to transactional keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
@@ -21,7 +22,10 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
     samples.converted = withKeys(samples.converted, [request.key]);
 }
 
-/** A sample stays raw until it is deleted, so that the next action can finish a conversion that a reload interrupted. */
+/**
+ * Marks sample keys as converted only once their raw copies are deleted, so that a conversion interrupted by a page
+ * reload can be finished later.
+ */
 export function foldConverted(world: World, client: NodeId): void {
   const request = world.clients[client]?.ended.at(-1)?.request;
   if (request?.type !== 'batch-delete') return;
@@ -31,7 +35,10 @@ export function foldConverted(world: World, client: NodeId): void {
   samples.converted = withKeys(samples.converted, keys);
 }
 
-/** A raw write to a converted key creates a duplicate, which the picture must not hide. */
+/**
+ * Stops treating a key as converted after a raw write to it, so that the cluster diagram shows both the raw and the
+ * transactional copy.
+ */
 export function foldRawDuplicates(world: World, request: ClientRequest): void {
   const { converted } = world.samples;
   if (converted.length === 0) return;

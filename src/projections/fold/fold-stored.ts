@@ -21,7 +21,7 @@ import type { World } from '../state/world.ts';
 import { addGap, changeRow, noValue, noVersions, ownStored, storeRow } from './stored-rows.ts';
 
 const SNAPSHOTS_PER_PEER = 8;
-/** A snapshot that no member needs is kept this long, because a peer that has left may still install it. */
+/** How long to keep a snapshot that no current member needs, because a removed peer may still install it. */
 const SNAPSHOT_TTL: Micros = 60_000_000;
 
 export function foldApplied(
@@ -31,7 +31,8 @@ export function foldApplied(
 ): void {
   const { store, log, described } = replica;
   if (refused === true || described === null) return;
-  // A replica that is catching up may receive more entries at once than its log window keeps.
+  // Fall back to the Region's applied entries, because a replica that is catching up may get more entries than its log
+  // window holds.
   const content = (
     entryAt(log, index) ??
     world.recovery.applied.findLast(
@@ -69,7 +70,7 @@ export function foldGenerated(
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
   const { at, snapshots, regions, replicas } = world;
-  // A hung store resumes with one of its first or last snapshots, so drop one from the middle.
+  // Over the limit, drop a snapshot from the middle, because a hung store resumes with one of the oldest or newest.
   const earlier = snapshots.filter((each) => each.to === to);
   const spare = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(
@@ -86,7 +87,7 @@ export function foldGenerated(
   world.snapshots = [...kept, { region, to, index, at, rows, gaps }];
 }
 
-/** Matches by index, because a snapshot may go to a different peer than the one it was made for. */
+/** Finds a replica's snapshot by index, because a snapshot may go to a different peer than the one it was made for. */
 const snapshotOf = ({ snapshots }: World, { region, applied }: Replica): SnapshotRows | undefined =>
   snapshots.findLast((each) => each.region === region && each.index === applied);
 
@@ -102,7 +103,7 @@ function install(world: World, replica: Replica, region: Region): void {
     changeRow(world, replica, applied, row);
 }
 
-/** Call this after the event has been folded into the replica. */
+/** Replaces a store's rows with those of an installed snapshot. Must be called after the replica's state is updated. */
 export function foldInstalled(world: Writable<World>, store: NodeId, region: Region): void {
   const replica = world.replicas[store]?.[region.id];
   if (replica === undefined) return;
@@ -111,21 +112,25 @@ export function foldInstalled(world: Writable<World>, store: NodeId, region: Reg
   world.snapshots = world.snapshots.filter((each) => each !== used);
 }
 
-/** Reverts the rows a restart lost. Only now does the journal say how much the disk kept. `old` is the replica's prior state. */
+/**
+ * Reverts the row changes that a crash lost. This waits for the restart, because only then does the store report how much
+ * reached its disk. `old` is the replica's previous state.
+ */
 export function foldRestarted(
   world: World,
   store: NodeId,
   { region, peer, applied }: EventOfType<'raftstore/peer-started'>,
   old: Replica | undefined,
 ): void {
-  // The disk has a snapshot that the store died before reporting.
+  // The applied index went up, so the store must have installed a snapshot and crashed before reporting it.
   if (applied > (old?.applied ?? applied) && applied > RAFT_INIT_LOG_INDEX)
     return install(world, world.replicas[store]![region.id]!, region);
   const changes = own(world, ownStored(world, store), 'changes');
   for (let i = changes.length - 1; i >= 0; i--) {
     const change = changes[i]!;
     if (change.peer === peer && change.index <= applied) return;
-    // A disk that fakes syncs can lose a split or a merge, along with whatever the later Regions did to these keys.
+    // Also revert changes that newer Regions made to these keys, because a disk that fakes its syncs can lose a split or
+    // a merge.
     const isLater =
       change.region.epoch.version > region.epoch.version &&
       regionHolds(region, boundOfRow(change.before));

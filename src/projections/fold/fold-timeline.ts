@@ -1,4 +1,4 @@
-// Records the timeline's marks: terms with their leaders, campaigns, writes, faults and splits.
+// Records what the timeline shows: terms with their leaders, campaigns, writes, faults and splits. Each item is a `mark`.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -111,14 +111,17 @@ export function markFault(world: World, at: Micros, command: Command, mark?: Mar
   });
 }
 
-/** Call after a node's status or a link has changed. Of several changes at one instant, only the result is marked. */
+/**
+ * Records each store's state on the timeline after a node or link changes. Several changes at the same instant leave one
+ * mark.
+ */
 export function markStores(world: World, at: Micros): void {
   const stores = storesOf(world);
   const isolated = stores.filter((store) => statusInCluster(world, store).kind === 'cut-off');
   const stateOf = (store: NodeId, status: NodeStatus): StoreMark['state'] => {
     if (status !== 'up') return status;
     if (isolated.includes(store)) return 'isolated';
-    // The cuts around an isolated store are that store's trouble, not that of the others.
+    // Ignore cut links to an isolated store, so that only that store is shown as having a problem.
     const cuts = stores.filter(
       (other) => !isolated.includes(other) && !canTalk(world, store, other),
     );

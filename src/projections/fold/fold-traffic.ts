@@ -48,7 +48,7 @@ function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Writab
   return own(world, replicas, region);
 }
 
-/** Finalizes the statistics of every second that has ended by `at`. Call it before applying a record of that time. */
+/** Finalizes the statistics of every second that has ended by `at`. Must be called before applying an event at that time. */
 export function finishSeconds(world: Writable<World>, at: Micros): void {
   // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));

@@ -65,7 +65,7 @@ const isStatement = (request: ClientRequest): boolean =>
     ? request.at === null && request.read?.type !== 'stale'
     : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
 
-/** A client runs statements in order, so the oldest open one is the one that is running. */
+/** Links a transaction to its next statement. A client runs statements in order, so the oldest open one is running. */
 function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
   const place = world.transactions.list.findLastIndex((each) => each.client === client);
@@ -82,7 +82,10 @@ function startNextStatement(world: World, client: NodeId, request: ClientRequest
 
 type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
-/** Records the encounter on the transaction that holds the lock, because the other side may be a read without a transaction. */
+/**
+ * Records that a client ran into a lock. This is stored on the lock's holder, because the client may be reading outside a
+ * transaction.
+ */
 function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;
@@ -131,7 +134,7 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     endedAt: null,
   });
   if (list.length <= TRANSACTIONS_KEPT) return;
-  // A paused commit and a client's open transaction are kept however old they are, because they can still continue.
+  // Evict the oldest transaction, but never a paused commit or a client's open transaction, which can still continue.
   const oldest = list.findIndex(
     (txn) =>
       !txn.heldAt &&
@@ -199,7 +202,7 @@ function ask(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): voi
   txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
 }
 
-/** Starts a lock wait. A waiting client retries periodically, so the same lock does not start a new wait. */
+/** Starts a lock wait, unless the transaction is already waiting for this lock and is just retrying. */
 function wait(
   txn: Writable<TrackedTxn>,
   at: Micros,
@@ -271,7 +274,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
       noteChecked(txn, event.keys);
-      // Each Region answers for its own keys, and a single unlocked key decides the result.
+      // Each Region reports only its own keys, so keep the first result that is not `locked`, which decides the outcome.
       if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
         txn.checked = CHECKED[event.status] ?? 'locked';
       return;
@@ -315,7 +318,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       return;
     }
     case 'txn/lock-wait-ended': {
-      // After a timeout, the client retries immediately.
+      // A timeout does not end the wait, because the client retries immediately.
       const txn = event.reason === 'timeout' ? undefined : ownTxn(world, event.startTs);
       if (txn !== undefined) endWait(txn, at);
       return;
@@ -373,7 +376,7 @@ function lockKey(
     put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
   } else {
     const held = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
-    // The write record that ended the first lock stays on the key.
+    // If the key is locked again, keep the outcome of the earlier lock, because its write record is still on the key.
     const end = held.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
     const earlier = held.length > 0 && { earlier: held };
     put(world, txn, {
@@ -388,16 +391,16 @@ function lockKey(
     });
     if (txn.waits?.key === key) endWait(txn, at);
   }
-  // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
+  // An async commit counts as committed once its last key is prewritten, unless a key has been rolled back by then.
   if (!event.useAsyncCommit || txn.committedAt !== null) return;
-  // This includes the keys that the transaction has only locked.
+  // Include the keys that the transaction locked without writing to them.
   const keys = [...txn.buffer.map(([each]) => each), ...(txn.asked.at(-1)?.keys ?? [])];
   if (keys.every((each) => keyOf(txn, each)?.isAsync)) txn.committedAt = at;
 }
 
 /**
- * Finds the conflict that keeps an optimistic transaction from committing: a newer version of a key, or the lock of a
- * later transaction that will write one. A pessimistic transaction retries, so this is never why it fails.
+ * Finds the conflict that keeps an optimistic transaction from committing: a newer version of a key, or a later
+ * transaction's lock. Does not apply to pessimistic transactions, which retry instead of failing.
  */
 function conflictIn({
   startTs,
@@ -412,7 +415,10 @@ function conflictIn({
   return null;
 }
 
-/** Folds a store's removal of this transaction's lock, whatever the outcome. Without a Region, the removal bypassed the log. */
+/**
+ * Records that a store removed a transaction's lock, whatever the outcome. `region` is unset if the removal bypassed the
+ * Raft log.
+ */
 export function foldUnlocked(
   world: World,
   at: Micros,
@@ -422,7 +428,7 @@ export function foldUnlocked(
   const held = txnOf(world, startTs);
   const row = held && keyOf(held, key);
   if (row?.endedAt !== null) return;
-  // A lagging replica may remove an earlier lock on a key that has been locked again.
+  // Ignore a lagging replica that is removing an earlier lock, if the key has since been locked again.
   if (row.earlier && region !== undefined && !appliesFirst(world, store, region)) return;
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
@@ -477,8 +483,8 @@ const keyOf = ({ keys }: Pick<TrackedTxn, 'keys'>, key: Bytes): TxnKey | undefin
   rowByKey(keys, key);
 
 /**
- * An outside program's transaction can have any number of keys. Beyond the limit, only its primary and buffered keys are
- * tracked.
+ * Checks whether to track a key. An external program's transaction can have any number of keys, so beyond the limit only
+ * its primary and buffered keys are added.
  */
 function isFollowed(txn: TrackedTxn, key: Bytes): boolean {
   const { keys, primary, buffer } = txn;

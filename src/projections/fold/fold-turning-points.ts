@@ -19,18 +19,18 @@ import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 import { bringsBack } from '../../sim/commands/fault.ts';
 
-/** Call after the store's vote is folded. */
+/** Adds a tied election to the activity list. Must be called after the store's vote is applied to the `World`. */
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
   const term = world.replicas[store]?.[region]?.term ?? 0;
-  // Confirming a tie counts two majorities for each candidate, so skip that for the term's remaining votes.
+  // Return early if this term's tie is already listed, because checking for a tie is expensive.
   if (newestItem(world.history, 'tie', (item) => item.region === region)?.term === term) return;
   const stores = tiedCandidates(world, region, term);
   if (stores.length > 0) putActivity(world, at, { type: 'tie', region, term, stores });
 }
 
 /**
- * Notes only refusals because of the candidate's log, since a voter that has already voted is routine. A candidate
- * keeps asking, in every Region, so its newest refusal replaces the previous one.
+ * Lists a vote that was refused because the candidate's log is behind. Other refusals are routine. A candidate retries in
+ * every Region, so only its newest refusal is kept.
  */
 export function noteRefusedVote(
   world: World,
@@ -44,7 +44,7 @@ export function noteRefusedVote(
   putActivity(world, at, { type: 'vote-refused', store, candidate, pre: event.pre }, earlier);
 }
 
-/** Call this before the log is truncated from this index. */
+/** Lists an uncommitted write that a log truncation discards. Must be called before the log is truncated. */
 export function noteDiscarded(
   world: World,
   at: Micros,
@@ -57,7 +57,7 @@ export function noteDiscarded(
     putActivity(world, at, { type: 'discarded', ...stranded });
 }
 
-/** Filters out what the store has applied, and Regions that it no longer belongs to. */
+/** Returns the entries in `lacks` that the store has not applied yet, for Regions that it still belongs to. */
 const stillLacking = (
   world: World,
   store: NodeId,
@@ -69,7 +69,7 @@ const stillLacking = (
       world.regions[region]?.region.peers.some(({ storeId }) => storeNode(storeId) === store),
   );
 
-/** Call this before the command is folded. */
+/** Records what each store must catch up on after a restart or a healed link. Must be called before the command is applied. */
 export function noteRepair(world: Writable<World>, since: Micros, command: Command): void {
   const fault = faultOf(command);
   if (fault === null || !bringsBack(fault)) return;
@@ -81,7 +81,7 @@ export function noteRepair(world: Writable<World>, since: Micros, command: Comma
   const stores = storesOf(world);
   const back = stores.filter((store) => !isStart || fault.nodes.includes(store));
   const behind = back.flatMap((store): ReturningStore | [] => {
-    // After a cut, a store has missed only what was applied on the other side alone.
+    // After a partition, count an entry as missed only if no store on this side has applied it.
     const isMissed = ({ region, index }: ReturningStore['lacks'][number]): boolean =>
       isStart ||
       stores.every(
@@ -97,7 +97,7 @@ export function noteRepair(world: Writable<World>, since: Micros, command: Comma
   world.returning = [...others, ...behind];
 }
 
-/** An event without entries is a snapshot. */
+/** Counts what a returning store receives while it catches up. An event without `entries` is a snapshot. */
 export function noteReceived(
   world: Writable<World>,
   store: NodeId,
@@ -114,7 +114,7 @@ export function noteReceived(
   });
 }
 
-/** Call after the store has applied an entry or a snapshot. */
+/** Reports that a returning store has caught up. Call this after the store has applied an entry or a snapshot. */
 export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId): void {
   const found = world.returning.find((each) => each.store === store);
   if (found === undefined) return;
@@ -127,7 +127,10 @@ export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId):
 const isUserOp = ({ deeds: actions }: World, op: number): boolean =>
   actions.list.some((issued) => issued.op === op);
 
-/** Call this after the lock is folded. Pessimistic locks are skipped, because their requests already report them. */
+/**
+ * Lists a transaction's prewrite locks, once they are in the `World`. Skips pessimistic locks, which their requests
+ * already report.
+ */
 export function noteLocked(world: World, at: Micros, startTs: number): void {
   const txn = txnOf(world, startTs);
   if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;
@@ -139,7 +142,10 @@ export function noteLocked(world: World, at: Micros, startTs: number): void {
     putActivity(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
 }
 
-/** A load's prewrites are left out. A client retries at a lock, so its newest rejection replaces the previous one. */
+/**
+ * Lists a rejected prewrite, unless it came from a generated workload. A blocked client retries, so only its newest
+ * rejection is kept.
+ */
 export function noteRejectedPrewrite(
   world: World,
   at: Micros,

@@ -1,5 +1,5 @@
-// Selects the records for the transaction log that the transaction views read. It sees each record before the other folds
-// do.
+// Builds the transaction log that the transaction views display, by selecting the relevant journal records. Each record
+// is seen here before it is applied to the rest of the `World`.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -34,7 +34,7 @@ export function log(world: World, node: NodeId, event: LoggedEvent): void {
   if (entries.length > LOGGED_KEPT + TRIM_BATCH) trim(world, entries);
 }
 
-/** Drops old entries. An open transaction keeps its earlier steps, however much a load has logged since. */
+/** Drops old entries, but keeps those of open transactions, however much a workload has logged since. */
 function trim(world: World, entries: TxnLogEntry[]): void {
   const old = entries.slice(0, TRIM_BATCH + SPARED_MAX);
   const open = old.flatMap(({ node, event }) => {
@@ -60,7 +60,7 @@ const POLLING: ReadonlySet<LoggedEvent['type']> = new Set([
   'txn/lock-wait-started',
 ]);
 
-/** Skips repeats, because a waiting client polls and must not push its earlier steps out of the log. */
+/** Logs an event unless it is a repeat, so that a polling client does not push its earlier steps out of the log. */
 function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
   const last = world.transactions.log.findLast(
     (each) => !POLLING.has(each.event.type) || equalPlain(each.event, event),
@@ -99,7 +99,10 @@ function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: Re
 const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
   rowByKey(world.transactions.versions[node] ?? [], key);
 
-/** A long value has its own row, which the store may report after the lock. */
+/**
+ * Returns the value that a lock or write record puts. A long value is in a separate row, which may be reported after the
+ * lock.
+ */
 function valueIn(
   world: World,
   node: NodeId,
@@ -155,7 +158,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Ty
     const { key, primary, lockType, region } = event;
     if (!appliesFirst(world, node, region)) return;
     const before = rowsOn(world, node, key)?.lock;
-    // A heartbeat or a reader rewrites a lock only to change its timestamps.
+    // Skip a rewrite of an existing lock. A heartbeat or a reader does that only to update its TTL or timestamps.
     if (before?.startTs === event.startTs && before.lockType === lockType) return;
     log(world, node, {
       type: 'key/locked',
@@ -197,7 +200,10 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Ty
   },
 };
 
-/** A store's events do not name the client, but the response that immediately follows them does. */
+/**
+ * Fills in which client resolved a lock. The store's event does not name the client, but the response sent right after it
+ * does.
+ */
 export function logAnswer(
   world: World,
   store: NodeId,

@@ -1,5 +1,5 @@
-// Smooths the traffic diagnosis so that it stays on screen long enough to read, and adds its changes to the activity
-// list.
+// Smooths the diagnosis of what limits the traffic (the `verdict`), so that it stays on screen long enough to read.
+// Changes of diagnosis are added to the activity list.
 
 import { equalPlain } from '../../base/plain.ts';
 import { newestItem } from '../state/activity.ts';
@@ -12,7 +12,7 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { slowParts } from '../topics/traffic/slow-parts.ts';
 import { putActivity } from './fold-activity.ts';
 
-/** A conclusive diagnosis is replaced after this many seconds of different ones. */
+/** The displayed diagnosis is replaced once measurements have disagreed with it for this many seconds in a row. */
 const DOUBTS_MAX = 4;
 /** A rate within this fraction of the displayed one does not count as a change. */
 const DRIFT = 0.1;
@@ -29,7 +29,10 @@ const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
   slowParts(world, diagnosis.waits) !== null,
 ];
 
-/** Equally busy stores take turns being the busiest, so keep the displayed ones as long as the text about them is true. */
+/**
+ * Keeps naming the same stores in a diagnosis while it is still true, because equally busy stores take turns being the
+ * busiest.
+ */
 function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
   // The last Region stays the bottleneck wherever PD moves it.
   if (limit.type === 'last-region' && fresh.limit.type === 'moving')
@@ -43,7 +46,7 @@ function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck
   return isStill ? { ...fresh, limit } : fresh;
 }
 
-/** Call this when a second has ended. */
+/** Updates the displayed traffic diagnosis. Called at the end of each second. */
 export function foldVerdict(world: Writable<World>): void {
   if (trafficLoad(world) === null) return;
   const fresh = bottleneckOf(world);
@@ -53,7 +56,7 @@ export function foldVerdict(world: Writable<World>): void {
   if (current !== null && isConclusive(current.held)) {
     const { held } = current;
     const next = stabilized(world, held, fresh);
-    // A bottleneck is outdated once PD has begun to work on it.
+    // Replace the diagnosis immediately once PD starts moving load to fix the bottleneck.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
       equalPlain(gist(world, held), gist(world, next)) &&
@@ -82,7 +85,8 @@ function noteChangeOfLimit(world: World, { at, limit: { type }, full, stores }: 
   const isBehind = type !== 'keeps-up';
   const isAll = full.length === stores.length;
   const earlier = newestItem(world.history, 'traffic');
-  // While the cluster stays behind, a different bottleneck is reported only after a change by the user.
+  // While the cluster is still overloaded, report a new bottleneck only if the user has changed something since the last
+  // report.
   const hasChanged =
     isBehind !== (earlier?.isBehind ?? false) ||
     (isBehind &&

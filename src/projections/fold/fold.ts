@@ -114,7 +114,7 @@ function foldCommand(
   noteRepair(world, at, command);
   foldRules(world, command);
   foldHolds(world, command);
-  // PD may reject new labels for a store, so the store changes zones only on `pd/store-changed`.
+  // Skip PD commands, because PD may reject a store's new labels. The store changes zones only on `pd/store-changed`.
   if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));
   if (mark !== undefined && command.type === 'request' && op !== null)
     foldMarked(world, op, command.request, mark);

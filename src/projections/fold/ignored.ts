@@ -1,4 +1,5 @@
-// Events that change nothing in a `World`. The event list and `why` read them from the journal.
+// Event types that do not change the `World` (the UI's model of the cluster). The event list and the “Why?” explanations
+// read them straight from the journal.
 
 export type IgnoredEvent =
   | 'client/store-avoided'

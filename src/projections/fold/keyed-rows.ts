@@ -1,5 +1,5 @@
-// Finds a key's row in a long list through an index. The index is stored outside the world, which must stay plain data,
-// so a fold that changes such a list in place must use these functions.
+// Speeds up lookups by key in long lists of rows. The index is kept in a WeakMap because the `World` must stay plain
+// data, so code that changes such a list in place must use these functions.
 
 import type { Bytes } from '../../base/bytes.ts';
 
@@ -7,7 +7,7 @@ interface Keyed {
   readonly key: Bytes;
 }
 
-/** A shorter list is cheaper to search than to index. */
+/** The length at which a list gets an index. Shorter lists are cheaper to scan. */
 const INDEXED_FROM = 16;
 
 const indexes = new WeakMap<readonly Keyed[], Map<Bytes, Keyed>>();

@@ -29,7 +29,7 @@ test('a clock that stands apart moves nothing: the lease is shown in virtual tim
   const leader = leaderOf(world, 1);
   expect(leader?.store).toBe(store);
   const lease = leader && leaseOf(world, leader, world.at);
-  // On the leader's own clock it ends five seconds later.
+  // By the leader's own skewed clock, the lease ends five seconds later.
   expect(leader?.lease?.until).toBe((lease?.until ?? 0) + 5_000_000);
   expect(lease?.until).toBeGreaterThan(conductor.now);
   expect(lease?.until).toBeLessThan(conductor.now + 1_000_000);

@@ -1,5 +1,5 @@
-// Checks the world (folded state) against the live cluster: what it predicts about timers, disks, messages and data must
-// then happen.
+// Checks the world (the state derived from the journal) against the live cluster: its predictions about timers, disks,
+// messages and data must come true.
 // @ci
 import { flightById } from '../state/flights.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 const STORES = ['s1', 's2', 's3', 's4', 's5'];
 
-/** Looks at the world before each record of a cluster under kills, pauses and cuts. */
+/** Runs a cluster with kills, pauses and cut links, and calls `look` before each record is applied. */
 async function watch(
   seed: number,
   look: (world: World, record: JournalRecord) => void,
@@ -189,7 +189,7 @@ test('of a Region that sleeps no heartbeat is due, and none is overdue when it w
   await conductor.give({ type: 'kill', node: leader });
   await conductor.advance(conductor.now + 7_000_000);
   expect(overdue()).not.toEqual([]);
-  // The timer was paused during hibernation, and expired when the dial predicted.
+  // The election timer was paused during hibernation, and must expire exactly when its on-screen dial predicted.
   expect(ran.length).toBeGreaterThan(1);
   for (const [dial, at] of ran) expect(dial).toBe(at);
 });

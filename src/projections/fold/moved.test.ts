@@ -1,4 +1,5 @@
-// Tests messages whose timing is changed. Each must end when the world predicts, and its position must never jump.
+// Tests messages whose timing changes in flight. Each must arrive or be lost when predicted, and its position must never
+// jump.
 import { describe, expect, test } from 'vitest';
 import { below, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
@@ -23,7 +24,7 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;
       const known = copies(world, idText(event.sent));
       expect(known.length).toBeGreaterThan(0);
-      // A message that is dropped, cut off or lost with a link ends before its time.
+      // Skip messages that a fault removed, because they end earlier than predicted.
       if (event.type === 'network/lost' && event.reason !== 'chance') return;
       const due = known.map((flight) => flight.arrivesAt ?? flight.lostAt);
       expect(due).toContain(at);

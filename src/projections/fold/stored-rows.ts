@@ -1,4 +1,4 @@
-// Updates one store's data rows, and remembers their previous values for as long as a power loss could restore them.
+// Updates one store's data rows in the `World`, and keeps their previous values in case a power loss reverts them.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -20,7 +20,7 @@ import { removeRow, rowByKey, setRow } from './keyed-rows.ts';
 
 const PAGE_MAX = 64;
 
-/** Between these two counts, a store keeps its changes for `CHANGES_TTL`. */
+/** A store's change history is trimmed by age (`CHANGES_TTL`), but only between these minimum and maximum lengths. */
 const CHANGES_MIN = 128;
 const CHANGES_MAX = 4096;
 const CHANGES_TTL: Micros = 2_000_000;
@@ -34,7 +34,7 @@ export function ownStored(world: World, store: NodeId): Writable<AppliedData> {
 export const ownVersions = (world: World): Writable<Transactions['versions']> =>
   own(world, own(world, world, 'transactions'), 'versions');
 
-/** Region 0 marks the row of a key that the store does not have. */
+/** Returns the placeholder row for a key that the store does not have. Its `region` is 0. */
 export const noVersions = (key: Bytes): KeyVersions => ({
   key,
   region: 0,
@@ -57,7 +57,7 @@ export function addGap(world: World, store: NodeId, gap: Bounds): void {
 export const storeRow = (world: World, store: NodeId, row: StoredRow): StoredRow =>
   'lock' in row ? storeVersions(world, store, row) : storeRaw(world, store, row);
 
-/** If there are too many keys, the least recently changed one is dropped. */
+/** Stores a transactional key's row, evicting the least recently changed key if there are too many. */
 function storeVersions(world: World, store: NodeId, row: KeyVersions): StoredRow {
   const all = ownVersions(world);
   all[store] ??= [];
@@ -86,7 +86,7 @@ function storeRaw(world: World, store: NodeId, row: RawRow): StoredRow {
   return count === 0 ? noValue(key) : old[place]!;
 }
 
-/** Remembers a row that the replica replaced, to restore it if the replica restarts with less than `index` applied. */
+/** Saves a row's previous value, so that it can be restored if the replica restarts with an applied index below `index`. */
 export function noteChange(
   world: World,
   replica: Replica | undefined,

@@ -1,6 +1,6 @@
-// Maintains the undo stack. For each command that changed the cluster, it stores the ordinary commands that reverse it
-// (commands/inverse.ts), or the reason why there are none. Time is not undone: a restarted store has its disk but not its
-// memory. Issuing the inverse by hand also undoes the command.
+// Maintains the undo stack. For each command that changed the cluster, it stores the commands that reverse it
+// (commands/inverse.ts), or the reason why there are none. Undo does not rewind time, so undoing a kill just restarts the
+// store from its disk. Issuing the inverse command manually also counts as an undo.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
@@ -14,10 +14,10 @@ import type { World } from '../state/world.ts';
 /** The maximum number of undo steps. */
 const STEPS_KEPT = 50;
 
-/** Folds an issued command. `world` is the state before the command. */
+/** Updates the undo stack for a new command. `world` is the state before the command. */
 export function foldUndo(world: World, command: Command): void {
   const n = world.records - 1;
-  // Each change of a load replaces the one before, so only the newest can be undone.
+  // For a client command, consider only that client's newest undo step, because each workload change replaces the last.
   const first =
     'client' in command
       ? world.undo.findLastIndex(
@@ -45,7 +45,7 @@ export function foldUndo(world: World, command: Command): void {
   if (steps.length > STEPS_KEPT) steps.shift();
 }
 
-/** Once a client dies at its `kill-at` step, only a restart can undo that command. */
+/** Changes the inverse of a `kill-at` command to a restart, once the command has actually killed the client. */
 export function foldTrapMet(world: World, node: NodeId): void {
   const place = world.undo.findLastIndex(
     ({ command }) => command.type === 'kill-at' && command.node === node,
@@ -55,7 +55,7 @@ export function foldTrapMet(world: World, node: NodeId): void {
   own(world, world, 'undo')[place] = { ...step, back: [{ type: 'restart', node }], done: 0 };
 }
 
-/** A command that PD refused changed nothing, so it must not block undoing the previous step. */
+/** Removes a command that PD rejected from the undo stack, so that it does not block undoing the previous step. */
 export function foldPdRefusal(world: World, refused: PdCommand): void {
   const place = world.undo.findLastIndex(
     ({ command }) => command.type === 'pd' && equalPlain(command.request, refused),

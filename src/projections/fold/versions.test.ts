@@ -1,4 +1,5 @@
-// The journal does not list a snapshot's versions, so a store gets those that the leader had when it made the snapshot.
+// Tests that a store that installs a snapshot is given the versions that the leader had at the time, since the journal
+// does not list them.
 
 import { beforeEach, expect, test } from 'vitest';
 import {
@@ -63,7 +64,7 @@ function install(node: NodeId, to: Region): void {
   journal.tell(node, { type: 'raftstore/snapshot-installed', region: to.id, ...snapshot });
 }
 
-/** What a store has: the Region of each key, and its newest value. */
+/** Lists a store's keys, each with its Region and newest value. */
 function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
   const world = worldOf(journal);
   const rows = world.transactions.versions[store] ?? [];

@@ -1,4 +1,5 @@
-// A world holds facts only, so it is the same in every language.
+// Tests that a world (the state derived from the journal) contains no translated text, so it is the same in every
+// language.
 
 import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';

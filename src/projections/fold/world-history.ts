@@ -1,5 +1,6 @@
-// Reconstructs the world as it was after any retained journal record. A cheap copy of the world (a keyframe) is saved
-// periodically, and a past moment is the last keyframe before it plus the records in between.
+// Reconstructs the `World` (the UI's model of the cluster) as it was after any retained journal record. A cheap copy,
+// called a keyframe, is saved periodically. A past state is rebuilt by replaying records from the last keyframe before
+// it.
 
 import { countWhile } from '../../base/sorted.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -9,14 +10,14 @@ import { foldRecord } from './fold.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 
-/** The number of records between two keyframes, which take a few milliseconds to fold. */
+/** The number of records between keyframes. Replaying this many takes a few milliseconds. */
 const SPACING = 1500;
 
-/** Consecutive journal records. The first one's number may be above 0. */
+/** Consecutive journal records. The oldest may have been dropped, so the first is not always record 0. */
 export type RetainedRecords = readonly JournalRecord[];
 
 export class WorldHistory {
-  /** Sorted by the number of records folded in. These worlds are never handed out. */
+  /** Saved copies of the world, oldest first. Callers only ever get copies of these. */
   #keyframes: World[] = [];
 
   /** Starts a new history, either from its first record or from the world `begin`. */
@@ -31,7 +32,7 @@ export class WorldHistory {
     this.#keyframes.push(keepWorld(begin));
   }
 
-  /** Call this after folding records into the newest world. It saves a keyframe when one is due. */
+  /** Saves a keyframe if one is due. Call this after applying records to the newest world. */
   note(world: World): void {
     if (world.records >= (this.#keyframes.at(-1)?.records ?? 0) + SPACING)
       this.#keyframes.push(keepWorld(world));

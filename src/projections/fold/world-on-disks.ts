@@ -1,5 +1,5 @@
-// Builds the initial world for a history that starts from saved disks, as if their contents had just been applied. The
-// journal records only changes, so without this, earlier data would be missing from every view.
+// Builds the initial `World` for a cluster restored from saved disks. The journal records only changes, so without this,
+// the data already on those disks would be missing from every view.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -42,13 +42,13 @@ export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[] = 
 
 type Rows = readonly (readonly [Bytes, Bytes])[];
 
-/** An empty `to` means no end. */
+/** Returns the rows with keys in `[from, to)`. An empty `to` means that the range is unbounded. */
 function rowsBetween(rows: Rows, from: Bytes, to: Bytes): Rows {
   const below = (bound: Bytes): number => countWhile(rows, ([key]) => key < bound);
   return rows.slice(below(from), to === '' ? rows.length : below(to));
 }
 
-/** Limits the disk to as many transactional keys as a world keeps: the locked ones first, and then the last ones. */
+/** Trims a disk image to the number of transactional keys that a `World` keeps. Locked keys take priority, then the last keys. */
 function shownPart(disk: DiskImage): DiskImage {
   const locks = bytesOn(disk, 'cf_lock').slice(-KEYS_KEPT);
   const writes = bytesOn(disk, 'cf_write');
@@ -69,7 +69,7 @@ const rawPairs = (rows: Rows): Rows =>
     return key === null || value === null ? [] : [[key, value] as const];
   });
 
-/** The replica that has applied the most determines the Region's data. */
+/** Records a Region's data, unless a replica with a higher applied index has already supplied it. */
 function rememberData(world: World, disk: DiskImage, region: Region, data: Rows): void {
   const state = disk.apply_state?.find(([id]) => id === region.id)?.[1];
   const applied = (state as unknown as RaftApplyState | undefined)?.appliedIndex ?? 0;

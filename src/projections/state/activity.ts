@@ -1,5 +1,5 @@
-// Defines the items in the narrator's activity list. Each event appears once, at its own time, and repeats are merged
-// into one item.
+// Defines the items in the activity list, from which the on-screen narration is written. Each event appears once, at its
+// own time, and repeats are merged into one item.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
@@ -44,14 +44,14 @@ export type SingleEvent =
   | {
       readonly type: 'command';
       readonly given: IssuedCommand;
-      /** The command stopped PD's leader, or the leader of the only Region. */
+      /** Whether the command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
       /** The traffic that ran before the command. */
       readonly traffic?: Load;
     }
-  /** A transfer started over because of the key `conflict`. */
+  /** A finished operation. If a bank transfer had to start over, `conflict` is the key that caused it. */
   | { readonly type: 'operation'; readonly operation: EndedOperation; readonly conflict?: Bytes }
-  /** Loom prepared the cluster for the visitor. */
+  /** Loom prepared the cluster for the user, by converting keys, writing keys or starting nodes. */
   | {
       readonly type: 'setup';
       readonly converted: readonly Bytes[];
@@ -61,7 +61,7 @@ export type SingleEvent =
   | { readonly type: 'client-died'; readonly client: NodeId; readonly step: CommitStep }
   | { readonly type: 'merge-rolled-back'; readonly region: RegionId }
   | { readonly type: 'pd-leader'; readonly member: NodeId }
-  /** `reason` is the engine's own text, as the journal has it. */
+  /** PD rejected a command. `reason` is the engine's original text from the journal. */
   | { readonly type: 'pd-refused'; readonly reason: string }
   | { readonly type: 'store-down'; readonly store: NodeId }
   | { readonly type: 'store-empty'; readonly store: NodeId };
@@ -85,7 +85,7 @@ export interface ReturningStore extends CatchUp {
   readonly lacks: readonly { readonly region: RegionId; readonly index: number }[];
 }
 
-/** Clients' writes that a leader logged from `index` on, and that its successor does not have. */
+/** Client writes that a leader logged from `index` on, but that the next leader does not have. */
 export interface StrandedWrites {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -95,14 +95,14 @@ export interface StrandedWrites {
 }
 
 export type ActivityFacts =
-  /** None of these candidates can get a majority from the stores that it reaches. */
+  /** A tied election: none of these candidates can get a majority from the stores that it reaches. */
   | {
       readonly type: 'tie';
       readonly region: RegionId;
       readonly term: number;
       readonly stores: readonly NodeId[];
     }
-  /** The store refused the candidate its vote or pre-vote, because the candidate's log is behind. */
+  /** The store rejected the vote or pre-vote request because the candidate's log is behind. */
   | {
       readonly type: 'vote-refused';
       readonly store: NodeId;
@@ -124,7 +124,7 @@ export type ActivityFacts =
       readonly startTs: number;
       readonly keys: readonly Bytes[];
     }
-  /** The client has dealt with a lock that a dead client left. */
+  /** A client has resolved a lock that a dead client left behind. */
   | {
       readonly type: 'lock-settled';
       readonly client: NodeId;
@@ -141,7 +141,7 @@ export type ActivityFacts =
       readonly term: number;
       /** The longest time that one of the Regions had no working leader. */
       readonly gap?: LeaderlessPeriod;
-      /** The cluster had only this Region, so it needs no name. */
+      /** True if the cluster had only this Region, so that the text need not name it. */
       readonly isOnlyRegion: boolean;
     }
   | {
@@ -172,7 +172,7 @@ export type ActivityFacts =
       /** The number of replicas per store, if balancing has evened them out. */
       readonly each: number | null;
     }
-  /** The cluster fell behind its traffic, or keeps up again. With `isAll`, every working store is among the `full` ones. */
+  /** The cluster fell behind its traffic, or caught up again. `isAll` means that every working store is saturated (`full`). */
   | {
       readonly type: 'traffic';
       readonly isBehind: boolean;
@@ -186,7 +186,7 @@ export type ActivityItem = ActivityFacts & {
   readonly at: Micros;
   /** The number of that event's journal record. */
   readonly record: number;
-  /** The number of the newest action at that instant. The commands of one action share it. */
+  /** The number of the latest user action at that time. One action can issue several commands. */
   readonly action: number;
   /** The number of events merged into this item. */
   readonly count: number;

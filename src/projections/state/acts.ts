@@ -14,22 +14,22 @@ export type StoppedRole =
 
 /** The state just before a command, as far as its description needs it. */
 export interface Circumstances extends WithPds {
-  /** The member that was serving as PD. */
+  /** The PD member that was serving as the leader. */
   readonly pd: NodeId;
   readonly standing: StoppedRole | null;
   /** The message that the command names, if it was still known. */
   readonly flight: Pick<Flight, 'from' | 'to' | 'message'> | null;
-  /** The command restores its links to their normal latency. */
+  /** Set if the command restores links to their normal latency. */
   readonly restoresLinks?: true;
 }
 
 export interface IssuedCommand extends Circumstances {
   readonly command: Command;
-  /** Loom issued the command to prepare for an action, regardless of who requested that action. */
+  /** Set if Loom issued the command to prepare the cluster for an action, no matter who requested that action. */
   readonly isSetup?: true;
 }
 
 export type RecordedAct =
   | { readonly type: 'command'; readonly given: IssuedCommand }
-  /** PD planned an operator, perhaps because somebody asked for it. */
+  /** PD planned an operator, either on its own or on request. */
   | { readonly type: 'operator'; readonly plan: OperatorPlan };

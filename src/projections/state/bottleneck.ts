@@ -1,4 +1,4 @@
-// Types for the diagnosis of what limits the loads' throughput, and for the state that is kept between diagnoses.
+// Types for diagnosing what limits a workload's throughput, and for the state that is kept between diagnoses.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { LoadWait } from './traffic.ts';
@@ -7,7 +7,7 @@ import type { LoadWait } from './traffic.ts';
 export const FULL = 0.9;
 
 export type RateLimit = Readonly<
-  /** No load runs, too little time has passed since the last change, or nothing limits the loads. */
+  /** No workload is running, too little time has passed since the last change, or nothing limits throughput. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }
   /**
    * Requests are stuck. The `regions` have no working leader that the client can reach, and the `silent` stores do not
@@ -17,26 +17,26 @@ export type RateLimit = Readonly<
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
   /**
-   * Requests wait in the queue of a store whose processor is filled by one Region that it leads. With `one-leader`, no
-   * other Region gets any requests. With `leader-writes`, its followers share the reads and have time to spare. With
-   * `latch`, requests wait for their key instead, because writes to one key run one at a time.
+   * Requests queue at a store whose CPU is saturated by one Region that it leads. With `one-leader`, no other Region gets
+   * any requests. With `leader-writes`, its followers share the reads and have spare capacity. With `latch`, requests
+   * wait for their key instead, because writes to one key run one at a time.
    */
   | {
       type: 'one-leader' | 'hot-region' | 'leader-writes' | 'last-region' | 'one-key' | 'latch';
       store: NodeId;
       region: RegionId;
     }
-  /** Requests wait in the queues of one Region's replicas, which all answer its reads. */
+  /** Requests queue at all replicas of one Region, each of which serves its reads. */
   | { type: 'replicas-full'; region: RegionId }
-  /** Requests wait in queues, and no store has time to spare. With `copying`, every store replicates every write. */
+  /** Requests are queuing, and no store has spare capacity. With `copying`, every store replicates every write. */
   | { type: 'copying' | 'all-full' }
-  /** Requests wait in the queue of the store `most`, while the store `least` has time to spare. */
+  /** Requests queue at the busiest store (`most`), while another (`least`) has spare capacity. */
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
-  /** Clients back off after `ServerIsBusy`, although the store's processor has time to spare. */
+  /** Clients back off after `ServerIsBusy`, although the store's CPU has spare capacity. */
   | { type: 'short-queue'; store: NodeId }
   /** Requests wait for disks or on links that a fault has made slow or lossy. */
   | ({ type: 'slowed' } & SlowParts)
-  /** Nothing is faulty or full, but so many requests are on their way that clients skip the rest. */
+  /** Nothing is faulty or saturated, but clients have reached their limit of in-flight requests and skip the rest. */
   | { type: 'round-trips' }
   /** The waits point to no single cause. */
   | { type: 'unexplained' }
@@ -89,7 +89,10 @@ export interface TrafficReading {
   readonly idle: readonly NodeId[];
 }
 
-/** The calls per second that missed their deadline. A client and a store may both notice the same one. */
+/**
+ * Returns the calls per second that missed their deadline. Takes the maximum, because a client and a store may both count
+ * the same call.
+ */
 export const lateRate = ({ timedOut, expired }: TrafficReading): number =>
   Math.max(timedOut, expired);
 

@@ -26,7 +26,7 @@ export interface ClientState {
   readonly ended: readonly Operation[];
   /** The background workload that the client runs, or null if there is none. */
   readonly load: { load: Load; since: Micros } | null;
-  /** The step of its next commit at which the client will be killed, or null if no kill is planned. */
+  /** The step of the client's next commit at which it will be killed, or null if no kill is planned. */
   readonly trap: CommitStep | null;
   /** The operations that have chosen a store at this instant. Their calls go out in this order. */
   readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
@@ -34,8 +34,8 @@ export interface ClientState {
 }
 
 /**
- * The calls, backoffs and locks that a client's transactions wait for, even after their operations have ended. Loads and
- * heartbeats are excluded.
+ * The calls, backoffs and locks that a client's transactions wait for, even after their operations have ended. Generated
+ * workloads and transaction heartbeats are excluded.
  */
 export interface PendingWork {
   readonly calls: readonly PendingCall[];
@@ -50,7 +50,7 @@ export interface PendingCall {
   readonly call: number;
   readonly to: NodeId;
   readonly op: number;
-  /** Null for a Region lookup. */
+  /** The request, or null for a Region lookup. */
   readonly request: TxnRequest | null;
   readonly sentAt: Micros;
   readonly timesOutAt: Micros;
@@ -74,14 +74,14 @@ export interface ClientCacheEntry {
   readonly since: Micros;
 }
 
-/** A key and its value in the other key space. */
+/** A key that a read did not see because it is in the other key space (raw or transactional), with its value there. */
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
 /** Records that a read, or part of one, was served by a different store or path than the request named. */
 export interface ReadFallback {
   readonly store: NodeId;
   readonly region: RegionId;
-  /** The store that was meant to serve it. */
+  /** The store that was meant to serve the read. */
   readonly asked: NodeId;
   readonly why:
     | 'no-lease'
@@ -92,7 +92,7 @@ export interface ReadFallback {
     | 'locked'
     | 'starting'
     | 'empty';
-  /** Only the store differs. */
+  /** Set if another store served the read, but by the requested read path. */
   readonly isSamePath?: true;
   /** The other stores that served a part of the read. */
   readonly others?: readonly NodeId[];
@@ -122,7 +122,7 @@ export interface ReadCall {
 export type HiddenCause =
   /** An unsafe recovery lost one of the transaction's locks, or the last write to a key that the operation read. */
   | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
-  /** Its Region was in an unsafe recovery. `hasFailed`: that recovery ended without giving the Region a leader. */
+  /** The operation's Region was in an unsafe recovery. `hasFailed` means that the recovery ended without giving it a leader. */
   | { readonly type: 'recovery'; readonly hasFailed: boolean }
   | { readonly type: 'hung-disk'; readonly stores: readonly NodeId[] };
 
@@ -145,7 +145,7 @@ export interface CallAttempt {
   readonly key: Bytes;
   /** False if the client had to ask PD for this Region. */
   readonly cached: boolean;
-  /** Any replica may serve the call. */
+  /** Whether any replica may serve the call. */
   readonly isReplicaRead: boolean;
   /** The replica may serve the read locally, up to its safe-ts. */
   readonly isStaleRead?: true;
@@ -159,9 +159,9 @@ export interface CallAttempt {
     | { readonly type: 'timed-out' };
   /** The replica's state when the store rejected the call. */
   readonly state?: ReplicaState;
-  /** For a follower read, the follower's request for a read index. */
+  /** For a follower read, the ID of the follower's ReadIndex request. */
   readonly round?: Bytes;
-  /** The store must have applied this entry before it reads. */
+  /** The index that the store must have applied before it serves the read. */
   readonly readIndex?: number;
 }
 
@@ -182,7 +182,7 @@ export interface Operation {
   readonly startedAt: Micros;
   /** The start timestamp of the statement's transaction, once the statement has started running. */
   readonly txnTs?: number;
-  /** Set for a successful transactional read. */
+  /** Which versions a successful transactional read returned and skipped. */
   readonly reading?: ReadDetails;
   /** The Region and store to which the operation was last sent. */
   readonly region: RegionId | null;
@@ -193,7 +193,7 @@ export interface Operation {
   readonly calls: readonly number[];
   /** The latest calls, oldest first. */
   readonly tries?: readonly CallAttempt[];
-  /** The progress of the latest call. Only operations of raw loads have this. */
+  /** The progress of the latest call. Tracked only for operations of raw workloads. */
   readonly progress?: CallProgress;
   /** The latest call to PD, unless the operation has chosen a store since. */
   readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
@@ -224,7 +224,7 @@ export interface Operation {
   readonly isUnlocked?: boolean;
   /** The operation wrote a key that its pessimistic transaction had locked, but the lock was gone. */
   readonly isLockLost?: boolean;
-  /** Known only after the operation has ended. */
+  /** A cause of the outcome that the client could not see. Known only after the operation has ended. */
   readonly setback?: HiddenCause | null;
   /** The client lost power before the operation ended, so nothing is waiting for it anymore. */
   readonly abandoned: boolean;

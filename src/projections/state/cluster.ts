@@ -24,7 +24,7 @@ export interface NodeState {
   /** The number of the node's current disk, starting at 1. Destroying the node increments it. */
   readonly generation: number;
   readonly bootedAt: Micros;
-  /** A store has booted, and has not opened its replicas yet. */
+  /** True if a store has booted but has not opened its replicas yet. */
   readonly isStarting?: boolean;
   /** The message of the Loom bug that stopped the node, if any. */
   readonly panic: string | null;
@@ -32,7 +32,7 @@ export interface NodeState {
   readonly writes: readonly DiskWriteState[];
   /** The latest of these writes that contains a replica's term or vote, or null if none does. */
   readonly hardStateWrite: number | null;
-  /** The time of one of the store's ticks. All others are a whole number of tick intervals away. */
+  /** The time of one of the store's Raft ticks, from which all its other tick times are derived. */
   readonly tickAt: Micros;
   /** The clock's offset from virtual time, its drift, and when the drift began (0 if there is none). */
   readonly clock: { offset: Micros; ppm: number; since: Micros };

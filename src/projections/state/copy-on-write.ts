@@ -8,7 +8,7 @@ import type { NodeState } from './cluster.ts';
 import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
 
-/** A part of a world that a fold may mutate, one level deep. Each nested part must be obtained with `own` first. */
+/** A part of the `World` that may be mutated, one level deep. Each nested part must be obtained with `own` first. */
 export type Writable<T> = T extends readonly (infer Each)[]
   ? Each[]
   : { -readonly [K in keyof T]: T[K] };

@@ -12,7 +12,7 @@ import type { Flight } from './messages.ts';
 import { keepWorld } from './copy-on-write.ts';
 import { newWorld, type World } from './world.ts';
 
-/** Two stores use each number. */
+/** Creates a fake message. Each sequence number is used by two stores, so the number alone does not identify it. */
 function flightOf(i: number): Flight {
   const sent = { node: `s${1 + (i % 2)}`, n: i >> 1 };
   const message = { type: 'raft' };

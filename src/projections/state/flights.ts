@@ -104,7 +104,7 @@ export function putFlight(world: World, flight: Flight): void {
 
 export function endFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
-  // Usually the oldest ends first, and `shift` does not move the others.
+  // Use `shift` in the common case that the oldest message ends first, because it is cheaper than `splice`.
   if (flights[0] === flight) flights.shift();
   else flights.splice(flights.indexOf(flight), 1);
   updateIndex(indexes.get(flights), leave, flight);

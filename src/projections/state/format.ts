@@ -79,7 +79,7 @@ export function shortClock(at: Micros): string {
   return `${commas(Math.floor(hundredths / 100))}.${String(hundredths % 100).padStart(2, '0')}`;
 }
 
-/** Formats a time as `1.05 s`. Why, What if and the timeline all use this, so that they agree. */
+/** Formats a time as `1.05 s`. The “Why?” and “What if” views and the timeline all use this, so that they agree. */
 export const seconds = (micros: Micros): string => `${shortClock(micros)}${NBSP}s`;
 
 /** Formats a duration, such as `430 ms`, `1.2 s` or `2 min 5 s`. */

@@ -45,11 +45,11 @@ export interface Flight {
   /** For a response, `+` if it accepts and `−` if it rejects. Null for other messages. */
   readonly sign: '+' | '−' | null;
   readonly sentAt: Micros;
-  /** The point from which the message's motion continues: where it was sent, or where the user last moved it. */
+  /** The point from which the message's animation continues: where it was sent, or where the user last moved it. */
   readonly leg: FlightLeg;
   /** For a duplicate, the id of the original flight. */
   readonly twinOf: string | null;
-  /** Null while the message is held, or if it was lost from the start, in which case it travels until `lostAt`. */
+  /** The arrival time. Null while the message is held, or if it was lost when sent, in which case it travels until `lostAt`. */
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
   /** The user's last change to the message's timing. */
@@ -83,7 +83,7 @@ export interface LostMessage {
 /** The number of recent losses to keep. */
 export const LOSSES_KEPT = 50;
 
-/** Heartbeats are counted, not listed. */
+/** Totals for heartbeat messages, which are counted instead of being listed individually. */
 export interface HeartbeatCounts {
   readonly sent: number;
   readonly arrived: number;

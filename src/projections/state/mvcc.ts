@@ -25,13 +25,16 @@ export interface KeyVersions {
   readonly key: Bytes;
   readonly region: RegionId;
   readonly lock: LockRow | null;
-  /** Newest first. */
+  /** The key's write records, newest first. */
   readonly writes: readonly WriteRow[];
   /** The values that are too long to be stored inline, newest first. */
   readonly values: readonly ValueRow[];
   /** Versions that garbage collection has removed from this store; newest first. */
   readonly collected: readonly CollectedVersion[];
-  /** The number of versions dropped to stay within the limit. A read older than those kept has no answer here. */
+  /**
+   * The number of old versions dropped to stay within `VERSIONS_KEPT`. Reads at those timestamps cannot be answered from
+   * here.
+   */
   readonly dropped: number;
   readonly changedAt: Micros;
 }
@@ -39,7 +42,7 @@ export interface KeyVersions {
 export interface CollectedVersion {
   readonly commitTs: PlainTs;
   readonly startTs: PlainTs;
-  /** Null for a delete. */
+  /** The value, or null for a delete. */
   readonly value: Bytes | null;
 }
 
@@ -47,7 +50,7 @@ export interface CollectedVersion {
 export const isEmptyKey = ({ lock, writes, dropped }: KeyVersions): boolean =>
   lock === null && writes.length === 0 && dropped === 0;
 
-/** A Put or a Delete. The other records of WRITE only mark a rollback, or a lock that changed nothing. */
+/** Checks whether a write record is a Put or a Delete. Other records only mark a rollback, or a lock that changed nothing. */
 export const isVersion = ({ writeType }: WriteRow): boolean =>
   writeType === 'Put' || writeType === 'Delete';
 
@@ -60,7 +63,7 @@ export function newestValue(versions: KeyVersions): Bytes | null {
   return newest?.writeType === 'Put' ? valueOf(versions, newest) : null;
 }
 
-/** A transfer accepts only integers short enough for every sum to be exact. */
+/** Checks whether a value is a valid account balance: an integer short enough for every sum to be exact. */
 export const isBalance = (value: Bytes | null): boolean => /^-?\d{1,15}$/.test(value ?? '');
 
 /** A store's keys, in order of their last change. */
@@ -79,7 +82,7 @@ export type TxnPhase =
   | 'rolled-back'
   | 'failed'
   | 'undetermined'
-  /** Its client lost power: the next client that runs into its locks settles it. */
+  /** The client lost power. The next client that runs into the transaction's locks resolves them. */
   | 'abandoned';
 
 export interface TrackedTxn {
@@ -87,9 +90,9 @@ export interface TrackedTxn {
   readonly client: NodeId;
   readonly startTs: number;
   readonly begunAt: Micros;
-  /** The transaction's current or last operation. All attempts of a move share the same one. */
+  /** The transaction's current or last operation. All attempts of a bank transfer (`move`) share the same one. */
   readonly lastOp: number;
-  /** The move that the transaction performs, or null if it is run statement by statement. */
+  /** The bank transfer that the transaction performs, or null if it is run statement by statement. */
   readonly move: MoveRequest | null;
   readonly phase: TxnPhase;
   /** The buffered writes, by key. A null value is a delete. */
@@ -110,7 +113,10 @@ export interface TrackedTxn {
   readonly readCommitted?: true;
   /** Under read committed, the timestamp of the latest reading statement. */
   readonly readTs?: number;
-  /** The step where the commit waits for `continue`. It can wait before the secondaries even after the transaction has ended. */
+  /**
+   * The step at which the commit is paused until `continue`. It can be paused before the secondaries even after the
+   * transaction has ended.
+   */
   readonly heldAt?: CommitStep | null;
   /** The current wait for another transaction's lock, if any. */
   readonly waits: TxnWait | null;
@@ -124,7 +130,7 @@ export interface TrackedTxn {
   readonly met: readonly LockEncounter[];
   /** The result of a client's check of this async commit's secondary keys, or null if nobody has checked. */
   readonly checked: 'locked' | 'committed' | 'missing' | null;
-  /** The keys whose stores another client has asked about this transaction: the primary, then the secondaries. */
+  /** The keys on which another client has checked this transaction's status: the primary, then the secondaries. */
   readonly checkedKeys?: readonly Bytes[];
   /** Another client has learned from a store that this transaction is committed, and has cached that. */
   readonly isSeenCommitted: boolean;
@@ -160,7 +166,7 @@ export interface TxnRead {
 export interface TxnKey {
   readonly key: Bytes;
   readonly region: RegionId;
-  /** Null if the key was written without a lock. */
+  /** When the key was locked, or null if it was written without a lock. */
   readonly lockedAt: Micros | null;
   /** The time from which others may remove the lock. Null if the key was written without one. */
   readonly expiresAt: Micros | null;
@@ -176,7 +182,7 @@ export interface TxnKey {
   readonly minCommitTs?: PlainTs;
   /** When garbage collection removed the key's commit record. */
   readonly collectedAt?: Micros;
-  /** `unlocked` means that the key was locked but not changed. */
+  /** How the lock ended. `unlocked` means that the key was locked but not changed. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
 }
 
@@ -227,7 +233,7 @@ export interface TxnConflict {
   readonly at: Micros;
   /** The transaction that changed the key, or is about to. */
   readonly startTs: PlainTs;
-  /** Null if that transaction still holds the lock and will commit later. */
+  /** The other transaction's commit timestamp, or null if it still holds the lock and will commit later. */
   readonly commitTs: PlainTs | null;
 }
 
@@ -253,19 +259,22 @@ export interface DestroyedRows {
   readonly rows: readonly KeyVersions[];
   /** The number of the disk write, once it has begun. */
   readonly write: number | null;
-  /** Null until the disk reports the write. A lying disk reports it too early. */
+  /**
+   * When the deletion becomes durable. Null until the disk acknowledges the write, which a disk that fakes syncs does too
+   * early.
+   */
   readonly durableAt: Micros | null;
 }
 
 export interface Transactions {
   readonly versions: Readonly<Record<NodeId, StoreVersions>>;
-  /** Oldest first. */
+  /** Range deletions that a power loss could still undo, oldest first. */
   readonly destroyed: readonly DestroyedRows[];
-  /** Oldest first. */
+  /** The recent transactions, oldest first. */
   readonly list: readonly TrackedTxn[];
-  /** In ascending order. */
+  /** The recent timestamps that PD has issued, in ascending order. */
   readonly given: readonly IssuedTimestamp[];
-  /** Oldest first. */
+  /** The recent transaction events, oldest first. */
   readonly log: readonly TxnLogEntry[];
 }
 

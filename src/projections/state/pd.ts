@@ -35,14 +35,14 @@ export interface PdState {
   /** The most recently ended operators, oldest first. */
   readonly ended: readonly OperatorState[];
   readonly schedulers: readonly SchedulerInfo[];
-  /** Null until PD has reported it. */
+  /** The configured number of replicas, or null until PD has reported it. */
   readonly maxReplicas: number | null;
-  /** Ordered from the broadest location to the narrowest. */
+  /** The label names that describe a store's location, from the broadest to the narrowest. */
   readonly locationLabels: readonly string[];
   /** The label in which replicas must differ, or empty if there is none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
-  /** Regions that PD only repairs. */
+  /** Key ranges whose Regions PD repairs but otherwise leaves alone. */
   readonly pinned: readonly PinnedRange[];
   readonly limits: readonly StoreLimit[];
   /** Changes that are not on PD's disk yet, oldest first. A power loss reverts them. */
@@ -72,12 +72,12 @@ export interface PdGroupState {
   readonly why: StepDownReason | null;
   /** The Raft role and term of each member that is alive. */
   readonly roles: Readonly<Record<NodeId, { readonly role: StateRole; readonly term: number }>>;
-  /** The member that has won the Raft election, and waits for the old leader's lease to end. */
+  /** The member that has won the Raft election and is waiting for the old leader's lease to expire. */
   readonly heir: NodeId | null;
 }
 
 interface UnsyncedChange {
-  /** The number of the write that stores it; null until that write has started. */
+  /** The number of the disk write that persists this change, or null until that write has started. */
   readonly write: number | null;
   /** When that write ends, if the disk is not stuck. */
   readonly durableAt: Micros | null;
@@ -141,7 +141,7 @@ export const movesOf = ({
   removed: steps.flatMap((step) => (step.type === 'RemovePeer' ? storeNode(step.fromStore) : [])),
 });
 
-/** Whether the operator's current step is a transfer of the leadership that this store may win. */
+/** Checks whether the operator's current step is a leader transfer with this store as a possible target. */
 export function transfersTo({ plan, step }: OperatorState, store: NodeId): boolean {
   const next = plan.steps[step];
   return (

@@ -3,11 +3,11 @@
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
-/** A request with its answer. */
+/** One request from an external program, with its response. */
 export interface ProgramRpc extends OutsideRequest {
   readonly op: number;
   readonly sentAt: Micros;
-  /** Null until the request is answered. */
+  /** When the request ended, or null while it is unanswered. */
   readonly endedAt: Micros | null;
   readonly answer: OutsideAnswer | null;
   /** Why no answer will come. `abandoned` means that the program's client node lost power. */
@@ -17,7 +17,7 @@ export interface ProgramRpc extends OutsideRequest {
 export interface ProgramState {
   /** The client that relayed the latest request. */
   readonly client: NodeId;
-  /** Unanswered requests, oldest first. The relay's timeout bounds them. */
+  /** Unanswered requests, oldest first. The list stays short, because the relaying client times them out. */
   readonly open: readonly ProgramRpc[];
   readonly newest: ProgramRpc;
   /** The number of the program's transactions listed so far, which is used to name them. */

@@ -9,7 +9,7 @@ import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** The role that each of these events gives a replica. */
+/** A replica's role after each of these events. */
 export const ROLE_AFTER = {
   'raft/became-leader': 'leader',
   'raft/became-follower': 'follower',
@@ -20,16 +20,16 @@ export const ROLE_AFTER = {
 /** A store's state with respect to one Region. */
 export type ReplicaState =
   | 'down'
-  /** The store runs, but has not opened its replicas. */
+  /** The store is running, but has not opened its replicas yet. */
   | 'starting'
   | 'absent'
-  /** The replica waits for its first snapshot. */
+  /** The replica is waiting for its first snapshot. */
   | 'empty'
   | 'learner'
   | 'follower'
   | 'candidate'
   | 'leader'
-  /** It leads, but takes no writes while it hands its leadership over. */
+  /** The replica is the leader, but accepts no writes while it transfers leadership. */
   | 'transferring';
 
 export interface Replica {
@@ -67,13 +67,13 @@ export interface Replica {
   readonly applied: number;
   /** The state that would survive a power loss right now. */
   readonly disk: DurableState;
-  /** Terms and votes on their way to the disk, by write number. */
+  /** Terms and votes that are being written to disk, each with the number of its write. */
   readonly hardStates: readonly {
     readonly write: number;
     readonly term: number;
     readonly vote: PeerId;
   }[];
-  /** One entry for each other peer. A leader keeps this current, and a dead leader's last values remain. */
+  /** The replication progress of each other peer. Only a leader updates it, and a dead leader's last values remain. */
   readonly progress: readonly PeerProgress[];
   /** When the last heartbeat or append arrived from the leader. */
   readonly heardAt: Micros | null;
@@ -116,7 +116,7 @@ export interface ElectionTimer {
 export type VoteAnswer = 'own' | 'granted' | 'refused' | 'coming';
 
 export interface Campaign {
-  /** A pre-vote asks whether an election could be won; it changes no term. */
+  /** The kind of campaign. A pre-vote only asks whether an election could be won, and does not change the term. */
   readonly kind: 'pre-vote' | 'vote';
   /** The term that the candidate would lead. */
   readonly term: number;

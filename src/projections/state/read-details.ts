@@ -12,20 +12,26 @@ export interface ReadVersion {
 export interface KeyReadDetails {
   readonly key: Bytes;
   readonly value: Bytes | null;
-  /** The value is the reader's `own` buffered write, or was still in the `lock` of a committed transaction. */
+  /**
+   * Where the value came from: the reader's `own` write buffer, the leftover `lock` of a committed transaction, or a
+   * stored `version`.
+   */
   readonly source: 'own' | 'lock' | 'version';
-  /** Null if the key had no version yet, or the value is the reader's own. */
+  /** The version that was read. Null if the key had none yet, or if the reader got its own buffered write. */
   readonly version: ReadVersion | null;
   /** The newest version, if the read did not get that one. */
   readonly newer: ReadVersion | null;
-  /** Another transaction had locked the key or buffered a write, and had not committed. */
+  /** Set if another transaction had locked the key or buffered a write to it, but had not committed. */
   readonly pending: { readonly startTs: number; readonly isLocked: boolean } | null;
 }
 
 export interface ReadDetails {
-  /** The timestamp is its transaction's `start`, a `fresh` one, or one that the user has `chosen`. The others need none. */
+  /**
+   * Where the read timestamp came from: the transaction's `start`, a `fresh` one from PD, or one `chosen` by the user.
+   * `latest` and `locking` reads need none.
+   */
   readonly basis: 'start' | 'fresh' | 'chosen' | 'latest' | 'locking';
   readonly ts: number | null;
-  /** Only the first few keys are kept, and the most surprising comes first. */
+  /** Details for the first few keys, with the most surprising result first. */
   readonly keys: readonly KeyReadDetails[];
 }

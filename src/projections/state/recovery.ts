@@ -6,7 +6,7 @@ import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
-/** An entry's position in the history of its keys. */
+/** Identifies a log entry by its Region, index and term. */
 export interface EntryPlace {
   /** The Region as it was when the entry was applied. */
   readonly region: Region;
@@ -17,7 +17,7 @@ export interface EntryPlace {
 /** An entry, as the first replica applied it. */
 export interface AppliedEntry extends EntryPlace {
   readonly at: Micros;
-  /** `empty` if the entry was refused. */
+  /** The entry's content, or `empty` if it was rejected on apply. */
   readonly content: EntryContent;
   /** The raw keys that the entry changed, with their previous values. */
   readonly before: readonly (readonly [Bytes, Bytes | null])[];
@@ -33,15 +33,15 @@ export interface StageMark {
 
 export interface RecoveryRun {
   readonly failed: readonly StoreId[];
-  /** Oldest first. */
+  /** The stages reached so far, oldest first. */
   readonly stages: readonly StageMark[];
   /** PD restarted or lost its leader before the end, and has forgotten this recovery. */
   readonly isForgotten: boolean;
-  /** The entries that the recovery has lost so far, among those still remembered. */
+  /** The entries that the recovery has lost so far, out of those that are still tracked. */
   readonly lost: readonly AppliedEntry[];
 }
 
-/** The entries that were lost by forcing one survivor, or by creating one empty Region. */
+/** The entries that were lost by forcing one surviving replica to lead, or by creating one empty Region. */
 export interface RecoveryLoss {
   readonly at: Micros;
   /** The key range that was reverted. An entry's changes to keys outside this range are preserved. */
@@ -56,7 +56,10 @@ export interface RecoveryState {
   readonly losses: readonly RecoveryLoss[];
   /** The newest entries of all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
-  /** Raw keys that a recovery has taken from a merged Region, until the survivor of their old Region is forced too. */
+  /**
+   * Raw keys that a recovery has removed from a merged Region. They are kept here until a replica of their old Region is
+   * forced to lead too.
+   */
   readonly unplaced: readonly (readonly [Bytes, Bytes])[];
   /** The unapplied raw writes in the logs of outdated replicas. A salvage adds them to the data. */
   readonly salvageable: Readonly<Record<string, readonly EntryContent[]>>;
@@ -95,12 +98,13 @@ export type SurvivingLog = {
   readonly tail: readonly number[];
 } | null;
 
-/** Whether the survivor lacks what an entry did to the survivor's keys. */
+/** Checks whether a surviving replica is missing an entry's changes to its keys. */
 export function lacks(survivor: SurvivingLog, { region, index, term }: EntryPlace): boolean {
   if (survivor === null) return true;
   if (region.id === survivor.region.id)
     return index > survivor.applied && survivor.tail[index - survivor.applied - 1] !== term;
-  // Another Region held these keys either before the survivor did, or after a split or merge that it missed.
+  // The entry is from another Region, so the survivor lacks it only if it came after a split or merge that the survivor
+  // missed.
   return region.epoch.version > survivor.region.epoch.version;
 }
 

@@ -1,4 +1,5 @@
-// Tracks the page's sample keys, and the setup operations that Loom ran for the user. Both come from marks on commands.
+// Tracks the sample keys that Loom puts in a new cluster, and the operations that it runs to prepare the cluster for the
+// user. Both are identified by tags (marks) on commands.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
@@ -8,9 +9,9 @@ export interface SampleKeys {
   readonly raw: readonly Bytes[];
   /** The sample keys that were made transactional. Only a lagging replica still has the raw key. */
   readonly converted: readonly Bytes[];
-  /** Oldest first. */
+  /** The operations that Loom ran to prepare the cluster, oldest first. */
   readonly setupOps: readonly number[];
-  /** The log entries that those operations became. */
+  /** The log entries that `setupOps` produced. */
   readonly setupEntries: readonly EntryPlace[];
 }
 
@@ -22,7 +23,7 @@ interface EntryPlace {
 
 export const SETUP_OPS_KEPT = 500;
 
-/** Loom's own transactions have this name. */
+/** The name of the transactions that Loom itself runs to prepare the cluster. */
 export const SETUP_TXN = 'setup';
 
 export const isSetupOp = ({ samples }: { readonly samples: SampleKeys }, op: number): boolean =>

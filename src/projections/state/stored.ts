@@ -17,10 +17,13 @@ export interface RawRow {
 
 export type StoredRow = RawRow | KeyVersions;
 
-/** A write replaces one short page, so saved worlds share all the others. No page is empty. */
+/**
+ * Sorted rows, split into short non-empty pages. A write replaces one page, so saved copies of the world share all the
+ * others.
+ */
 export type Pages = readonly (readonly RawRow[])[];
 
-/** A store does not sync what it applies, so a restart may revert a change. */
+/** A change to a row, with its previous value. Applied data is not synced right away, so a restart may revert the change. */
 export interface RowChange {
   readonly region: Region;
   readonly peer: PeerId;
@@ -30,17 +33,20 @@ export interface RowChange {
 }
 
 export interface AppliedData {
-  /** The rows of a removed replica stay until a snapshot replaces them, because a power loss may bring it back. */
+  /**
+   * The store's raw rows. Those of a removed replica stay until a snapshot replaces them, because a power loss may bring
+   * the replica back.
+   */
   readonly raw: Pages;
-  /** Oldest first. */
+  /** Recent changes that a restart could revert, oldest first. */
   readonly changes: readonly RowChange[];
   /** For each Region, the newest entry dropped from `changes`. A replica that restarts from an earlier entry has unknown rows. */
   readonly forgotten: Readonly<Record<RegionId, number>>;
-  /** In these ranges, the store may have keys for which the world has no row. */
+  /** The key ranges in which the store may have keys that are not tracked here. */
   readonly gaps: readonly Bounds[];
 }
 
-/** The journal does not list a snapshot's keys, so they are noted when the leader makes it. */
+/** The rows in a Raft snapshot. They are saved when the leader generates it, because the journal does not list them. */
 export interface SnapshotRows {
   readonly rows: readonly StoredRow[];
   readonly gaps: readonly Bounds[];
@@ -83,6 +89,6 @@ export const rowsIn = <Each extends StoredRow>(sorted: readonly Each[], range: B
 
 export function rawRowsIn(pages: Pages, range: Bounds): RawRow[] {
   const [first, last] = placesIn(pages, range, (page) => page.at(-1)!);
-  // `flat` is many times slower.
+  // Use `concat`, because `flat` is many times slower.
   return rowsIn(([] as RawRow[]).concat(...pages.slice(first, last + 1)), range);
 }

@@ -12,7 +12,7 @@ export interface Timeline {
   readonly campaigns: readonly CampaignMark[];
   readonly writes: readonly WriteMark[];
   readonly faults: readonly FaultMark[];
-  /** Per store, from its first start on. */
+  /** Each store's state changes since its first start. */
   readonly stores: Readonly<Record<NodeId, readonly StoreMark[]>>;
   readonly splits: readonly SplitMark[];
   readonly merges: readonly MergeMark[];
@@ -23,7 +23,7 @@ export interface Timeline {
 export interface TermSpan {
   readonly term: number;
   readonly from: Micros;
-  /** Null until a leader is elected, which may never happen. */
+  /** The term's leader. Null until one is elected, which may never happen. */
   readonly leader: NodeId | null;
   readonly leaderFrom: Micros | null;
   /** When the leader died or stepped down; null while it leads. */
@@ -38,7 +38,7 @@ export interface CampaignMark {
   readonly store: NodeId;
   readonly kind: 'pre-vote' | 'vote';
   readonly term: number;
-  /** Null while the campaign is in progress. */
+  /** Whether the candidate won, or null while the campaign is in progress. */
   readonly won: boolean | null;
 }
 
@@ -48,7 +48,7 @@ export interface WriteMark {
   readonly startedAt: Micros;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome['status'] | 'abandoned' | null;
-  /** Absent for a raw write. */
+  /** The kind of transactional write. Absent for a raw write. */
   readonly txn?: 'commit' | 'move';
 }
 
@@ -74,7 +74,7 @@ export interface MergeMark {
   /** The Region that disappears and the one that takes over, both as they were before the merge. */
   readonly source: Region;
   readonly target: Region;
-  /** Null if no operator was running. */
+  /** PD's reason for the merge, or null if no operator was running. */
   readonly reason: OperatorReason | null;
   /** Replicas of the source that have to move to the target's stores first. */
   readonly moves: readonly { readonly from: NodeId; readonly to: NodeId }[];
@@ -90,16 +90,16 @@ export interface MergeMark {
 /** A move of a leader or a replica to another store while a load was running. */
 export interface MoveMark {
   readonly at: Micros;
-  /** The Region as it was then. */
+  /** The Region as it was at the time of the move. */
   readonly region: Region;
   readonly part: 'leader' | 'replica';
   readonly from: NodeId;
   readonly to: NodeId;
-  /** A move that PD made on request is attributed to the user. */
+  /** Who initiated the move. A move that PD made on request is attributed to the user. */
   readonly by: 'pd' | 'user';
   /** How many seconds after the move have been measured. */
   readonly seconds: number;
-  /** The requests that moved with it during those seconds, and the total that the stores served. */
+  /** The requests that moved with the leader or replica during those seconds, and the total that all stores served. */
   readonly requests: number;
   readonly allRequests: number;
   /** The number of Regions that shared that total. */
@@ -110,7 +110,7 @@ export interface MoveMark {
 export interface FaultMark {
   readonly at: Micros;
   readonly command: Command;
-  /** The previous mark already represents this command's action. */
+  /** Set if this command belongs to the same user action as the previous mark. */
   readonly continues?: true;
   /** The command restored its links to their normal latency. */
   readonly restoresLinks?: true;
@@ -119,7 +119,10 @@ export interface FaultMark {
 /** A store's state from this instant on. */
 export interface StoreMark {
   readonly at: Micros;
-  /** A `cut` store cannot talk to one other store, a `partitioned` one to several, and an `isolated` one to any. */
+  /**
+   * The store's state. A `cut` store cannot reach one other store, a `partitioned` one cannot reach several, and an
+   * `isolated` one cannot reach any.
+   */
   readonly state: 'running' | 'cut' | 'partitioned' | 'isolated' | Exclude<NodeStatus, 'up'>;
 }
 

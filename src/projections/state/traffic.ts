@@ -19,8 +19,8 @@ export interface Traffic {
    */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
   /**
-   * The store and Region of each answer that will reach its client after the current second ends. Such an answer is
-   * counted in the next second, together with its operation.
+   * The store and Region of each response that will reach its client after the current second ends. It is counted in the
+   * next second, together with its operation.
    */
   readonly arriving: readonly (readonly [NodeId, RegionId])[];
   /** The workload of the running `load traffic` command, or of the most recent one if none is running. */
@@ -50,16 +50,16 @@ export interface TrafficSecond extends Operations {
 export interface SecondCounts extends Operations {
   /** The durations of the successful operations, in ascending order. */
   readonly times: readonly Micros[];
-  /** How many operations started. The loads skipped the rest of those that they wanted. */
+  /** How many operations started. The workloads skipped the rest of `wanted`. */
   readonly started: number;
   /** How many calls got no answer within `client.rpc-timeout`. */
   readonly timedOut: number;
   readonly stores: Readonly<Record<NodeId, StoreCounts>>;
-  /** Where the open operations were found waiting, keyed by their Region. Those without a Region yet are under 0. */
+  /** Samples of what the open operations were waiting for, by Region. Operations without a Region yet are under 0. */
   readonly samples: Readonly<Record<RegionId, RegionSamples>>;
 }
 
-/** The things that a load's operation can wait for. Each has the same meaning as in a trace. */
+/** The kinds of wait that a load's operation can have. Each has the same meaning as in a trace. */
 export type LoadCost =
   | 'network'
   | 'busy'
@@ -83,14 +83,14 @@ export interface LoadWait {
   readonly cost: LoadCost;
   /** One node, or the sender and the receiver of a message. */
   readonly nodes: readonly NodeId[];
-  /** The part's size. Only its ratio to other parts of the same list means anything. */
+  /** The relative amount of time. It is meaningful only in comparison with other weights in the same list. */
   readonly weight: number;
 }
 
 /** What one second's samples found among a Region's operations. Each operation adds a weight of 1 to each sample. */
 export interface RegionSamples {
   readonly waits: Readonly<Record<string, LoadWait>>;
-  /** The number of samples in which the Region had so many open operations that its traffic would skip the next one. */
+  /** The number of samples in which the Region was at its limit of open operations, so that new ones would be skipped. */
   readonly atLimit: number;
 }
 
@@ -106,7 +106,7 @@ export interface StoreCounts {
   readonly waited: Micros;
   /** How many requests were rejected with `ServerIsBusy`. */
   readonly refused: number;
-  /** How many of those were dropped from the queue, because they could no longer be served in time. */
+  /** How many of the `refused` requests were dropped from the queue because they could no longer be served in time. */
   readonly expired: number;
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }

@@ -9,7 +9,7 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { TxnEvent } from '../../tikv/txn/event.ts';
 import type { IssuedCommand } from './acts.ts';
 
-/** A null value means that the key is missing, or deleted. */
+/** A key and its value. A null value means that the key is missing or deleted. */
 export type ReadPair = readonly [key: Bytes, value: Bytes | null];
 
 export type WaitEvent = Extract<
@@ -37,19 +37,22 @@ export type LoggedEvent =
   | ClientEvent
   | WaitEvent
   | KeyEvent
-  /** These locks were just removed by a request that anybody may send. `by` is the client that got the answer. */
+  /**
+   * A lock resolution request has just removed these locks. Any client may send one, and `by` is the client that got the
+   * response.
+   */
   | {
       readonly type: 'resolved';
       readonly keys: readonly Bytes[];
       readonly startTs: number;
       readonly by: NodeId | null;
     }
-  /** These keys have lost all their versions and locks, outside any transaction. */
+  /** All versions and locks of these keys were erased outside any transaction. */
   | { readonly type: 'erased'; readonly from: Bytes; readonly to: Bytes }
   | Incident
-  /** The operation belongs to this step. Without one, it is Loom's setup. */
+  /** Links an operation to the step that the user issued. If `step` is null, Loom ran the operation to prepare the cluster. */
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }
-  /** An outside program has no operations, and may run many transactions at once. */
+  /** Events of an external program, which has no operations and may run many transactions at once. */
   | { readonly type: 'program'; readonly event: ClientEvent }
   | {
       readonly type: 'program-read';

@@ -14,7 +14,7 @@ const { records } = await deadStoreFixture();
 const blank = <T extends object>(parts: Readonly<Record<string, T>>, fields: object) =>
   Object.values(parts).map((part) => ({ ...part, ...fields }));
 
-/** All that `untilChange` lets its callers read. */
+/** Returns the parts of the state that callers of `untilChange` may read, with all other fields blanked out. */
 const readable = (world: World) => ({
   ...world,
   at: 0,

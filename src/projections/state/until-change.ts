@@ -4,9 +4,9 @@
 import type { StableWorld } from './world.ts';
 
 /**
- * The type hides the top-level fields that a message changes. `work` must not read the nested ones either: a link's
- * counts, a client's calls, a paused node's waiting messages, a replica's `heardAt` and leader. Do not use this inside a
- * fold, and do not mutate the result.
+ * Caches `work` until the world changes. `StableWorld` hides the top-level fields that messages change, but `work` must
+ * also avoid the nested ones: a link's counts, a client's calls, a paused node's waiting messages, and a replica's
+ * `heardAt` and leader. Do not call this while applying a record, and do not mutate the result.
  */
 export function untilChange<T>(work: (world: StableWorld) => T): (world: StableWorld) => T {
   const cache = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();

@@ -9,16 +9,16 @@ export interface UserCommand {
   readonly at: Micros;
   /** The number of the command's journal record. */
   readonly record: number;
-  /** The commands of one action share this number. */
+  /** The number of the user action that issued this command. One action can issue several commands. */
   readonly action: number;
   readonly command: Command;
   readonly op: number | null;
   readonly step?: StepMark;
-  /** A leader proposed this entry for the request's newest call. */
+  /** The log entry that a leader proposed for the request's newest call. */
   readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
   /** The entries proposed for the request's earlier calls, oldest first. */
   readonly earlier?: readonly NonNullable<UserCommand['entry']>[];
-  /** These voters had the entry on disk when the client got its answer. */
+  /** The voters that had the entry on disk when the client got its response. */
   readonly savedBy?: readonly NodeId[];
   /** The call that is waiting in a store's queue. It may have been lost if that store died. */
   readonly queuedCall?: number | null;
@@ -26,7 +26,7 @@ export interface UserCommand {
 
 export interface UserCommands {
   readonly actions: number;
-  /** Oldest first. */
+  /** The latest commands, oldest first. */
   readonly list: readonly UserCommand[];
 }
 

@@ -1,4 +1,4 @@
-// Finds the console lines that repeat a recorded action, for a demo or a lesson.
+// Converts an action that the user took in a recorded run back into console lines, for generating a demo or a lesson.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -25,7 +25,7 @@ export function typedLine(command: Command, names: ConsoleNames): string | null 
     : null;
 }
 
-/** Returns the `try` requests that would issue this action's commands now. A `try` line does its own hidden setup. */
+/** Returns the `try` requests (one-click actions) that would issue these commands, including their hidden setup. */
 export function tryRequestsBehind(world: World, action: readonly TimedCommand[]): TryRequest[] {
   const step = stepRequestOf(world, action);
   if (step !== null) return [step];
@@ -35,7 +35,7 @@ export function tryRequestsBehind(world: World, action: readonly TimedCommand[])
     const from = Math.max(0, action.length - offer.commands.length);
     const own = action.slice(from).map(({ command }) => command);
     const setup = action.slice(0, from);
-    // `try split` may create keys and then split at bob, whereas `try split bob` creates none.
+    // The setup must match too: `try split` may create keys before splitting at bob, but `try split bob` creates none.
     const prepared = [...(offer.setup?.convert ?? []), ...(offer.setup?.create ?? [])];
     return (
       setup.every(isSetup) &&

@@ -12,12 +12,12 @@ import { SECOND, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Fingerprint } from './fingerprint.ts';
 import { roundDuration } from './waits.ts';
 
-/** A lesson replays its hidden waits every time it opens, so their length is capped. */
+/** The longest hidden wait allowed, because a lesson replays these waits every time it opens. */
 const LONGEST_PAUSE: Micros = 60 * SECOND;
 
 /**
- * Yields adjustments that may lead an action to `outcome`, simplest first. `skipped` is how much of the user's pause
- * before the action the lesson omitted. Each `round` uses different seeds, and later rounds start with the full pause.
+ * Yields hidden console lines that may steer an action to `outcome`, simplest first. `skipped` is the part of the user's
+ * pause that the lesson dropped. Each `round` uses different seeds, and later rounds try the full pause first.
  */
 export function* adjustments(
   world: World,
@@ -37,7 +37,7 @@ export function* adjustments(
   }
 }
 
-/** Returns the Regions whose leader in `target` is on another of their stores. */
+/** Returns the Regions that `target` has led by another of their running voters, each with the store that should lead it. */
 function withWrongLeader(
   world: World,
   target: Fingerprint,
@@ -50,11 +50,11 @@ function withWrongLeader(
   });
 }
 
-/** The intended winner gets a short election timeout, and the other stores get the longest. */
+/** Returns commands that rig elections, by giving the intended winner a short timeout and other stores the longest. */
 function timerLines(world: World, outcome: Fingerprint): string[] {
   const { settings, nodes } = world;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-  // A store ignores a candidate until the shortest timeout has passed on its own clock too.
+  // Wait slightly longer than the minimum election timeout, because voters ignore candidates until it has passed.
   const short = (settings['raftstore.raft-election-timeout-ticks'] + 2) * tick;
   const long = maxElectionTicks(settings) * tick;
   return withWrongLeader(world, outcome).map(({ id, voters, heir }) => {

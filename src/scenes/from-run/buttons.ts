@@ -15,7 +15,7 @@ import { changeButtonLabel, requestLabel, stepButtonLabel } from './request-labe
 
 const LONGEST_LABEL = 39;
 
-/** Returns null if the recorded segment has no action. */
+/** Returns the label and target of the button for this part of the run, or null if it contains no visible command. */
 export function buttonOf({
   commands,
   request,

@@ -1,4 +1,4 @@
-// Runs the text of exported demos on a cluster in memory. The page's test runs them in a browser.
+// Runs exported demo scripts on an in-memory cluster. The page tests run them in a browser.
 
 // @ci
 import { readFileSync } from 'node:fs';

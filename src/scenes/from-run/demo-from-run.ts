@@ -59,7 +59,7 @@ export async function demoFromRun(
   };
 }
 
-/** Returns null if a demo with this kind of opening cannot reproduce the run. */
+/** Drafts a demo that opens with a query string or a shared link. Returns null if it cannot reproduce the run. */
 async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Draft | null> {
   const start = startOfLines(run.recording);
   if (opening === 'query' && !fitsQuery(start)) return null;
@@ -98,7 +98,7 @@ class Draft {
   steps: DemoStep[] = [];
   readonly #lab: ClusterLab;
   readonly #run: LinkedMoment;
-  /** The `try` lines that diverged from the run in an earlier draft, each prefixed with its command's index. */
+  /** The `try` lines to avoid because they made an earlier draft diverge, each prefixed with its command's index. */
   readonly #strays: Set<string>;
   /** Maps each action's start index to its end index. */
   readonly #ends: ReadonlyMap<number, number>;
@@ -110,7 +110,7 @@ class Draft {
     this.#ends = new Map(commandGroupsOf(run.recording.commands).map(({ from, to }) => [from, to]));
   }
 
-  /** Puts everything so far into the opening link. */
+  /** Moves the run so far into the demo's opening link, and discards the steps written up to now. */
   linkHere(): void {
     const { conductor } = this.#lab;
     this.linked = { ...this.#run, recording: conductor.recording(), hash: conductor.hash() };
@@ -150,8 +150,8 @@ class Draft {
   }
 
   /**
-   * A wait runs every input at its final instant. To stop before one of those inputs, the demo waits until a microsecond
-   * earlier and then single-steps.
+   * Advances to `place`. A wait would process every event at that time, so to stop between two of them, the demo waits
+   * until one microsecond earlier and then single-steps.
    */
   async #goTo(place: HistoryPosition): Promise<void> {
     const { conductor } = this.#lab;
@@ -182,7 +182,10 @@ class Draft {
     this.steps.push({ type: 'line', line, isRefused: !ok });
   }
 
-  /** Finds the `try` line that probably issued the action at `index`. Separate commands would expose the hidden setup. */
+  /**
+   * Finds the `try` line that probably issued the action at `index`. Replaying its commands one by one would show its
+   * hidden setup.
+   */
   #requestAt(index: number): string | undefined {
     const { commands } = this.#run.recording;
     const group = commands.slice(index, this.#ends.get(index) ?? index);

@@ -15,12 +15,12 @@ export type DemoStep =
 
 interface DemoPlan extends LinkedMoment {
   readonly address: string;
-  /** The time at which the address opens the run, if it is a link. */
+  /** The virtual time at which `address` opens the run, or null if it starts a new cluster. */
   readonly linkedAt: Micros | null;
   readonly steps: readonly DemoStep[];
 }
 
-/** The query that opens this run's cluster. The first screen writes the sample keys, and the workbench does not. */
+/** Returns the query string that opens this run's cluster: on the home screen if it has sample keys, else on the workbench. */
 export function queryOf({ seed, cluster, commands }: Recording): string {
   const { stores, clients, settings } = cluster;
   const pairs = Object.entries({ seed, stores, clients, ...settings });
@@ -48,7 +48,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
   ].join('\n');
 }
 
-/** Every upgrade is in the opening link, so all steps run in this edition. */
+/** Returns the engine version after the last upgrade. The demo's steps all run on it, as upgrades precede the first step. */
 const lastEdition = ({ edition, commands }: Recording): number =>
   commands.reduce(
     (last, { command }) => (command.type === 'upgrade' ? command.edition : last),
@@ -80,10 +80,10 @@ function statements(step: DemoStep): string[] {
   }
 }
 
-/** Users can pause at any microsecond, and `1.250017s` is easier to read than `1250017us`. */
+/** Formats a time with full precision but in a readable unit, such as `1.250017s` rather than `1250017us`. */
 const exactly = (time: Micros): string =>
   time < 1_000_000 ? `${decimal(time, 1000)}ms` : `${decimal(time, 1_000_000)}s`;
 
-/** Never produces a template literal, so backticks and dollar signs need no escaping. */
+/** Quotes text as a JavaScript string. It never uses a template literal, so backticks and `$` need no escaping. */
 const literal = (text: string): string =>
   /['\\]|[^ -~]/.test(text) ? JSON.stringify(text) : `'${text}'`;

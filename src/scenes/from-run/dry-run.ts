@@ -1,5 +1,5 @@
-// An in-memory cluster with a narrator, used to generate a lesson from a run. It can be copied, so that the next action
-// can be tried in several ways.
+// A headless cluster used while generating a lesson from a recorded run. It can be forked, so that the next action can be
+// tried in several ways.
 
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { ClusterLab } from '../../lab/lab.ts';
@@ -30,12 +30,12 @@ export class LessonDryRun {
     return dryRun;
   }
 
-  /** The workbench's headline at this moment. */
+  /** Returns the status headline that the app would show for the cluster right now. */
   narration(): Narration {
     return narrateTraffic(this.lab.world, this.lab.conductor.now, this.violations);
   }
 
-  /** Returns a function that makes copies of this moment. The original must not run any further. */
+  /** Returns a function that creates copies of the cluster in its current state. Do not run the original afterward. */
   async freeze(): Promise<() => Promise<LessonDryRun>> {
     const fork = await forkPoint(this.lab, this.#disks);
     const judged = this.#monitor.save();

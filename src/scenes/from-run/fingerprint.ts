@@ -16,7 +16,7 @@ import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { LessonDryRun } from './dry-run.ts';
 
-/** A difference in one aspect counts more than differences in all the later ones. */
+/** The weight of a difference in each aspect. Each one outweighs all the later ones combined. */
 const WEIGHTS = {
   keys: 512,
   violations: 256,
@@ -28,7 +28,7 @@ const WEIGHTS = {
   leaders: 4,
   locks: 2,
   headline: 1,
-  // A load's writes depend on every message's timing, so no choice of waits could repeat them.
+  // Ignore the data once a workload has run, because its writes depend on exact timing and cannot be reproduced.
   loadedKeys: 0,
 } as const;
 
@@ -89,7 +89,7 @@ function committedPair({ key, writes, values }: KeyVersions): [Bytes, Bytes][] {
   return [[key, newest.shortValue ?? long?.value ?? '']];
 }
 
-/** Returns the contents of the steps table, without timestamps. */
+/** Summarizes the transaction steps that the user has run and their results, leaving out timestamps. */
 const stepsIn = (world: World): unknown => [
   unitsOf(world)
     .filter(({ isSetup }) => !isSetup)
@@ -107,7 +107,7 @@ function answersIn(world: World, hadLoad: boolean): unknown {
   const isOwn = ({ op }: { readonly op: number }): boolean =>
     !isLoadOp(op) && !isSetupOp(world, op);
   return Object.values(world.clients).map(({ open, ended }) => {
-    // A load pushes the user's requests out of the list of ended requests.
+    // Ignore outcomes after a workload, because its requests push the user's out of the list of finished requests.
     const outcome = hadLoad ? null : ended.findLast(isOwn)?.outcome;
     const result = outcome?.status === 'ok' ? outcome.result : {};
     const read = 'value' in result ? result.value : 'pairs' in result ? result.pairs : null;
@@ -120,7 +120,7 @@ export const differences = (a: Fingerprint, b: Fingerprint): FingerprintAspect[]
     (aspect) => !equalPlain(a[aspect], b[aspect]),
   );
 
-/** PD and Raft change these by themselves, and the narrator follows them. */
+/** The aspects that change without user action: Regions, replicas, leaders, and the headline that describes them. */
 const HOUSEKEEPING: readonly FingerprintAspect[] = ['regions', 'replicas', 'leaders', 'headline'];
 
 export const differInHousekeepingOnly = (a: Fingerprint, b: Fingerprint): boolean =>
@@ -129,5 +129,5 @@ export const differInHousekeepingOnly = (a: Fingerprint, b: Fingerprint): boolea
 export const distance = (a: Fingerprint, b: Fingerprint): number =>
   differences(a, b).reduce((sum, aspect) => sum + WEIGHTS[aspect], 0);
 
-/** At this distance, only the narrator's words differ. */
+/** The largest distance that still counts as a match: only the status headline differs. */
 export const CLOSE_ENOUGH: number = WEIGHTS.headline;

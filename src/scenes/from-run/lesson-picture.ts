@@ -1,4 +1,4 @@
-// Chooses the picture for a lesson generated from a run, preferring the view that the author has open.
+// Chooses which diagram a lesson generated from a run will show, preferring the view that the author has open.
 
 import type { Bytes } from '../../base/bytes.ts';
 import {
@@ -16,7 +16,7 @@ import type { RunSegment } from './segments.ts';
 /** The maximum number of stores that fit as large cards. */
 const CARDS_MAX = 5;
 
-/** If there is no view, or lessons cannot show it, the choice is based on the run's commands. */
+/** Uses the open view if lessons support it, and otherwise picks a diagram that suits the run's commands. */
 export function pictureFor(
   segments: readonly RunSegment[],
   view: ViewName | undefined,
@@ -47,7 +47,7 @@ const hasStatements = ({ commands }: RunSegment): boolean =>
       command.type === 'request' && command.request.type === 'begin' && mark?.role === undefined,
   );
 
-/** Highlights the Region that now contains this key, so that a figure draws it. Not needed before the first split. */
+/** Returns a highlight for the Region containing this key, so that diagrams show it. Empty if there is only one Region. */
 export function regionHighlight({ world }: ClusterLab, startKey: Bytes): string[] {
   const regions = mapRegions(world);
   const id = regions.length > 1 ? regionAt(regions, startKey) : null;

@@ -1,5 +1,5 @@
-// Replays a run's segments in a new cluster to build the steps of a lesson. Each action is tried on copies of that
-// cluster, with increasing timing adjustments, until it has the same outcome as in the run.
+// Builds a lesson's steps by re-enacting a user's recorded run, one segment (an action and its effects) at a time. Each
+// action is tried on copies of a new cluster, with more and more timing adjustments, until its outcome matches the run.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
@@ -27,7 +27,7 @@ import { waitLine } from './waits.ts';
 /** The lesson so far, and its cluster after the last step. */
 export interface LessonDraft {
   readonly rehearsal: LessonDryRun;
-  /** The scene's own `setup`. */
+  /** The hidden console lines that run before the lesson's first step. */
   readonly setup: readonly string[];
   readonly script: readonly StepSource[];
   /** The run's hash at the end of the last step. */
@@ -36,9 +36,9 @@ export interface LessonDraft {
   readonly pending: readonly string[];
   /** Sentences for the next step that explain what the pending lines changed. */
   readonly asides: readonly string[];
-  /** How much longer the user watched the last action than the lesson does. */
+  /** How much of the user's pause after the last action the lesson left out. */
   readonly skipped: Micros;
-  /** The distance between the cluster's fingerprint and the run's at the same point. */
+  /** How far the lesson's cluster state differs from the original run at the same point. Zero is an exact match. */
   readonly distance: number;
 }
 
@@ -52,7 +52,7 @@ export interface LessonProgress {
 
 export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
-/** The maximum attempts per action. `few` applies if only the headline differs, a load is running, or the lesson has diverged. */
+/** The maximum attempts per action. `few` applies if the match is already close, a workload runs, or an earlier step diverged. */
 const TRIES = { most: 24, few: 3 } as const;
 const TURNS_MAX = 3;
 const ROUNDS = 6;
@@ -66,14 +66,14 @@ export class Reenactment {
   #records = 0;
   #round = 0;
 
-  /** With `isAboutSteps`, the lesson's picture shows transactions and no stores. */
+  /** `isAboutSteps` means that the lesson shows the table of transaction steps rather than the stores. */
   constructor(segments: readonly RunSegment[], isAboutSteps: boolean, onProgress?: OnProgress) {
     this.#isAboutSteps = isAboutSteps;
     this.#episodes = segments;
     this.#onProgress = onProgress;
   }
 
-  /** Returns the draft that ends closest to the run. The cause of a difference may lie earlier, so each round goes further back. */
+  /** Returns the draft whose end best matches the run. Each round backtracks further, since a mismatch may start earlier. */
   async search(dryRun: LessonDryRun): Promise<Read<LessonDraft>> {
     const empty = {
       rehearsal: dryRun,
@@ -96,7 +96,7 @@ export class Reenactment {
     }
     const { end } = best;
     if (!end.ok || end.pending.length === 0) return end;
-    // No step follows that needs these lines, and a slide for them would have nothing to say.
+    // Drop the trailing hidden lines: no later step needs them, and a closing step would have nothing to say.
     if (this.#isAboutSteps && end.asides.length === 0) return end;
     const hash = end.rehearsal.lab.hash();
     const closing = { ...restingStep('end', end.rehearsal, end.asides), setup: end.pending };
@@ -107,13 +107,16 @@ export class Reenactment {
     return this.#records < RECORDS_MAX;
   }
 
-  /** Whether to omit Region and leader changes after this action. A steps table mentions them only if the author caused them. */
+  /**
+   * Checks whether to hide Region and leader changes after this action. Transaction lessons show them only if the author
+   * caused them.
+   */
   #hidesHousekeeping({ commands, isByHand }: RunSegment): boolean {
     const leavesStores = commands.every((each) => each.command.type === 'request');
     return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
   }
 
-  /** `drafts` holds the draft before each segment played so far. This method appends the rest. */
+  /** Plays the remaining segments. `drafts` holds the draft before each segment so far, and is appended to. */
   async #playOn(drafts: LessonDraft[]): Promise<{ drafts: LessonDraft[]; end: Read<LessonDraft> }> {
     let end: Read<LessonDraft> = { ...(drafts.at(-1) as LessonDraft), ok: true };
     const count = this.#episodes.length - 1;
@@ -154,7 +157,10 @@ export class Reenactment {
     return best;
   }
 
-  /** One copy runs ahead to find the stops, and a second plays them. Returns null if this cannot beat the best attempt. */
+  /**
+   * Tries one timing adjustment: one copy of the cluster runs ahead to find where the lesson should pause, and a second
+   * builds the steps. Returns null if the result cannot beat the best attempt so far.
+   */
   async #try(
     draft: LessonDraft,
     segment: RunSegment,
@@ -165,7 +171,7 @@ export class Reenactment {
     const lines = await act(probe, segment, adjustment, isOpening);
     if (!lines.ok) return lines;
     const later = this.#episodes.length - this.#episodes.indexOf(segment);
-    // The table draws a statement as one row, so its turning points would add nothing.
+    // Do not pause midway through a transaction statement, because the table shows it as a single row.
     const isWhole = isOpening || (this.#isAboutSteps && isStatement(segment));
     const turns = isWhole ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
     const found = await findStops(probe, segment, turns);
@@ -178,7 +184,7 @@ export class Reenactment {
     const steps: StepSource[] = [];
     const laterStep = segment.isByHand ? pauseStep : outcomeStep;
     let reportedAt = draft.rehearsal.lab.conductor.now;
-    // A transfer's turning points are caused by the author, even if the fingerprint does not reflect them.
+    // Never hide the intermediate steps of a bank transfer. The author caused them, even if the fingerprint is unchanged.
     const mayHide =
       this.#hidesHousekeeping(segment) && (segment.isByHand || segment.commands.some(isReload));
     let pending: string[] = [];
@@ -250,7 +256,7 @@ const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =
     }),
   );
 
-/** Runs a segment's lines and returns them. */
+/** Runs the console lines for one recorded action and returns them, split into hidden `setup` and visible `do` lines. */
 async function act(
   { lab }: LessonDryRun,
   segment: RunSegment,

@@ -8,7 +8,7 @@ import { touchedKeysWords } from '../../projections/topics/clients/request-words
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 
-/** `requests` are the requests that the step issued. */
+/** Returns the button label for a transaction step. `requests` are the client requests that the step issued. */
 export function stepButtonLabel(
   { client, step }: StepRequest,
   requests: readonly ClientRequest[],
@@ -22,11 +22,11 @@ export function stepButtonLabel(
   if (step.does === 'lock') return t('{client} locks and reads {key}', { client, key });
   if (step.does === 'delete') return t('{client} deletes {key}', { client, key });
   const write = requests.find((request) => 'value' in request);
-  // A write whose lock was refused never sent its value.
+  // If the write failed to get its lock, its value was never sent, so label it with the key only.
   return write ? requestLabel(client, write) : t('{client} writes {key}', { client, key });
 }
 
-/** Labels a write such as `+10` that reads its key first. Showing the sum would reveal the result of that read. */
+/** Labels a relative write such as `+10`. The resulting value is omitted, because it would reveal what was read. */
 export function changeButtonLabel(client: NodeId, name: Bytes, by: number): string {
   const key = shown(name);
   const amount = `${Math.abs(by)}`;

@@ -1,4 +1,4 @@
-// A run becomes a lesson that a teacher could present as it is. Random runs are in free-play-lessons.slow.test.ts.
+// Tests converting a run into a lesson that is ready to present. Random runs are in free-play-lessons.slow.test.ts.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -50,7 +50,7 @@ test('four clicks become four actions and two turning points, and any action can
     const shorter = { ...made.scene, script: script.filter((step) => step.id !== id) };
     expect(await failuresOf(shorter), `without ${id}`).toEqual([]);
   }
-  // As a file and as a link it is the same scene.
+  // The scene survives a round trip through both a file and a link.
   const text = writeSceneText(made.scene);
   expect(text).not.toMatch(/: null|within|\[\]/);
   expect(readSceneText(text)).toEqual({ ...made, cuts: [] });

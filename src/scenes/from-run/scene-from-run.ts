@@ -1,5 +1,5 @@
-// Generates a lesson from a run, with one step per action and turning point. The lesson waits for conditions instead of
-// repeating the user's pauses, so it is a different run, which reenact.ts guides to the same outcome.
+// Generates a lesson from a user's recorded run, with one step per action and per notable event. The lesson waits for
+// conditions instead of repeating the user's pauses, so reenact.ts has to steer it to the same outcome.
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
@@ -33,18 +33,18 @@ export interface GeneratedScene {
   readonly warnings: readonly string[];
 }
 
-/** The first step shows the cluster, and a last one may be needed to move its leaders. */
+/** Reserves two steps: the first introduces the cluster, and a last one may be needed to move leaders. */
 const ACTIONS_MAX = STEPS_MAX - 2;
 
 export interface LessonOptions {
   readonly id: string;
-  /** Without a title, the lesson is named after its actions. */
+  /** The lesson's title. Defaults to a list of its actions. */
   readonly title?: string;
   /** The lesson leaves out the actions after this moment. */
   readonly until?: Cut | null;
   /** The view that the author is looking at. */
   readonly view?: ViewName | undefined;
-  /** The Region that the author has chosen for a figure, by its id in the run. */
+  /** The Region that the lesson's diagram should show, by its id in the original run. */
   readonly region?: RegionId | null;
 }
 
@@ -86,7 +86,7 @@ export async function sceneFromRun(
   return { ok: true, scene, warnings: [...new Set(warnings)] };
 }
 
-/** Plays the lesson. With a key, each step then highlights that key's Region, which makes a figure draw it. */
+/** Plays the lesson. If `startKey` is given, highlights its Region in every step, so that the diagram shows that Region. */
 async function playAndHighlight(
   scene: Scene,
   startKey: Bytes | undefined,
@@ -169,7 +169,7 @@ function bankAccounts([opening, ...actions]: readonly RunSegment[]): string[] {
   return onlyMoves ? accounts.map(textOf) : [];
 }
 
-/** Lists as many of the actions as fit: “c1 writes ann = 1, split a Region, kill S1”. */
+/** Builds a title from as many actions as fit, such as “c1 writes ann = 1, split a Region, kill S1”. */
 function titleOf(script: readonly StepSource[]): string {
   const labels = [
     ...new Set(script.flatMap(({ action }) => (action ? mainText(action.label) : []))),

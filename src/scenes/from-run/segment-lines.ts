@@ -19,13 +19,13 @@ import { tryRequestsBehind } from './action-lines.ts';
 import type { RunSegment } from './segments.ts';
 import { roundDuration } from './waits.ts';
 
-/** The longest pause needed between two commands that Loom issues itself. */
+/** The longest wait that a lesson puts between two hidden setup commands. */
 const LONGEST_PAUSE: Micros = 5 * SECOND;
 
-/** Returns the lines for commands that Loom issued, with a wait wherever time passed before the next one or `end`. */
+/** Converts Loom's automatic commands to console lines, adding a wait wherever time passed before the next one or `end`. */
 export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
   const typed = commands.filter(({ command }) => isUserIssuable(command));
-  // Only `try prepare` marks the sample keys as converted.
+  // Replace commands that convert sample keys to transactional keys with `try prepare`, the only line that records this.
   const converts = typed.some(({ mark }) => mark?.role === 'convert');
   const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
   const lines = rest.flatMap(({ at, command, mark }, i) => {
@@ -36,9 +36,9 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
       return pause > 0
         ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
         : [line];
-    // A client works through its requests in order.
+    // No wait is needed between two requests from the same client, because it handles them in order.
     const isQueued = next?.command.type === 'request' && next.command.client === command.client;
-    // After a fault, the cluster may never be quiet.
+    // Wait for `quiet()` only in the opening, because after a fault the cluster may never become quiet.
     const done = mark?.isOpening ? 'quiet()' : `client('${command.client}').last.ended`;
     return pause > 0 && !isQueued ? [line, `wait until ${done}`] : [line];
   });
@@ -51,8 +51,8 @@ const isReadAtTimestamp = (command: Command): boolean =>
   command.type === 'request' && command.request.type === 'read' && command.request.at !== null;
 
 /**
- * A schedule's opening refers to Regions, leaders and timestamps that are valid only at specific times, so a lesson
- * replays it to the millisecond, from time zero.
+ * Checks whether the run's opening must be replayed to the millisecond. That applies to a transaction schedule's setup,
+ * which refers to Regions, leaders and timestamps that are valid only at specific times.
  */
 export const isTimedOpening = ({ unseen }: RunSegment): boolean =>
   unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
@@ -84,7 +84,7 @@ const flightOf = (command: Command, world: World): ReturnType<typeof flightSentB
     ? flightSentBy(world, command.message)
     : undefined;
 
-/** `world` is the lesson's world just before the action. */
+/** Returns the console lines that repeat a recorded action. `world` is the lesson's cluster state just before it. */
 export function actionLines(
   segment: RunSegment,
   world: World,
@@ -95,12 +95,12 @@ export function actionLines(
     command: withIdsOf(world, timed.command, before),
   }));
   const [fitting] = tryRequestsBehind(world, commands);
-  // A staged action controls the timing of its commands, which separate lines cannot do.
+  // Keep a staged one-click action as its `try` line, because separate lines cannot reproduce its timing.
   const tryRequest = STAGED_ACTIONS.some((type) => type === recorded?.type)
     ? recorded
     : recorded && fitting;
-  // A transfer or split includes its own setup even if it needed none, because the author may delete the earlier step
-  // that did the setup.
+  // Prefer the `try` line for a bank transfer or split. It does its own setup, so it still works if an earlier step is
+  // deleted.
   const needsTry =
     tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
   if (tryRequest !== undefined && needsTry) return { setup: [], do: [printTry(tryRequest)] };
@@ -112,13 +112,13 @@ export function actionLines(
   };
 }
 
-/** Reloads and crashes have no console command, but they affect a node the same way as `kill`. */
+/** Converts a command to console lines. Page reloads and crashes have no console command, so they become `kill` lines. */
 function linesOf(command: Command, world: World): string[] {
   if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
   if (command.type !== 'power-cut') return [printCommand(command)];
   const running = Object.values(world.nodes)
     .filter(({ status }) => status === 'up' || status === 'paused')
-    // The narrator tells of the last command, which should be about a store.
+    // Put the stores last, because the step's headline describes the last command and should be about a store.
     .toSorted((a, b) => Number(a.kind === 'store') - Number(b.kind === 'store'));
   return [
     ...running.map(({ id }) => printCommand({ type: 'kill', node: id })),
@@ -127,7 +127,10 @@ function linesOf(command: Command, world: World): string[] {
   ];
 }
 
-/** Regions, messages and timestamps are numbered sequentially, so their ids differ between the run and the lesson. */
+/**
+ * Translates a command's Region, message and timestamp ids for the lesson. They are assigned sequentially, so they differ
+ * from the original run's.
+ */
 function withIdsOf(world: World, command: Command, run: World): Command {
   const regionFor = (id: RegionId): RegionId => {
     const start = run.regions[id]?.region.startKey;

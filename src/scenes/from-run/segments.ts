@@ -20,7 +20,7 @@ import { LessonDryRun } from './dry-run.ts';
 import { distance, fingerprintOf, type Fingerprint } from './fingerprint.ts';
 
 export interface RunSegment {
-  /** The commands that Loom issued automatically since the previous action. The opening has only these. */
+  /** The commands that Loom issued automatically since the previous action. The opening segment has no others. */
   readonly unseen: readonly TimedCommand[];
   /** The action's commands, with their setup. */
   readonly commands: readonly TimedCommand[];
@@ -33,9 +33,9 @@ export interface RunSegment {
   readonly outcome: Fingerprint;
   /** The start key of each Region at the end of the segment. */
   readonly startKeys: ReadonlyMap<RegionId, Bytes>;
-  /** The time from the last command to the next segment. */
+  /** The time from the action's last command until the next segment begins. */
   readonly lasted: Micros;
-  /** How far into `lasted` the cluster's fingerprint stopped changing. */
+  /** The time from the action's last command until the cluster's state stopped changing. */
   readonly settledAfter: Micros;
 }
 
@@ -46,7 +46,7 @@ export const isReload = ({ command }: TimedCommand): boolean => command.type ===
 
 type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
 
-/** A reload or crash after the first action affects the outcome, so it gets its own segment. */
+/** Splits the commands into one range per action. A crash or a later page reload gets its own, as it affects the outcome. */
 function spansOf(commands: readonly TimedCommand[]): Span[] {
   const spans: Span[] = [];
   for (const { from, to, own } of commandGroupsOf(commands)) {
@@ -117,7 +117,7 @@ function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedC
   );
 }
 
-/** One press of `+10` is recorded as a read and a write. If the read had to wait, the write took a second press. */
+/** Checks whether two segments are the read and the write of one `+10` click. If the read had to wait, they were two clicks. */
 function isReadFor(read: RunSegment, { request, before, unseen }: RunSegment): boolean {
   if (read.request?.type !== 'step' || request?.type !== 'step' || unseen.length > 0) return false;
   if (!('by' in request.step) || read.request.client !== request.client) return false;
@@ -138,7 +138,7 @@ const joined = (read: RunSegment, write: RunSegment): RunSegment => ({
   before: read.before,
 });
 
-/** A refused action has no effect, so its time is added to the previous segment. */
+/** Merges a rejected action into the previous segment, since it had no effect other than taking time. */
 const prolonged = (earlier: RunSegment, later: RunSegment): RunSegment => ({
   ...earlier,
   outcome: later.outcome,
@@ -152,7 +152,7 @@ async function goTo({ lab: { conductor } }: LessonDryRun, place: HistoryPosition
   arriveAt(conductor, place);
 }
 
-/** Returns the commands that were carried out. A recording also keeps those that PD refused. */
+/** Issues the commands and returns those that succeeded, since a recording also contains commands that PD rejected. */
 async function issueAll(
   run: LessonDryRun,
   commands: readonly TimedCommand[],

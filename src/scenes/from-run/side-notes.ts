@@ -1,4 +1,5 @@
-// Describes what else has changed since a lesson's previous step, because the narrator covers only the newest action.
+// Writes extra sentences for a generated lesson's step about what else has changed since the previous step. They are
+// needed because the narrator (Loom's live status text) covers only the newest action.
 
 import { t } from '../../language/translate.ts';
 import { resultWords } from '../../projections/explanations/narrator/statements.ts';
@@ -25,7 +26,7 @@ export function unreportedOutcomes(dryRun: LessonDryRun, since: Micros): string[
     // A transaction step may have several requests, but it gets only one sentence.
     if (isReported || (stepAround(world, op)?.asked.op ?? op) !== op) return [];
     const txn = txnOf(world, asked.txnTs ?? -1);
-    // The narrator says that only the client knows about a buffered write, which is true only until the commit.
+    // Avoid the usual "only the client knows" wording for a buffered write if its transaction has since ended.
     const isOutdated = isBuffering(asked.request) && txn?.endedAt !== null;
     const words = txn === null || isOutdated ? null : resultWords(world, asked);
     return words?.what ?? endedSentence(asked.client, { ...asked, outcome: asked.outcome });

@@ -1,5 +1,5 @@
-// Reconstructs the transaction step behind a recorded action. The mode and expression come from the commands' marks,
-// because the requests do not include them.
+// Reconstructs the manual transaction step (read, write, commit and so on) behind a recorded action. Its isolation mode
+// and value expression come from the commands' metadata (`mark`), because the requests do not include them.
 
 import type { Bytes } from '../../base/bytes.ts';
 import {
@@ -15,7 +15,7 @@ import type { StepMark } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 
-/** Returns the `try` request that repeats the step in this world under the same name, or null if it is not a step. */
+/** Returns the `try` request that repeats the action under the same transaction name, or null if it is not a transaction step. */
 export function stepRequestOf(world: World, action: readonly TimedCommand[]): StepRequest | null {
   const own = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
@@ -51,7 +51,7 @@ export function stepRequestOf(world: World, action: readonly TimedCommand[]): St
 const writtenIn = (requests: readonly ClientRequest[]): Bytes | undefined =>
   requests.find((each) => 'value' in each)?.value;
 
-/** `+10` adds to the transaction's own last write, whereas a schedule adds to its last read. */
+/** Checks that a relative write would produce `value`. `+10` builds on the last write, but a schedule on the last read. */
 function addsUpTo(world: World, stepRequest: StepRequest, value: Bytes | undefined): boolean {
   const offer = offerOf(world, stepRequest);
   if (!offer.ok || offer.isReadFirst) return false;

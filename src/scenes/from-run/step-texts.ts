@@ -1,4 +1,4 @@
-// Writes the ids and texts of a generated lesson's steps, using the narrator's description of the lesson's cluster.
+// Writes the ids and texts of a generated lesson's steps, based on what the narrator (Loom's live status text) says.
 
 import { clipped } from '../../base/printable.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
@@ -34,7 +34,7 @@ const GENERAL: ReadonlySet<NarrationKind> = new Set([
   'moving',
 ]);
 
-/** The step in which an action is taken. */
+/** Builds the lesson step in which the student presses a button to perform an action. */
 export function actionStep(
   dryRun: LessonDryRun,
   segment: RunSegment,
@@ -73,18 +73,18 @@ export function actionStep(
       : undefined;
   const { world } = dryRun.lab;
   const verdict = verdictSentences(world, narration);
-  // The verdict matters more than the explanation of an ordinary commit, but the end of a wait must be reported.
+  // Let the serializability verdict replace the text about an ordinary commit, unless that commit ended another's wait.
   const isRoutine =
     narration.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
   const reason = isRoutine && verdict.length > 0 ? null : narration.then;
-  // The narrator would name a buffered write's author twice, as a transaction and as a client.
+  // Use a shorter title for a buffered write, since the usual headline names both the transaction and its client.
   const write = plainWrite(world, narration.what);
   const what = write?.isBuffered ? write.title : narration.what;
   const words = { what, then: paragraph([actionEvent?.text ?? null, reason]) };
   return { ...step, ...textsOf(words, sideNotes, verdict) };
 }
 
-/** `first` is the lesson's first action. */
+/** Builds the lesson's first step, which introduces the cluster. `first` is the action that follows it. */
 export function openingStep(
   dryRun: LessonDryRun,
   sideNotes: readonly string[],
@@ -99,13 +99,13 @@ export function openingStep(
     : restingStep('start', dryRun, sideNotes);
 }
 
-/** A step for the time that the user let pass in the Transactions tab. */
+/** Builds a lesson step for time that the user let pass in the Transactions tab, such as waiting for a lock to expire. */
 export function pauseStep(dryRun: LessonDryRun, sideNotes: readonly string[]): StepSource {
   const words = expiryWords(dryRun.lab.world);
   return words ? { id: 'expired', ...textsOf(words, sideNotes) } : outcomeStep(dryRun, sideNotes);
 }
 
-/** A step in which only time passes. */
+/** Builds a lesson step with no action, which only waits and describes the result. */
 export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]): StepSource {
   const narration = dryRun.narration();
   return {
@@ -114,7 +114,10 @@ export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]):
   };
 }
 
-/** A step that follows hidden lines. It describes the cluster, because the latest headline would be about those lines. */
+/**
+ * Builds a step that follows hidden setup lines. It describes the cluster's status, since the headline would mention
+ * those lines.
+ */
 export function restingStep(
   id: string,
   dryRun: LessonDryRun,
@@ -134,10 +137,13 @@ export function restingStep(
 /** Matches a word that a lesson would parse as a placeholder or mark. Only user-entered keys and values look like that. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
-/** Truncating here leaves room for the bound names and for the author's additions. */
+/** The maximum length of a generated text. It leaves room for placeholders and for the author's own additions. */
 const SAY_MAX = LONGEST_SAY - LONGEST_TITLE;
 
-/** Words that match `MARKUP` are bound to names so that they stay literal. The verdict's reason is dropped if too long. */
+/**
+ * Builds a step's title and text. Words that look like markup go into bindings, so that they stay literal. The reason for
+ * the verdict is dropped if the text gets too long.
+ */
 function textsOf(
   { what, then: reason }: Wording,
   sideNotes: readonly string[],

@@ -134,13 +134,13 @@ test('requests that were typed at once are not told as uncommitted after their c
   expect((await savedLesson(run)).slides.at(-1)).toMatch(/is committed(?!.*only c1 knows)/);
 });
 
-/** Reloads the page, and goes on as soon as there is a leader. */
+/** Simulates a page reload, and waits until every Region has a leader. */
 async function reload(run: ClusterLab): Promise<void> {
   await run.conductor.give({ type: 'power-cut', kept: [] });
   await runAll(run, ['wait until regions().every(r => r.leader != null)']);
 }
 
-/** Timestamps are numbered as they come, so they differ between two runs. */
+/** Strips the timestamps, which are numbered in order of issue and so differ between two runs. */
 const withoutTimestamps = (table: string): string => table.replace(/(?<=@|at )\d+/g, '');
 
 const OVERLAP = [

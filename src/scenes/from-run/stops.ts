@@ -1,5 +1,5 @@
-// Runs an action in a generated lesson's cluster and chooses where the lesson stops: at the narrator's turning points,
-// and at the moment that best matches the state in which the user acted next.
+// Chooses where a generated lesson pauses after an action: at notable events (turning points), such as a lost leader or a
+// deadlock, and finally at the state that best matches where the user acted next.
 
 import { must } from '../../base/assert.ts';
 import type {
@@ -39,13 +39,13 @@ interface Moment {
   readonly time: Micros;
   readonly narration: Narration;
   readonly met: ReadonlySet<string>;
-  /** Whether a condition has just become true. Other moments can be reached only by waiting for a duration. */
+  /** Whether a wait condition has just become true. If not, a lesson can reach this moment only with a fixed delay. */
   readonly isNew: boolean;
   readonly situation: Fingerprint;
   readonly distance: number;
 }
 
-/** These headlines get a step although the action is not over yet. */
+/** Events that get their own lesson step, even though the action is still in progress. */
 const TURNING_POINTS: ReadonlySet<NarrationKind> = new Set([
   'leader-out',
   'key-leader-out',
@@ -65,15 +65,15 @@ const TURNING_POINTS: ReadonlySet<NarrationKind> = new Set([
 /** These headlines say nothing about the action. */
 const BACKGROUND: ReadonlySet<NarrationKind> = new Set(['calm', 'news', 'traffic']);
 
-/** Timers are out of phase with those of the run, so the same outcome may take this much longer. */
+/** Extra time allowed for reaching the run's outcome, because the lesson's timers are out of phase with the run's. */
 const SLACK: Micros = 6 * SECOND;
-/** A load needs some seconds to show its effect, and traffic would never come to rest by itself. */
+/** How long a lesson shows a workload. It takes a few seconds to have an effect, and may never stop by itself. */
 const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
-/** A load changes the world thousands of times a second, so the conditions are checked only at this interval. */
+/** How often wait conditions are checked under a workload, when checking after every change would be too slow. */
 const LOAD_POLL_INTERVAL: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
-/** Continues the dry run after the action. At most `turns` stops come before the last one. */
+/** Runs on after the action and returns where the lesson should pause: up to `turns` intermediate stops and a final one. */
 export async function findStops(
   dryRun: LessonDryRun,
   segment: RunSegment,
@@ -119,7 +119,7 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
   return { stops, distance: least };
 }
 
-/** Waits as the Transactions tab does. `try step` has done so already. */
+/** Waits for the transactions to settle, as the Transactions tab does. A `try step` line has already waited. */
 async function settle(
   { lab }: LessonDryRun,
   { request, commands }: RunSegment,
@@ -151,7 +151,7 @@ async function watch(
     const fingerprint = fingerprintOf(dryRun, narration);
     const away = time < earliest ? Infinity : distance(fingerprint, outcome);
     moments.push({ time, narration, met, isNew, situation: fingerprint, distance: away });
-    // A condition may follow soon, and reads better than a duration.
+    // After a match, look one second further for a wait condition, which reads better in a lesson than a fixed delay.
     if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
   };
   const isOver = (): boolean => conductor.now - began >= latest;

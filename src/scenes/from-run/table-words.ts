@@ -1,4 +1,4 @@
-// Writes the sentences about transactions that a generated lesson adds to the narrator's headline.
+// Writes the sentences about transactions that a lesson generated from a run adds to Loom's usual status headline.
 
 import { t } from '../../language/translate.ts';
 import type { Narration, Wording } from '../../projections/explanations/narrator/narration.ts';
@@ -17,7 +17,7 @@ import { operationOfCommand, stepAround } from '../../projections/topics/clients
 import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** The table shows no stores, so its first slide describes the keys. Returns null once a transaction has begun. */
+/** Describes the initial keys, for the first step of a lesson about transactions. Returns null once one has begun. */
 export function emptyTableWords(world: World, startsByHand: boolean): Wording | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
@@ -38,7 +38,7 @@ export function emptyTableWords(world: World, startsByHand: boolean): Wording | 
   };
 }
 
-/** The verdict and its reason, at the moment at which the Transactions tab would announce them. */
+/** Returns the verdict on the transactions' results and its reason, if the Transactions tab would show them now. */
 export function verdictSentences(world: World, narration: Narration): string[] {
   const verdict = verdictOf(world, unitsOf(world));
   if (verdict === null || stepsHeadline(world, narration) === null) return [];
@@ -73,7 +73,7 @@ export function plainWrite(
   return { title, isBuffered };
 }
 
-/** Describes the expired locks, or returns null if there are none. The narrator would only repeat how they were left. */
+/** Describes the expired locks, or returns null if there are none. The usual headline would not mention their expiry. */
 export function expiryWords(world: World): Wording | null {
   const expired = heldLocks(world).filter(({ isExpired }) => isExpired);
   if (expired.length === 0) return null;

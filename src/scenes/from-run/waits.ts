@@ -84,7 +84,7 @@ function* aboutNodes(world: World): Generator<string> {
   }
 }
 
-/** A condition, or two joined by `&&`, that holds now and held at none of the earlier moments. */
+/** Returns a condition, or two joined by `&&`, that is true now for the first time. Returns null if there is none. */
 export function firstMet(
   now: ReadonlySet<string>,
   earlier: readonly ReadonlySet<string>[],

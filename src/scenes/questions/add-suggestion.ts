@@ -3,7 +3,7 @@
 import { addToStep, type TextEdit } from '../draft-steps.ts';
 import type { QuestionSuggestion } from './suggest-questions.ts';
 
-/** Returns the edits for the step at `index` and those before it, or null if the result could not be read. */
+/** Returns the edits that add the question to step `index` and reword earlier steps, or null if the result would not parse. */
 export function addSuggestion(
   text: string,
   index: number,

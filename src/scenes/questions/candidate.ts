@@ -39,7 +39,7 @@ export interface DraftQuestion {
   readonly needsRequests?: true;
   /** Whether the question itself describes everything that the step does. */
   readonly needsNoPremise?: boolean;
-  /** Only the questions about a transaction's reads and commits have one. */
+  /** Explains the answer. Set only for questions about a transaction's reads and commits. */
   readonly explanation?: AnswerExplanation & { readonly unit: WorkUnit };
 }
 
@@ -59,13 +59,13 @@ export const stepDuration = ({ before, after }: StepFacts): Micros => after.at -
 export const isDisturbed = ({ commands }: StepFacts): boolean =>
   commands.some((command) => !isChance(command) && commandMark(command).kind !== 'asked');
 
-/** These commands only pin down a random outcome, and mentioning them would give away an election's winner. */
+/** Checks whether a command only rigs a random outcome. Questions omit these, as they would reveal an election's winner. */
 const isChance = (command: Command): boolean =>
   /^(?:set-timer|reseed)\b/.test(printCommand(command));
 
 /**
- * Says which moment a question refers to. If nothing has changed, it still might a moment later, so the time must be
- * exact. `ifWaiting` is the word for a step that issues no command and ends with the change.
+ * Returns when a question applies, such as `afterward` or `after 2 s`. If nothing changed, it gives an exact time, since
+ * a change could still come later. `ifWaiting` is used for a step that only waits for the change.
  */
 export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
@@ -84,7 +84,7 @@ function clauseOf(command: Command, world: WithPds): string {
 const inSequence = (clauses: readonly string[]): string =>
   clauses.reduce((before, next) => t('{before}, then {next}', { before, next }));
 
-/** Returns ways to say what the step is about to do, the most complete first. A step that only waits needs no words. */
+/** Returns alternative “Suppose…” openings for a question, most detailed first. A step that only waits gets an empty one. */
 export function premisesOf(
   { step, commands, world }: StepFacts,
   { needsRequests, needsNoPremise }: DraftQuestion,
@@ -107,12 +107,12 @@ export function premisesOf(
 interface Counts {
   readonly was: number;
   readonly now: number;
-  /** No number outside these bounds would be plausible. */
+  /** The bounds of the numbers that would be plausible as options. */
   readonly least: number;
   readonly most?: number;
 }
 
-/** Offers the old number, the new one and a neighbor. The side alternates, so the right one is not always in the middle. */
+/** Offers the old count, the new one and a number above or below, alternating so the answer is not always in the middle. */
 export function countChoices(
   { index }: StepFacts,
   { was, now, least, most = Infinity }: Counts,

@@ -22,7 +22,7 @@ export function clusterQuestions(facts: StepFacts): DraftQuestion[] {
   const pairs = facts.before.regions.flatMap((was) =>
     facts.after.regions.filter(({ id }) => id === was.id).map((now) => ({ was, now })),
   );
-  // The same question about a second Region would teach nothing new.
+  // Keep only the best question of each kind, since repeating it for another Region teaches nothing new.
   const perRegion = [whoLeads, anyLeader, rivalLeaders, roleOnReturn, voterCount].flatMap((kind) =>
     pairs
       .flatMap((pair) => kind(facts, pair))
@@ -51,19 +51,19 @@ function leaderChoices({ world }: StepFacts, nodes: readonly (NodeId | null)[]):
   ];
 }
 
-/** Nobody would choose a node that is down. */
+/** Keeps only the nodes that are up or paused, since no student would pick a node that is down. */
 const runningAmong = ({ world }: StepFacts, nodes: readonly (NodeId | null)[]): NodeId[] =>
   nodes
     .filter((node) => node !== null)
     .filter((node) => ['up', 'paused'].includes(world.nodes[node]?.status ?? ''));
 
-/** A question that quotes such a command would name its own answer. */
+/** Checks whether the command names the next leader, in which case quoting it would give away the answer. */
 const picksLeader = (command: Command): boolean =>
   command.type === 'campaign' ||
   ('request' in command &&
     ['transfer-leader', 'transfer-pd-leader'].includes(command.request.type));
 
-/** If no election happened, the question is useful only if there was both a reason and enough time for one. */
+/** Checks whether there was cause and time for an election, which makes the question worth asking even if none happened. */
 const couldElect = (facts: StepFacts, leader: NodeId | null): boolean =>
   (isDisturbed(facts) || leader === null) &&
   stepDuration(facts) >= (leader === null ? 2 : 1) * SECOND;
@@ -82,7 +82,7 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[]
     was.candidates.join() === now.leader ||
     facts.before.operated.includes(now.id) ||
     facts.commands.some(picksLeader);
-  // A class cannot foresee where PD will move a healthy leader to balance the stores.
+  // Skip leader changes caused by PD's balancing, which students cannot predict.
   const hasCause = was.leader === null || facts.after.hasFault || isDisturbed(facts);
   if (isNew ? isShown || !hasCause : !couldElect(facts, now.leader)) return [];
   const when = whenWords(facts, isNew, nextWord());
@@ -99,7 +99,7 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[]
   ];
 }
 
-/** If the picture or the command shows which store is trying to lead, a class can still predict whether it will. */
+/** Asks whether there will be a new leader, for cases where students can already see which store is trying to lead. */
 function anyLeader(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
   const isNew = isElected({ was, now });
   const isTried = was.candidates.length > 0 || facts.commands.some(picksLeader);
@@ -151,7 +151,7 @@ function roleOnReturn(facts: StepFacts, { now }: RegionChange): DraftQuestion[] 
     const store = fault !== null && bringsBack(fault) ? soleTargetOf(fault) : null;
     if (store === null || !now.voters.includes(store)) return [];
     const peer = `peer('${store}', 'r${now.id}')`;
-    // Until the store knows the current leader, its role is stale.
+    // Skip the question until the returning store knows the current leader, because until then its role is stale.
     if (now.leader === null || facts.evaluate(`${peer}.leader`) !== now.leader) return [];
     const node = nodeName(store);
     return {

@@ -19,7 +19,7 @@ import { literal, type StepFacts } from './step-facts.ts';
 
 export const commitQuestions = (facts: StepFacts): DraftQuestion[] =>
   statementsIn(facts)
-    // Without a transaction, a commit does nothing.
+    // Skip the mode without transactions, in which a commit does nothing.
     .filter(({ unit, step }) => step.does === 'commit' && unit.mode !== 'none')
     .flatMap((statement) => questionAbout(facts, statement) ?? []);
 
@@ -27,7 +27,7 @@ function questionAbout(facts: StepFacts, statement: LessonStatement): DraftQuest
   const { world, before } = facts;
   const { unit, attempt, step } = statement;
   const txn = world.transactions.list.findLast(({ name }) => name === unit.name);
-  // The picture shows an outcome that is already decided.
+  // Skip a transaction whose outcome was decided before this step, because students can already see it.
   if (txn?.startTs !== attempt.startTs || before.decided.includes(txn.startTs)) return null;
   const isIssued = step.n >= before.records;
   const isCommitted = txn.committedAt !== null || txn.phase === 'committed';

@@ -17,7 +17,7 @@ import {
 } from './candidate.ts';
 import { keyValuesOf, literal, valueOfKey, type StepFacts } from './step-facts.ts';
 
-/** A step with many requests gets questions about only this many of each kind. */
+/** The maximum number of questions of each kind that are suggested for one step. */
 const PER_KIND = 2;
 
 export function dataQuestions(facts: StepFacts): DraftQuestion[] {
@@ -49,7 +49,7 @@ const operationsIn = (facts: StepFacts): Operation[] =>
     .flatMap(({ ended, open }) => [...ended, ...open])
     .filter((each) => isIssued(facts, each) || facts.before.openOps.includes(each.op))
     .filter(({ abandoned, op }) => !abandoned && !isLoadOp(op))
-    // A request's words leave out the timestamp that it reads at, on which the answer would depend.
+    // Skip reads at an explicit timestamp, because the answer depends on it and the question would not mention it.
     .filter(({ request }) => request.type !== 'read' || request.at === null);
 
 const usualPriority = ({ before, after }: StepFacts): number =>
@@ -58,9 +58,9 @@ const usualPriority = ({ before, after }: StepFacts): number =>
 function outcome(facts: StepFacts, operation: Operation): DraftQuestion[] {
   const { op, client, request, endedAt, attempts } = operation;
   const isOk = operation.outcome?.status === 'ok';
-  // A transaction's client answers some requests from its own buffer.
+  // Skip requests that the client answered from its own write buffer, without contacting a store.
   if (isOk && attempts === 0 && request.type !== 'commit') return [];
-  // The time is rounded in the direction that keeps the answer true.
+  // Round up if a reply arrived and down if none did, so that the answer stays true for the rounded time.
   const seconds =
     endedAt === null
       ? Math.floor(stepDuration(facts) / SECOND)
@@ -114,7 +114,7 @@ function valueChoices(
   const tests = values.map((value, i) => `${expression} == ${literal(value)} ? 'value-${i + 1}'`);
   return {
     choices: [...choices, { id: 'none', text: t('No value'), verdict: verdictOf(null) }],
-    // Any other value matches no option, so the check notices if the lesson is changed to write one.
+    // Let any other value match no option, so that validation fails if the lesson is later edited to write one.
     answer: [...tests, `${expression} ?? 'none'`].join(' : '),
     needsRequests: true,
   };
@@ -124,7 +124,7 @@ function valueRead(
   facts: StepFacts,
   { op, client, request, txnTs, outcome: end }: Operation,
 ): DraftQuestion[] {
-  // A transaction's reads have questions of their own.
+  // Skip reads inside a transaction, which `read-questions.ts` covers.
   if (txnTs !== undefined) return [];
   const isGet = request.type === 'get' || request.type === 'txn-get';
   const [bytes, ...others] = isGet ? [request.key] : request.type === 'read' ? request.keys : [];
@@ -132,7 +132,7 @@ function valueRead(
   const key = shown(bytes);
   const expression = `op(${op}).value`;
   const isNewest = facts.evaluate(expression) === facts.after.values.get(bytes);
-  // If the key has only ever had one value, the class could read the answer off the picture.
+  // Skip a key that has only ever had one value, because students could read the answer from the diagram.
   if (isNewest && (facts.written.get(bytes)?.size ?? 0) < 2) return [];
   return [
     {

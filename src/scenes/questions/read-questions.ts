@@ -39,13 +39,13 @@ export const readQuestions = (facts: StepFacts): DraftQuestion[] =>
 
 const READS: readonly string[] = ['txn-get', 'txn-scan', 'read', 'lock'];
 
-/** Returns null if the read has no value and is not waiting for a lock, for example because its store is down. */
+/** Returns a read's outcome, or null if it has neither a value nor a lock to wait for, as when its store is down. */
 function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | null {
   const reads = step.ops
     .flatMap((op) => operation(world, op) ?? [])
     .filter(({ request }) => READS.includes(request.type));
   const [first] = reads;
-  // A scan that locks its keys gets their values from the locks, but only the scan knows which keys it has missed.
+  // A locking scan gets its values from the lock requests that follow it, but a missed key shows only in the scan itself.
   const isMiss = first?.request.type === 'txn-scan' && first.reading?.keys[0]?.value === null;
   const asked = isMiss ? first : reads.at(-1);
   if (asked === undefined) return null;
@@ -116,7 +116,7 @@ function questionAbout(
     text: t('It is refused'),
     verdict: t('{txn} is refused.', { txn }),
   };
-  // Only a reader that holds a lock can complete a deadlock cycle.
+  // Offer “It is refused” only if the reader already holds a lock, since otherwise it cannot cause a deadlock.
   const mayDeadlock = step.isLocking && !hasWaited && hasLockedBefore(statement);
   const tests = values.flatMap(({ value }, i) =>
     value === null ? [] : `${found} == ${literal(textOf(value))} ? 'value-${i + 1}'`,
@@ -138,7 +138,7 @@ function questionAbout(
     ].join(' : '),
     interest: isSurprising ? PRIORITY.isolation : PRIORITY.change,
     explanation: { reason, principle, unit },
-    // The write that follows the read of a `+10` would give that read's value away.
+    // Do not describe the step for a `+10` write, because the written value would give away the value that was read.
     needsNoPremise: !hasWaited && (step.expression !== undefined || isWholeStep(facts, statement)),
     needsRequests: true,
   };
@@ -147,7 +147,7 @@ function questionAbout(
 const hasLockedBefore = ({ attempt, step }: LessonStatement): boolean =>
   attempt.steps.some(({ n, parts }) => n < step.n && parts.some(({ type }) => type === 'locked'));
 
-/** The table does not show the transaction yet, and the answer depends on its mode. */
+/** Introduces a transaction that students cannot see yet, including the isolation mode that the answer depends on. */
 const beginningWords = ({ client, name, mode }: WorkUnit): string =>
   t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
 

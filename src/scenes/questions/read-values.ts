@@ -18,7 +18,7 @@ interface PlausibleValue {
 
 const VALUES_MAX = 3;
 
-/** `found` is the expression for the value that was read. The list is sorted, so its order reveals nothing. */
+/** Returns up to three values to offer as options, sorted so the order gives no clue. `found` evaluates to the real one. */
 export function plausibleValues(
   { world, evaluate }: StepFacts,
   { attempt, step }: LessonStatement,

@@ -25,7 +25,7 @@ export interface Rewording {
   readonly wording: StepWording;
 }
 
-/** Two ways in which Loom can word the end of a step. */
+/** Two generated wordings of a step's result: one that explains it, and a neutral one that gives nothing away. */
 export interface StepRemarks {
   readonly explained: Required<StepWording>;
   readonly neutral: Required<StepWording>;
@@ -35,7 +35,10 @@ export interface StepRemarks {
   readonly records: number;
 }
 
-/** Returns null if the narrator explains nothing, or reports the end of a wait begun before `since`, which must not be hidden. */
+/**
+ * Returns both wordings of the current step. Returns null if there is no explanation, or if it reports the end of a lock
+ * wait that began before `since`, which must stay visible.
+ */
 export function remarksAt(world: World, now: Micros, since: Micros): StepRemarks | null {
   if (world.transactions.list.length === 0) return null;
   const { what, then } = narrate(world, now);
@@ -65,7 +68,7 @@ function isAboutVisibility(world: World): boolean {
   return goesWell && (isBuffering(request) || ['begin', 'commit', 'move'].includes(request.type));
 }
 
-/** Returns the fields that change when one wording replaces the other. */
+/** Returns the step's title and text with wording `from` replaced by `to`, omitting fields that do not change. */
 function reworded(
   step: SceneStep,
   from: Required<StepWording>,
@@ -80,8 +83,8 @@ function reworded(
 }
 
 /**
- * Neutralizes the `earlier` steps for a question about `unit`: the last step, unless it answers a question itself, and
- * every step that explains visibility since `unit` or an overlapping transaction began.
+ * Rewords earlier steps that could spoil a question about the transaction `unit`. These are the previous step, unless it
+ * answers its own question, and any step that explains visibility since `unit` or an overlapping transaction began.
  */
 export function neutralWordings(
   earlier: readonly SceneStep[],
@@ -103,7 +106,7 @@ export function neutralWordings(
   });
 }
 
-/** A step that was made neutral gets its explanation back once it has a question itself, unless that answers the later one. */
+/** Restores the explanation of a neutralized step that now gets its own question, unless that would spoil a later one. */
 export const explainedWording = (step: SceneStep, remarks: StepRemarks | null): StepWording =>
   remarks === null || remarks.isAboutVisibility
     ? {}

@@ -12,7 +12,10 @@ export interface LessonStatement {
   readonly step: TxnStep;
 }
 
-/** Transfers, loads and outside programs are skipped, because a class cannot know which steps they will choose. */
+/**
+ * Lists the transactions' statements, skipping bank transfers, workloads and external programs, which students cannot
+ * predict.
+ */
 export const statementsIn = ({ world }: StepFacts): LessonStatement[] =>
   unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')
@@ -26,7 +29,7 @@ export const statementsIn = ({ world }: StepFacts): LessonStatement[] =>
         !isLoadOp(op) && (operation(world, op)?.request.type ?? 'move') !== 'move',
     );
 
-/** Whether the lesson's step runs only this statement, so that a question about it needs no premise. */
+/** Checks whether the lesson step runs only this statement, so that the question needs no “Suppose…” introduction. */
 export function isWholeStep(
   { world, commands }: StepFacts,
   { unit, step }: LessonStatement,

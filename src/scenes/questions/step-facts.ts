@@ -1,5 +1,5 @@
 // Plays a lesson and records each step's commands and the cluster's state before and after it, for suggesting questions.
-// The facts are read through conditions, so a question sees exactly what its `answer` will see.
+// The state is read with the same expression language as a question's `answer`, so the two always agree.
 
 import { must } from '../../base/assert.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
@@ -33,7 +33,7 @@ export interface ClusterFacts {
   readonly decided: readonly number[];
   readonly regions: readonly RegionFacts[];
   readonly pdLeader: NodeId | null;
-  /** The Regions for which PD has an operator, whose goal the picture shows. */
+  /** The Regions with a running PD operator. Students can see an operator's goal, which may give an answer away. */
   readonly operated: readonly RegionId[];
   readonly openOps: readonly number[];
   /** The values of the keys that requests have named most recently. */
@@ -56,7 +56,7 @@ export interface StepFacts {
   readonly remarks: readonly (StepRemarks | null)[];
   /** Every value that a key has had or that a request has tried to give it, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
-  /** The world at the end of the step. It changes as soon as the listener returns. */
+  /** The cluster's state at the end of the step. It is mutable, so it is valid only until the listener returns. */
   readonly world: World;
   readonly evaluate: (expression: string) => Value;
 }
@@ -132,11 +132,11 @@ export async function watchSteps(
     running = lab;
     if (isOutOfTime()) throw new OutOfTime();
     if (event.type !== 'command/given') return;
-    // A class cannot predict what hidden setup does, so a step starts at its first visible command.
+    // Record the state at the step's first visible command, because students cannot predict the effects of hidden setup.
     if (commands.length === 0) before = isUnseen(record) ? null : clusterFactsOf(lab, written);
     if (!isUnseen(record)) commands.push(event.command);
     for (const [key, value] of keyValuesOf(event.command)) {
-      // A condition cannot name a key that is not UTF-8.
+      // Skip keys that are not valid UTF-8, because an expression cannot refer to them.
       if (bytesOf(textOf(key)) !== key) continue;
       const values = written.get(key) ?? new Set();
       written.delete(key);

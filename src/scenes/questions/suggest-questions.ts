@@ -49,7 +49,7 @@ export interface QuestionSuggestion {
 }
 
 export interface StepSuggestions {
-  /** The step's title and text, as the class reads them. */
+  /** The step's title and text, as students see them. */
   readonly words: string;
   /** Questions about a transaction's reads and commits come first, and the rest are sorted by priority. */
   readonly questions: readonly QuestionSuggestion[];
@@ -74,7 +74,7 @@ export async function suggestQuestions(
       isRandom ? [] : [...readQuestions(facts), ...commitQuestions(facts)],
       [...clusterQuestions(facts), ...dataQuestions(facts)],
     ].flatMap((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a)));
-    // If two requests are worded alike, a class cannot tell which one is meant.
+    // Drop questions with identical wording, because students could not tell which request is meant.
     const clear = all.filter((one) =>
       all.every((other) => other === one || other.question !== one.question),
     );
@@ -104,7 +104,8 @@ function worded(scene: Scene, facts: StepFacts, candidate: DraftQuestion): Quest
     .find(({ length }) => length <= LONGEST_QUESTION);
   const areDistinct = new Set(choices.map(({ text }) => text.trim())).size === choices.length;
   if (right === undefined || question === undefined || !areDistinct) return [];
-  // The step's title normally states the answer, but a title written by the author is never replaced.
+  // State the answer in the step's title. If the author wrote a title, keep it and correct wrong options via `why`
+  // instead.
   const verdict = literalText(right.verdict);
   const hasTitle = facts.step.title !== null;
   const options = choices.map(({ id, text }) => ({
@@ -137,7 +138,7 @@ function explained(
 ): QuestionSuggestion {
   const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
   const verdict = title === right.verdict ? null : right.verdict;
-  // With one of TiKV's rules switched off, the reason and the takeaway may not hold.
+  // If any engine rule is switched off, omit the reason and the takeaway, because they may no longer be true.
   const isSound = world.broken.length === 0;
   const options = choices.map(({ id, text, flaw = null }) => {
     const whole = paragraph([verdict, reason, flaw]);
@@ -150,7 +151,7 @@ function explained(
     ...plain,
     fields: {
       ...plain.fields,
-      // Most commits succeed, so their options must not always have the same order.
+      // Rotate the options, because most commits succeed and the answer would otherwise always be first.
       ask: { ...ask, options: rotated(options, index % options.length), ...rule },
       ...explainedWording(step, remarks[index] ?? null),
     },
@@ -163,13 +164,13 @@ const rotated = <Item>(list: readonly Item[], turn: number): Item[] => [
   ...list.slice(0, -turn),
 ];
 
-/** An option's `why` replaces the step's text, so it repeats that text if there is room. */
+/** Builds a wrong option's `why`: the correct answer, then the step's own text (which `why` replaces) if it fits. */
 function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
   const whole = paragraph([verdict, sceneText(scene, say)]);
   return whole.length <= LONGEST_SAY ? whole : verdict;
 }
 
-/** Rotates the options until they add no warning to the lesson. Returns nothing if no order does. */
+/** Rotates the options until they trigger no new guessability warning. Drops the suggestion if no rotation works. */
 function inFairOrder(
   scene: Scene,
   played: readonly SceneStepResult[],

@@ -1,4 +1,5 @@
-// A saved run of transactions can ask what each read gets, and whether each commit succeeds.
+// Tests the questions suggested for a saved run of transactions: what each read returns, and whether each commit
+// succeeds.
 
 import { assert, expect, test } from 'vitest';
 import { mainText } from '../../language/authored.ts';
@@ -36,7 +37,7 @@ function summaryOf({ fields: { ask }, right }: QuestionSuggestion): string {
   return `${ask.question} ${options.join(' / ')} | ${why} | ${ask.rule} (${ask.decidedBy})`;
 }
 
-/** Adds each step's first question, which must then pass the check. Returns the summaries of all that were offered. */
+/** Adds each step's first suggested question, checks the lesson, and returns the summaries of all suggestions. */
 async function offered(scene: Scene): Promise<string[]> {
   const steps = await suggestQuestions(scene);
   let asking = scene;
@@ -165,7 +166,7 @@ test('no write or commit that overlaps the reader answers its question', SLOW, a
 
   const script = scene.script.with(5, { ...scene.script[5]!, say: 'My own words.' });
   expect(says(await ask({ ...scene, script }, 8))).toEqual(expected.with(5, 'My own words.'));
-  // When a read is the answer to its own question, it is explained again.
+  // A read that has its own question gets its full explanation back.
   expect(says(await ask(await ask(scene, 8), 7))[7]).toBe(says(scene)[7]);
 });
 

@@ -8,7 +8,7 @@ import { series } from '../../projections/state/format.ts';
 import { printStep } from './print-schedule.ts';
 import { isChange, nameOfTxn, txnsOf, type Schedule, type ScheduleStep } from './schedule.ts';
 
-/** The first step's transaction has to come before the second one's. */
+/** A pair of conflicting steps, which means that the first step's transaction must precede the second's. */
 type Conflict = readonly [ScheduleStep, ScheduleStep];
 
 export type ConflictTest =
@@ -46,7 +46,7 @@ export function testConflicts(schedule: Schedule): ConflictTest {
   return { isSerializable: true, order };
 }
 
-/** The caller guarantees that a cycle exists. */
+/** Returns the shortest cycle in the conflict graph. It never returns if there is none, so callers must check first. */
 function shortestCycle(edges: readonly Conflict[]): Conflict[] {
   let paths = edges.toSorted(([a], [b]) => a.txn - b.txn).map((edge) => [edge]);
   for (;;) {
@@ -58,7 +58,7 @@ function shortestCycle(edges: readonly Conflict[]): Conflict[] {
   }
 }
 
-/** Values would only make the sentence longer. */
+/** Prints a step without its value, to keep the explanation short. */
 const printWithoutValue = (step: ScheduleStep): string =>
   printStep(isChange(step) ? { txn: step.txn, does: step.does, key: step.key } : step);
 

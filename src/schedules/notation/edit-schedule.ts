@@ -13,8 +13,8 @@ export function stepIds({ steps }: Schedule): string[] {
 }
 
 /**
- * Moves a step past all others up to the one at `to`. It pushes its own transaction's steps ahead of it, so the
- * programs stay as they are and only their order changes.
+ * Moves the step at `from` to `to`. Steps of the same transaction in between are pushed along, so that only the
+ * interleaving changes.
  */
 export function moveStep(schedule: Schedule, from: number, to: number): Schedule {
   const { steps } = schedule;
@@ -38,7 +38,7 @@ export function nextOtherStep({ steps }: Schedule, from: number, direction: -1 |
 export function addStep(schedule: Schedule, step: ScheduleStep): Schedule {
   const { steps } = schedule;
   const ending = steps.findIndex((each) => each.txn === step.txn && isEnding(each));
-  // Steps keep the order in which they were added, but never go after their transaction's end.
+  // Append the step after all other reads and writes, but before its own transaction's commit or rollback.
   const last = steps.findLastIndex((each) => !isEnding(each)) + 1;
   const commit: ScheduleStep[] = ending < 0 ? [{ txn: step.txn, does: 'commit' }] : [];
   const at = ending < 0 ? last : Math.min(ending, last);

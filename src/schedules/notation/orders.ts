@@ -7,7 +7,7 @@ import { programsOf, txnsOf, type Schedule } from './schedule.ts';
 
 /** If there are more orders than this, only a sample of this size runs. */
 export const ORDERS_MAX = 2000;
-/** Above this many orders, only the selected mode runs automatically. */
+/** The maximum number of orders for which all isolation modes run automatically. Above it, only the selected one does. */
 export const ALL_MODES_MAX = 200;
 
 export interface OrderList {
@@ -23,7 +23,7 @@ export function interleavingOf(schedule: Schedule): string {
   return schedule.steps.map(({ txn }) => txns.indexOf(txn)).join('');
 }
 
-/** Whether `order` is a string that gives each of the schedule's steps exactly one turn. */
+/** Checks whether `order` is a valid interleaving, with one digit for each step of the schedule. */
 export const isOrderOf = (schedule: Schedule, order: unknown): order is string =>
   typeof order === 'string' &&
   order.split('').toSorted().join('') === interleavingOf(serialForm(schedule));
@@ -65,7 +65,7 @@ function allOrders(left: readonly number[]): string[] {
   );
 }
 
-/** Each order is equally likely, and the sample is the same in every host. */
+/** Samples `ORDERS_MAX` orders uniformly at random. The seed is fixed, so the sample is always the same. */
 function sampleOf(serial: string): string[] {
   const rng = newRng(1, 'orders');
   const sample = new Set<string>();

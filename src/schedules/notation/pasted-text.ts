@@ -36,7 +36,7 @@ const TYPESET: Readonly<Record<string, string>> = {
 const SINGLE = "'‘’＇";
 const DOUBLE = '"“”＂';
 const INVISIBLE = /\p{Cf}/u;
-/** A quote after one of these is a prime, as in `S'`. */
+/** A quotation mark after one of these characters is a prime, as in `S'`, and does not start a string. */
 const BEFORE_PRIME = /[\p{L}\p{N}'‘’]/u;
 
 export function pastedText(text: string): PastedText {
@@ -85,6 +85,6 @@ export function pastedText(text: string): PastedText {
   };
 }
 
-/** Between straight quotes, a curly one is an ordinary character. */
+/** Checks whether `char` ends a string. A string opened with a straight quote is not closed by a curly one. */
 const closesQuote = (opener: string, family: string, char: string): boolean =>
   opener === "'" || opener === '"' ? char === opener : family.includes(char);

@@ -17,7 +17,7 @@ const LETTERS: Readonly<Record<ScheduleStep['does'], string>> = {
   rollback: 'a',
 };
 
-/** The parser would normalize a subscript or full-width letter outside quotes. */
+/** Prints a key, quoting it unless it is a plain word. Subscripts and full-width letters need quotes to survive parsing. */
 export function printKey(key: Bytes): string {
   const text = textOf(key);
   const isBare =

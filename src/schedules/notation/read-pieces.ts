@@ -29,7 +29,7 @@ export class BadSchedule extends Error {
 export const readPieces = (text: PastedText): SchedulePieces => new PieceReader(text).all();
 
 const QUOTED_MAX = 30;
-/** An expression can refer to a key only if it is spelled like this. */
+/** Matches the keys that can be used as names in an expression. */
 const NAME = /^[\p{L}_][\p{L}\p{N}_]*$/u;
 
 class PieceReader {
@@ -41,7 +41,7 @@ class PieceReader {
   #owner: number | null = null;
   /** Where each `T1:` first appears. */
   readonly #owners = new Map<number, SourceSpan>();
-  /** Whether the steps so far form a schedule, rather than a separate list for each transaction. */
+  /** Whether the steps so far are an interleaved schedule, as opposed to separate listings of each transaction. */
   #isSchedule = false;
   #hasName = false;
   readonly #header: RegExpExecArray | null;
@@ -96,7 +96,7 @@ class PieceReader {
         this.#owners.set(this.#owner, this.#since(from));
       return;
     }
-    // Each parser may consume a prefix that only a later one can complete, so the position is reset each time.
+    // Try each parser from the same position, because one that fails may already have consumed some input.
     const readers = [() => this.#step(), () => this.#label(), () => this.#assignment()];
     if (readers.some((read) => ((this.#at = from), read()))) return;
     const [word = ''] = /^\S*/.exec(this.#masked.slice(from)) ?? [];
@@ -119,7 +119,7 @@ class PieceReader {
           'A second schedule seems to begin here. Keep only one, and write its steps as in r1(x) w2(x) c1 c2.',
         ),
       );
-    // An exercise lists each transaction's steps before its schedule.
+    // Discard the steps so far, because textbook exercises list each transaction separately before giving the schedule.
     this.#pieces.steps.length = 0;
     for (const known of [this.#owners, this.#variables, this.#unused]) known.clear();
     this.#owner = null;
@@ -156,7 +156,7 @@ class PieceReader {
     return true;
   }
 
-  /** In a table, a step belongs to its column, and otherwise to the last `T1:`. */
+  /** Returns the transaction of the step at `at`: that of its column in a table, or else that of the last `T1:` label. */
   #ownerAt(at: number): number | null {
     if (this.#header === null || at < this.#header.index) return this.#owner;
     const [header] = this.#header;
@@ -169,7 +169,10 @@ class PieceReader {
     return Number(names.toSorted((a, b) => distanceTo(a) - distanceTo(b))[0]?.[1]);
   }
 
-  /** Some textbooks give each transaction a row, in which time runs to the right. Rows that begin in one column are a list. */
+  /**
+   * Sorts the steps by column if the text has one row per transaction, with time running to the right, as in some
+   * textbooks. Rows that begin in the same column are treated as a plain list.
+   */
   #inRowOrder(): SchedulePieces['steps'] {
     const { steps } = this.#pieces;
     const before = ({ from }: SourceSpan): string => this.#lineBefore(from);
@@ -196,7 +199,7 @@ class PieceReader {
     return this.#masked.slice(this.#masked.lastIndexOf('\n', at) + 1, at);
   }
 
-  /** Copying from a PDF loses the spaces that made the columns, and may break the header into lines. */
+  /** Rejects a table with an empty column, which happens when copying from a PDF loses the spacing or splits the header. */
   #checkColumns(): void {
     const { 0: header = '', index: from = 0 } = this.#header ?? {};
     const columns = [...header.matchAll(spelled.HEADER_NAMES)].map(
@@ -215,7 +218,7 @@ class PieceReader {
         );
   }
 
-  /** An unused variable with a key's name was meant as a write, or as the second key of a read. */
+  /** Rejects an unused variable that is named after a key. It was probably meant as a write, or as a read's second key. */
   #checkVariables(): void {
     const keyed = this.#pieces.steps.flatMap(({ step }) => ('key' in step ? step : []));
     for (const [variable, place] of this.#unused) {
@@ -240,7 +243,7 @@ class PieceReader {
     const keyFrom = this.#at;
     const hasBrackets = !isBare && this.#take(spelled.OPENING) !== null;
     if (!isBare && !hasBrackets && (verb.length < 4 || !this.#take(spelled.BARE_KEY))) return false;
-    // If the step has an owner already, the 1 in `w(1, 10)` is a key.
+    // If the step's transaction is already known, the 1 in `w(1, 10)` is a key rather than a transaction number.
     const mayName = known === null || this.#masked[this.#at] === 'T';
     const named = isBare
       ? (this.#take(spelled.OWNER_IN_BRACKETS) ??
@@ -257,7 +260,7 @@ class PieceReader {
     if (does === 'unlock') this.#pieces.hasUnlocks = true;
     if (does === 'unlock' || does === null) return true;
     const txn = Number(owner);
-    // `S1(A)` takes a shared lock.
+    // In textbooks, `S1(A)` means a shared lock rather than a scan.
     const isShared = verb === 'S' && NAME.test(this.#textAt(inside));
     const step = isBare
       ? { txn, does }
@@ -347,7 +350,7 @@ class PieceReader {
     );
   }
 
-  /** `r1[x=50]` gives the key's value, and `READ(A,t)` names a variable for it. */
+  /** Handles a read's second argument: an initial value, as in `r1[x=50]`, or a variable name, as in `READ(A,t)`. */
   #noteRead(txn: number, key: Bytes, given: SourceSpan, place: SourceSpan): void {
     const text = this.#textAt(given).trim();
     const value = valueOfLiteral(text);
@@ -369,7 +372,7 @@ class PieceReader {
     return this.#variables.get(`${txn} ${name}`);
   }
 
-  /** The expression at this place, with the program's variables filled in. */
+  /** Returns the expression at `place`, with the transaction's variables replaced by their definitions. */
   #expression(txn: number, place: SourceSpan): string {
     const text = this.#textAt(place)
       .trim()

@@ -15,7 +15,7 @@ function expectRead(text: string, schedule: Schedule): void {
   expect(readSchedule(text), text).toEqual({ ok: true, schedule, written: expect.any(Number) });
 }
 
-/** The schedule in Loom's spelling, or else the marked text and the reason. */
+/** Returns the schedule in canonical form, or else the offending text and the error message. */
 function reading(text: string): string {
   const read = readSchedule(text);
   return read.ok
@@ -35,7 +35,7 @@ const WORDS: Record<ScheduleStep['does'], string> = {
   rollback: 'Abort',
 };
 
-/** `rest` has the brackets, and is empty for a step without a key. */
+/** Splits a printed step into its parts. `rest` is the bracketed argument, which is empty for a step without a key. */
 function partsOf(step: ScheduleStep) {
   const [, letter = '', rest = ''] = /^(.)\d+(.*)$/s.exec(printStep(step))!;
   return { letter, rest, txn: step.txn, word: WORDS[step.does] };
@@ -44,7 +44,7 @@ function partsOf(step: ScheduleStep) {
 const shifted = (text: string, pattern: RegExp, by: number): string =>
   text.replace(pattern, (char) => String.fromCharCode(char.charCodeAt(0) + by));
 
-/** Quoted text is left as it is. */
+/** Converts punctuation to its full-width form, except inside quotes. */
 const fullWidth = (text: string): string =>
   text.replace(/'(?:[^'\\]|\\.)*'|[(),;:=[\]]/g, (found) =>
     found.length > 1 ? found : shifted(found, /./, 0xfee0),
@@ -84,7 +84,7 @@ describe('a random schedule', () => {
     fc.assert(
       fc.property(schedules, fc.noBias(style), (schedule, { spell, label, between, isWide }) => {
         const steps = schedule.steps.map((step) => spell(partsOf(step))).join(between);
-        // A digit after a number would be a part of it, so two start values always need something between them.
+        // Always separate the initial values, because adjacent numbers would otherwise run together.
         const start = startOf(schedule).join(between || ' ');
         const text = `${label}${start}${start && between}${steps}`;
         expectRead(isWide ? fullWidth(text) : text, schedule);
@@ -175,7 +175,7 @@ test.each([
   ['R(x)', '«R(x)» This step names no transaction'],
   ['x=1 x=2 r1(x)', '«x=2» x has a start value already'],
   ['s1(x)', '«s1(x)» A scan goes from'],
-  // Each of the rest would otherwise run as a schedule that its author did not mean.
+  // The remaining inputs must be rejected, because they could be misread as a schedule that the author did not intend.
   ['P=Q=100 r1(P)', '«=100» `=100` is not a step'],
   ['S1: r1(x) w2(x)\nS2: w2(x) r1(x)', '«S2:» A second schedule'],
   ['S1: T1:R(P), T2:W(P)\nS2: T2:W(P), T1:R(P)', '«S2:» A second schedule'],
@@ -266,7 +266,7 @@ describe('no text makes the reader throw', () => {
     );
   });
 
-  // A pattern that backtracks without bounds would not finish these.
+  // These inputs would hang a regular expression that backtracks catastrophically.
   test.each([
     ['s1(', ' ', 'x y)'],
     ['r1(x) x:=', ' ', '1'],

@@ -32,7 +32,7 @@ export type ScheduleParse =
   | {
       readonly ok: true;
       readonly schedule: Schedule;
-      /** The number of steps that were written. Any later steps are implied commits. */
+      /** The number of steps in the text. Any further steps in `schedule` are implicit commits. */
       readonly written: number;
       /** Whether the text had unlock steps, which the schedule omits. */
       readonly hasUnlocks?: true | undefined;
@@ -171,7 +171,7 @@ function checkPrograms({ steps }: SchedulePieces, keys: readonly Bytes[], plain:
     const read = new Map(earlier.flatMap((each) => namesRead(each, keys)).map((key) => [key, '0']));
     for (const expression of [step.value, step.condition]) {
       if (expression === undefined || valueOfLiteral(expression) !== null) continue;
-      // The expression may have been substituted from a variable defined elsewhere.
+      // Locate the expression for error messages. It may lie outside this step if it came from a variable.
       const at = plain.slice(0, place.to).lastIndexOf(expression);
       const within = (from: number, to: number): SourceSpan =>
         at < place.from ? place : { from: at + from, to: at + to };

@@ -5,16 +5,16 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 
-/** Each transaction has a client of its own. */
+/** The maximum number of transactions in a schedule. Each needs its own client. */
 export const TRANSACTIONS_MAX = CLIENTS_MAX;
 export const KEYS_MAX = 6;
-/** Implied commits do not count. */
+/** The maximum number of steps in a schedule, not counting implicit commits. */
 export const STEPS_MAX = 40;
 export const TEXT_MAX = 20_000;
 /** The maximum length of a key, value or expression. */
 export const PIECE_MAX = 200;
 
-/** `value` and `condition` are expressions. A write without a value gets one that no other step writes. */
+/** One step of a schedule. `value` and `condition` are expressions. A write without a value is given a unique one. */
 export type ScheduleStep = Readonly<
   { /** The number in its transaction's name. */ txn: number } & (
     | { does: 'begin' | 'commit' | 'rollback' }
@@ -29,7 +29,7 @@ export type ChangeStep = Extract<ScheduleStep, { does: 'write' | 'insert' | 'del
 export interface Schedule {
   /** The keys' initial values, as given in the text. */
   readonly start: readonly (readonly [key: Bytes, value: Bytes])[];
-  /** Each transaction's last step is a commit or a rollback. */
+  /** All steps in execution order. Every transaction ends with a commit or a rollback. */
   readonly steps: readonly ScheduleStep[];
 }
 
@@ -57,7 +57,7 @@ export const keysOf = ({ start, steps }: Schedule): Bytes[] =>
     ]),
   ].toSorted();
 
-/** A key without a value starts at 0, unless a step inserts it. */
+/** Returns each key's initial value. The default is 0, except that a key that a step inserts starts out missing. */
 export function startValues(schedule: Schedule): ReadPair[] {
   const given = new Map(schedule.start);
   const isInserted = (key: Bytes): boolean =>

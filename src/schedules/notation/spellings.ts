@@ -1,9 +1,10 @@
-// Regular expressions for the schedule notations used in textbooks and course notes. They match the masked text.
+// Regular expressions for the transaction schedule notations used in textbooks and course notes. They run on text whose
+// quoted strings are masked with underscores.
 // Untranslated file: it holds only patterns.
 
 import { PIECE_MAX, type ScheduleStep } from './schedule.ts';
 
-/** Null stands for a word that only marks the end of a transaction's work. All TiKV locks are exclusive. */
+/** Maps each verb to a step type, or to null for `end`, which is ignored. All lock verbs give TiKV's exclusive lock. */
 export const VERBS: Readonly<Record<string, ScheduleStep['does'] | 'unlock' | null>> = {
   ...Object.fromEntries(
     Object.entries({
@@ -30,11 +31,11 @@ const VERB = Object.keys(VERBS)
   .join('|');
 const LETTER = String.raw`[\p{L}\p{N}_]`;
 const KEY = String.raw`${LETTER}+|'_*'`;
-/** `1`, `_1`, `_{1}`, `T1` or `_{T_1}`. Copying from a PDF puts a space before a subscript. */
+/** Matches a transaction number such as `1`, `_1`, `_{1}`, `T1` or `_{T_1}`, after an optional space from PDF copying. */
 const SUBSCRIPT = String.raw` ?_?\{?(?:T_?)?(\d{1,4})(?!\d)\}?`;
 const TXN = String.raw`(?:Transaction T?|TX?) ?_?\{?(\d{1,4})\}?`;
 const KEYED_STEP = String.raw`(?:${VERB})(?:${SUBSCRIPT})? ?[(\[]`;
-/** A key that is about to get a value may begin like a step, as `c1x` does. */
+/** Matches the start of an assignment, so that the key in `c1x=5` is not mistaken for the step `c1`. */
 const ASSIGNED = String.raw`(?:${LETTER}{1,${PIECE_MAX}}|'_*') *:?=(?!=*>)`;
 
 const sticky = (source: string): RegExp => new RegExp(source, 'iuy');
@@ -43,7 +44,7 @@ const sticky = (source: string): RegExp => new RegExp(source, 'iuy');
 export const SEPARATOR = sticky(
   String.raw`[\s,;:.|<>(){}\[\]$*~&\x60•·⟨⟩〈〉≺\u2190-\u21ff\u2794-\u27ff\u2500-\u257f-]|=+>|\+[-=+]{3,}|\\(?:[a-z]+|[^a-z])`,
 );
-/** The number or letter of a line in a list. */
+/** Matches a list marker at the start of a line, such as `1.` or `a)`. */
 export const LIST_MARK = sticky(
   String.raw`(?=\w)(?<=(?:^|\n)[ \t|(]*)(?:\d{1,3}(?=[.):\s|])(?!\s*=)|[a-z]\))`,
 );
@@ -51,28 +52,28 @@ export const LIST_MARK = sticky(
 export const OWNER = sticky(
   String.raw`${TXN}\s*=(?=[\s<{(]*${KEYED_STEP})|(?!${ASSIGNED})${TXN}(?!\d)`,
 );
-/** `S:`, `Schedule 2:` or `H =`. */
+/** Matches a schedule's label, such as `S:`, `Schedule 2:` or `H =`. */
 export const LABEL = sticky(
   String.raw`\p{L}[\p{L}\p{N}_{} -]{0,40}(?<! ${TXN})(?::(?!=)|:?=(?=[\s<{(\[⟨〈]*(?:${KEYED_STEP}|[bca]${SUBSCRIPT}|${TXN}[\s:])))|[SH]\d* ?= (?=${ASSIGNED})`,
 );
 export const SCHEDULE_NAME = /^(?:[SH][a-z]?(?![a-z])|schedule|history)/i;
-/** `x=` or `A :=`. */
+/** Matches the start of an assignment, such as `x=` or `A :=`. */
 export const ASSIGNMENT = sticky(String.raw`(${KEY}) *(:?)=(?![=>]) *`);
 export const START_VALUE = sticky(
   String.raw`[+-]?\d+(?:\.\d+)?(?:e[+-]\d+)?(?=[^\p{L}\p{N}_]|$|(?!e\d)(?:${VERB})${SUBSCRIPT}|${TXN}|(?=\p{L})${ASSIGNED})|${KEY}`,
 );
-/** A computation between steps ends at the end of its line or cell, or where the next step begins. */
+/** Matches a computation between steps, up to the end of its line or table cell, or up to the next step. */
 export const COMPUTATION = sticky(
   String.raw`[^;,|\t\n]*?(?= *(?:[;,|\t\n]|$)| +(?:${KEYED_STEP}|${TXN}|${LETTER}+ *:=))`,
 );
-/** In `commit T2 read(x)`, T2 belongs to the read. */
+/** Matches a step's verb and transaction number. In `commit T2 read(x)`, T2 belongs to the read, not the commit. */
 export const STEP_HEAD = sticky(
   String.raw`(?!${ASSIGNED})(${VERB})(?:(?! T\d+ +(?:${VERB})(?!${LETTER}))${SUBSCRIPT}|(?!${LETTER})|(?=${TXN}:))(?! *:)`,
 );
 /** A key without brackets, as in `read A`. */
 export const BARE_KEY = sticky(String.raw` +${LETTER}+(?!${LETTER}| *[(\[:=])`);
 export const OPENING = sticky(String.raw` *[(\[]`);
-/** `(T1)` or ` T1` after a commit, and `T1,` before a key. */
+/** These match the transaction in `commit(T1)`, `commit T1` and `read(T1, x)`, respectively. */
 export const OWNER_IN_BRACKETS = sticky(String.raw` *[(\[] *(?:T_?)?(\d{1,4})? *[)\]]`);
 export const OWNER_AFTER = sticky(String.raw` +${TXN}(?! *:)`);
 export const OWNER_BEFORE_KEY = sticky(String.raw`\s*(?:T_?)?(\d{1,4})\s*,`);
@@ -81,7 +82,7 @@ export const RANGE = new RegExp(
   String.raw`^\s*(?:(?:(${KEY})\s*)?(?:\.{2,3}|,)\s*(?:(${KEY})\s*)?|\*\s*)?$`,
   'du',
 );
-/** A first line that names a column for each transaction. */
+/** Matches a table's header row, which names one transaction per column. */
 export const HEADER = new RegExp(
   String.raw`^[ \t|*$]*(?:\p{L}+[ \t|*$]+)?(?:${TXN}[ \t|*$:]*(?!\d)){2,4}$`,
   'imu',

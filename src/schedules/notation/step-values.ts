@@ -16,7 +16,7 @@ export const COUNT = 'count';
 
 const NUMBER = /^[+-]?\d+(?:\.\d+)?(?:e[+-]\d+)?$/;
 const QUOTED = /^'(?:[^'\\]|\\.)*'$/s;
-/** Quoted text is matched too, so that no name is found inside it. A field or a function is not a name. */
+/** Matches variable names, but not fields or functions. Whole strings are matched too, so that their contents are skipped. */
 const NAMES =
   /'(?:[^'\\]|\\.)*'|(?<![\p{L}\p{N}_.])[\p{L}_][\p{L}\p{N}_]*(?![\p{L}\p{N}_]|\s*\()/gsu;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
@@ -35,7 +35,7 @@ export const unquoted = (text: string): Bytes =>
     .map((part) => bytesOfPrintable(part.replace(/\\(['"])/g, '$1')))
     .join('\\');
 
-/** The expression that has this value. */
+/** Formats a value as a literal: unquoted if it is a number, and quoted otherwise. */
 export const literalOf = (value: Bytes): string =>
   valueOfLiteral(value) === value ? value : quoted(value);
 
@@ -69,8 +69,8 @@ function valueOfRead(bytes: Bytes | null): Value {
 }
 
 /**
- * Expressions allow only ASCII names, so other keys, and keys such as `true`, get a substitute name. So do strings with
- * escapes, which must mean the same as in a start value.
+ * Parses an expression whose names are the keys read so far. Non-ASCII or reserved names get an alias, as do strings with
+ * escapes, so that these are decoded the same way as initial values.
  */
 export function parseOver(
   expression: string,
@@ -94,7 +94,7 @@ export function evaluateOver(expression: string, read: ReadValues): EvaluateResu
   return parsed.ok ? evaluate(parsed.expression, parsed.vocabulary) : parsed;
 }
 
-/** Null if the expression has no value that a key can hold, as after a division by zero or with a missing key. */
+/** Evaluates the value of a write. Returns null if it cannot be stored, as after a division by zero or with a missing key. */
 export function computeValue(expression: string, read: ReadValues): Bytes | null {
   const literal = valueOfLiteral(expression);
   if (literal !== null) return literal;
@@ -114,8 +114,8 @@ export const withValues = (expression: string, read: ReadValues): string =>
   });
 
 /**
- * Assigns a value to each write that has none, by step index. T2's first is 201 and its second 202, in every order. If
- * other steps compute values, these are spaced far apart so that a small addition cannot cause a collision.
+ * Gives each write without a value a unique one, such as 201 and 202 for T2, keyed by step index. If other steps compute
+ * values, these are spaced further apart, so that a small addition cannot cause a collision.
  */
 export function defaultWriteValues({ start, steps }: Schedule): Map<number, Bytes> {
   const given = steps.flatMap((step) => (isChange(step) ? (step.value ?? []) : []));

@@ -33,7 +33,7 @@ export function countOutcomes(outcomes: readonly (OrderOutcome | undefined)[]): 
   return counts;
 }
 
-/** Larger totals are not exact. */
+/** The largest number of orders that is shown exactly. Larger totals are shown as "over" this number. */
 const EXACT_MAX = 1e12;
 
 export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
@@ -45,7 +45,7 @@ export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
       })
     : t('{count, plural, one {The only order} other {All # orders}}', { count: total });
 
-/** Returns a row's verdict and its counts of failures and waits. A sample cannot prove that no order is wrong. */
+/** Summarizes how many orders went wrong, failed or waited. For a sample, it never claims that none are wrong. */
 export function countWords(
   { wrong, failed, waited }: OutcomeCounts,
   isSample: boolean,
@@ -88,7 +88,7 @@ export const noCrashWords = (txn: number): string =>
     name: nameOfTxn(txn),
   });
 
-/** Returns null until every crash has run. */
+/** Says how many crashes leave the transaction partly applied. Returns null until every crash has been simulated. */
 export function halvesWords({
   txn,
   squares,

@@ -23,7 +23,7 @@ import { scheduleTable, type ScheduleTable } from './schedule-table.ts';
 export interface RunPicture {
   readonly table: ScheduleTable;
   readonly words: RunWords;
-  /** Null in the middle of a run and for a crash. */
+  /** The run's outcome, or null if the run is unfinished or includes a crash. */
   readonly outcome: OrderOutcome | null;
   /** The values that each step read, by step index. Present only for a complete run without a crash. */
   readonly values?: readonly (readonly ReadPair[] | undefined)[];
@@ -47,7 +47,7 @@ export function pictureOf(run: EndedRun, folds: StepsTableOptions['folds'] = {})
 export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Promise<RunPicture> {
   if (crash === undefined) return pictureOf(await playToEnd(plan), folds);
   const { player, result } = await playCrash(plan, crash);
-  // A crash is meant to show how the reader handles a lock, so those steps start expanded.
+  // Expand the reads that hit a lock by default, because resolving those locks is what a crash demonstrates.
   const reads =
     txnHistoryOf(player.lab.world).attempts.find(({ name }) => name === READER)?.steps ?? [];
   const lockedReads = reads.filter(({ parts }) => parts.length > 0);
@@ -62,7 +62,7 @@ export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Prom
   };
 }
 
-/** Describes what the step at `index` just did. A step that sent no request uses its row's text. */
+/** Describes what the step at `index` just did. If it sent no request, its text in the table is used instead. */
 export function wordsAfter(player: SchedulePlayer, index: number): Wording {
   if (player.results[index]?.ops.length !== 0) return scheduleStepWords(player, index);
   const { rows, stepAt } = scheduleTable(player, {});
@@ -70,7 +70,7 @@ export function wordsAfter(player: SchedulePlayer, index: number): Wording {
   return { what: row ? rowText(row) : '', then: null };
 }
 
-/** Returns a frame before the first step, after each step, and with the verdict. Each shows only what has happened so far. */
+/** Returns a slideshow of the run: one frame before the first step, one after each step, and one with the outcome. */
 export async function drawFrames(plan: RunPlan): Promise<RunPicture[]> {
   const player = await SchedulePlayer.start(plan);
   const { lab, results } = player;

@@ -27,9 +27,9 @@ import type { EndedRun } from '../runs/outcome.ts';
 import type { SchedulePlayer } from '../runs/schedule-player.ts';
 
 export interface RunWords extends Wording {
-  /** The operation that Why should explain. */
+  /** The operation for the “Why?” button to explain, if any. */
   readonly op: number | null;
-  /** A rule that decided the outcome. Switching it off shows what it is for. */
+  /** The engine rule that decided the outcome. The user can switch it off to see what it prevents. */
   readonly rule?: string;
 }
 
@@ -58,11 +58,11 @@ export function runWords(run: EndedRun, { tellsRemedy = true } = {}): RunWords {
   }
 }
 
-/** In a textbook, a write without a value depends on all that its transaction has read. */
+/** Checks whether a write depends on earlier reads. As in textbooks, a write without a value is assumed to. */
 const isComputed = ({ does, value, condition }: ChangeStep): boolean =>
   condition !== undefined || (does !== 'delete' && valueOfLiteral(value ?? '') === null);
 
-/** One UPDATE can do arithmetic on the key's own value. Any other program has to lock when it reads. */
+/** Returns the safe SQL for a write: a single UPDATE for arithmetic on the key's own value, or else a locking read. */
 function sqlOf({ key, value = '', condition }: ChangeStep): string {
   const formula = replaceNames(value, (name) => (bytesOf(name) === key ? 'v' : '?'));
   const isArithmetic = formula.includes('v') && /^[v\d\s.()*/+-]+$/.test(formula);
@@ -98,7 +98,7 @@ function wrongWords(
         )
       : null;
   const marked = steps.filter(({ n }) => anomaly?.steps.includes(n));
-  // A successful write needs no explanation, so Why explains the read that missed it.
+  // Point the “Why?” button at the read that missed the write, since a successful write needs no explanation.
   const asked = marked.findLast(isReading) ?? marked.at(-1);
   const stale = marked.find((step) => isStaleAfterWait(player.lab.world, step, steps));
   const snapshot =
@@ -221,7 +221,7 @@ function waitedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
 function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
   const [what] = verdictWords(verdict);
-  // A read that missed a write is the one that needs explaining.
+  // Prefer to explain a read that missed a newer or pending write, since that is the surprising part.
   const reads = steps.filter(isReading).flatMap(({ op }) => operation(world, op) ?? []);
   const old = reads.find(({ reading }) =>
     reading?.keys.some(({ newer, pending }) => newer ?? pending),
@@ -236,13 +236,13 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]):
   };
 }
 
-/** Describes what the step at `index` just did. The narrator would call its client c1, which here looks like a commit. */
+/** Describes what the step at `index` just did. Writes name the transaction, since the client name c1 looks like a commit. */
 export function scheduleStepWords({ lab, plan, results }: SchedulePlayer, index: number): Wording {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];
   const { hasWaited, hasFailed } = results[index] ?? {};
   if (step === undefined || hasWaited || hasFailed || plan.mode === 'none') return { what, then };
-  // Omit who can see the commit, because the audience predicts that next.
+  // Do not say who can see the commit, because students are about to predict that.
   if (step.does === 'commit') return { what, then: null };
   if (!isChange(step)) return { what, then };
   return {

@@ -23,11 +23,11 @@ import { clientOfTxn } from '../runs/prepared-cluster.ts';
 import type { SchedulePlayer, StepOutcome } from '../runs/schedule-player.ts';
 
 export interface ScheduleTable extends StepsTable {
-  /** For each row, the index of the schedule's step that begins there, if one does. */
+  /** For each row, the index of the schedule step that starts in that row, or null if none does. */
   readonly stepAt: readonly (number | null)[];
 }
 
-/** No journal is this long, so these rows come last. */
+/** A record number beyond any real journal, which sorts the steps that have not run yet to the end of the table. */
 const NOT_YET = 1e12;
 
 /** Labels a step as written in the schedule, before any value is known. */
@@ -96,7 +96,7 @@ export function scheduleTable(
     ...ask,
     keys: keysOf(schedule),
     keysShown: KEYS_MAX,
-    // The kill is attributed to the user, and the rest of a crash to the experiment.
+    // In the table's text, attribute the kill to the user and the other commands of a crash test to “the experiment”.
     perspectiveAt: (_, { type }) =>
       type === 'kill' ? AS_USER : { ...AS_USER, actor: 'experiment' },
     extraRows,
@@ -107,7 +107,7 @@ export function scheduleTable(
   const stepAt = table.rows.map((_, place) =>
     firstRows.includes(place) ? firstRows.indexOf(place) : null,
   );
-  // Only a transaction's first delayed step gets the remark, which also explains its later ones.
+  // Add the “delayed” remark only to each transaction's first delayed step, to avoid repeating it.
   const firstLate = txnsOf(schedule).map((txn) =>
     schedule.steps.findIndex((step, index) => step.txn === txn && results[index]?.isLate),
   );
@@ -120,7 +120,7 @@ export function scheduleTable(
       ]),
     ],
     rows: table.rows.map((row, place) => {
-      // All transactions have the same mode, so their starts need not name it.
+      // Omit the isolation mode from start rows, because it is the same for every transaction.
       if (row.type === 'start') return { ...row, note: undefined };
       return row.why === undefined && firstLate.includes(stepAt[place] ?? NaN)
         ? { ...row, why: t('delayed by its wait above') }

@@ -1,4 +1,4 @@
-// Choosing the steps one by one gives the same run as the schedule that has them in that order.
+// Tests that choosing steps one at a time gives the same run as a schedule with them in that order.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

@@ -16,27 +16,27 @@ import { plannedLabel, scheduleTable } from './schedule-table.ts';
 
 export interface TurnRequest {
   readonly plan: RunPlan;
-  /** The transactions chosen so far, written like an order: `010`. */
+  /** The indexes of the transactions that the user has picked so far, such as `010`. */
   readonly given: string;
 }
 
 export interface RemainingProgram {
   readonly txn: number;
-  /** The labels of the steps that have not had their turn. */
+  /** The labels of the transaction's steps that have not run yet. */
   readonly steps: readonly string[];
   readonly state: 'ready' | 'waiting' | 'failed' | 'done';
 }
 
 export interface TurnPicture extends RunPicture {
-  /** The plan's schedule, with the chosen steps first. The table's `stepAt` refers to it. */
+  /** The schedule, reordered so that the steps picked so far come first. `table.stepAt` indexes into it. */
   readonly schedule: Schedule;
-  /** Listed in the order of `txnsOf`, so a program's index is its digit in `given`. */
+  /** What is left of each transaction, in the order of `txnsOf`. An entry's index is its digit in `given`. */
   readonly programs: readonly RemainingProgram[];
-  /** The whole order, once every transaction has ended. */
+  /** The complete interleaving, or null until every transaction has ended. */
   readonly order: string | null;
 }
 
-/** Without transactions a commit does nothing, so it follows its program's last step and takes no turn. */
+/** Expands the user's picks into steps. With transactions off, a commit does nothing, so it is added automatically. */
 function stepsChosen({ schedule, mode }: RunPlan, given: string): string[] {
   const left = programsOf(schedule);
   return given.split('').flatMap((who) => {

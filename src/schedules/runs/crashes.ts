@@ -30,7 +30,7 @@ import { SchedulePlayer } from './schedule-player.ts';
 
 export type CrashPoint =
   | { readonly type: 'commit'; readonly step: CommitStep }
-  /** Without transactions, it is just before the step at `index`, when `done` of the program's `writes` are over. */
+  /** A crash with transactions turned off: just before the step at `index`, after `done` of the program's `writes`. */
   | {
       readonly type: 'gap';
       readonly index: number;
@@ -51,18 +51,21 @@ export interface ScheduleCrash {
 export interface CrashResult {
   /** How many of the transaction's writes survived. */
   readonly left: 'all' | 'nothing' | 'half';
-  /** What its client was told about the commit. */
+  /** What the transaction's client was told about its commit. */
   readonly answer: 'committed' | 'failed' | 'unknown';
   readonly killed: NodeId;
-  /** The value that the reader got for each key. */
+  /** The value of each key, as read by a new transaction after the crash. */
   readonly read: readonly ReadPair[];
-  /** The reader passed the transaction's locks on these keys without removing them. */
+  /** The keys that the crashed transaction still has locked, because the later read did not need to remove those locks. */
   readonly stillLocked: readonly Bytes[];
   readonly broken: readonly string[];
 }
 
 export const READER = 'R';
-/** Long enough for an election. PD has only one member, so while it is down the commit can only wait. */
+/**
+ * How long a killed store or PD stays down, which is enough for an election. PD has only one member here, so the commit
+ * can only wait for it.
+ */
 const DOWN_FOR: Micros = 3_000_000;
 const EXPIRY_MARGIN: Micros = 100_000;
 
@@ -75,7 +78,7 @@ export const victimsOf = (schedule: Schedule): CrashVictim[] => [
 const endingOf = ({ steps }: Schedule, txn: number): number =>
   steps.findIndex((step) => step.txn === txn && isEnding(step));
 
-/** Returns false if the step's turn never comes, because its transaction has failed. */
+/** Plays until the step at `index` is next. Returns false if that step is skipped because its transaction has failed. */
 async function playUpTo(player: SchedulePlayer, index: number): Promise<boolean> {
   while (player.next !== index && player.results[index] === undefined)
     assert(await player.playNext(), 'every step gets its turn');
@@ -85,13 +88,13 @@ async function playUpTo(player: SchedulePlayer, index: number): Promise<boolean>
 const attemptsOf = ({ lab }: SchedulePlayer, txn: number): TxnAttempt[] =>
   txnHistoryOf(lab.world).attempts.filter(({ name }) => name === nameOfTxn(txn));
 
-/** Each write that would make a version, as its attempt and its key. */
+/** Returns the attempt and key of each write by this transaction that would create a new version. */
 const writesOf = (player: SchedulePlayer, txn: number): (readonly [TxnAttempt, Bytes])[] =>
   attemptsOf(player, txn).flatMap((attempt) =>
     attempt.writes.flatMap(([key]) => (cancelsOut(attempt, key) ? [] : [[attempt, key] as const])),
   );
 
-/** Starts the commit, and yields each step at which it is held. */
+/** Runs the commit in step-by-step mode, yielding each step at which it pauses. */
 async function* heldSteps(player: SchedulePlayer, txn: number): AsyncGenerator<CommitStep> {
   const { lab, plan } = player;
   const client = clientOfTxn(plan.schedule, txn);
@@ -133,7 +136,7 @@ export async function findCrashPoints(job: {
   return points;
 }
 
-/** The schedule ends with this transaction, so that no later write hides what the crash left. */
+/** Plays the schedule with a crash. It stops after the affected transaction, so that later writes cannot hide the result. */
 export async function playCrash(
   plan: RunPlan,
   { txn, point, victim }: ScheduleCrash,
@@ -156,7 +159,7 @@ export async function playCrash(
     await settleInTurn(lab, DOWN_FOR);
   }
   const reader = txnsOf(plan.schedule).length === 1 ? 'c2' : client;
-  // A crashed client is restarted only if it is needed as the reader.
+  // Restart the killed node, unless it is a client that is not needed for the final read.
   if (killed !== client || reader === client) await player.give({ type: 'restart', node: killed });
   await settleInTurn(lab);
   if (killed !== client) {
@@ -167,7 +170,7 @@ export async function playCrash(
   const read = await readEveryKey(player, reader);
   const versions = txnHistoryOf(world).keys;
   const writes = writesOf(player, txn);
-  // Once the reader knows that a transaction has committed, it takes the values from its other locks and leaves them there.
+  // Count a remaining lock of a committed transaction as applied, because readers take its value without removing it.
   const applied = writes.filter(
     ([attempt, key]) =>
       versions.get(key)?.versions.some(({ startTs }) => startTs === attempt.startTs) ||
@@ -185,7 +188,7 @@ export async function playCrash(
   };
 }
 
-/** A reader would skip an undecided transaction's live lock, but rolls back an expired one. */
+/** Waits for the crashed transaction's locks to expire, because a reader rolls back only expired locks. */
 async function waitForLockExpiry({ lab, plan }: SchedulePlayer): Promise<void> {
   await settleInTurn(lab);
   const expiries = keysOf(plan.schedule).flatMap((key) => lockExpiry(lab.world, key) ?? []);
@@ -198,14 +201,11 @@ function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult
   return status === 'failed' || results[ending]?.skipped ? 'failed' : 'unknown';
 }
 
-/**
- * Reads every key. If the other clients have transactions, the crashed transaction's client reads, since it is now idle
- * and has no leftover state.
- */
+/** Reads every key in a new transaction on `client`, to see what the crash left behind. */
 async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<ReadPair[]> {
   const reader = { client, name: READER, mode: 'optimistic' } as const;
   const read: ReadPair[] = [];
-  // The primary is usually the first key, so going backward shows how another key's lock leads to it.
+  // Read in reverse so that the reader hits a secondary lock first and has to check the primary, usually the first key.
   for (const key of keysOf(player.plan.schedule).toReversed()) {
     const ops: number[] = [];
     await player.run(reader, { does: 'read', key }, { ops });

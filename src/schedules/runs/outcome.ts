@@ -1,4 +1,4 @@
-// Classifies the outcome of a schedule's run as right, waited, failed or wrong.
+// Classifies the outcome of running a transaction schedule: `right`, `waited`, `failed` or `wrong`.
 
 import { must } from '../../base/assert.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';
@@ -12,7 +12,7 @@ import { keysOf } from '../notation/schedule.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
 
-/** A run's outcome is the last of these that applies. */
+/** The possible outcomes, from best to worst. A run gets the worst one that applies. */
 export const OUTCOMES = ['right', 'waited', 'failed', 'wrong'] as const;
 
 export type OrderOutcome = (typeof OUTCOMES)[number];
@@ -46,6 +46,6 @@ export function judgeRun(player: SchedulePlayer): EndedRun {
 export const endValues = ({ lab, plan }: SchedulePlayer): ReadPair[] =>
   keysOf(plan.schedule).map((key) => [key, valueAt(lab.world, key, Infinity)]);
 
-/** The ids of the safety checks that have failed. With every rule switched on, there are none. */
+/** Returns the ids of the violated invariants. There should be none unless an engine rule is switched off. */
 export const brokenChecks = ({ monitor }: SchedulePlayer): string[] =>
   monitor.verdicts().flatMap(({ id, holds }) => (holds ? [] : id));

@@ -1,4 +1,5 @@
-// Plays some of a schedule's orders in this thread. Only their outcomes are kept, because any of them can be played again.
+// Runs a batch of a transaction schedule's interleavings (orders) on this thread. Only the outcomes are kept, because any
+// order can be replayed later.
 
 import { must } from '../../base/assert.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';
@@ -19,7 +20,7 @@ export interface OrderResult {
   readonly hasDeadlock: boolean;
 }
 
-/** A run in which the transactions follow one another. */
+/** The result of running the transactions serially, one after another. */
 export interface SerialResult extends Pick<OrderResult, 'failed'> {
   /** The values read by each step, by step index. Null for the steps of failed transactions. */
   readonly values: readonly (readonly ReadPair[] | null)[];
@@ -27,7 +28,7 @@ export interface SerialResult extends Pick<OrderResult, 'failed'> {
 }
 
 interface Order {
-  /** The indexes of its steps among the schedule's. */
+  /** The indexes of the schedule's steps, in the sequence in which this order runs them. */
   readonly indexes: readonly number[];
   result?: OrderResult;
 }
@@ -43,8 +44,8 @@ export async function playOrders(job: {
 }
 
 /**
- * A run depends only on the steps issued, so orders share a run for as long as they issue the same steps. They share all
- * of it if they differ only in steps that are delayed by a wait or skipped after a failure.
+ * Runs the orders as a tree: they share one run until their next steps differ, and then the cluster is forked. Orders
+ * that differ only in steps delayed by a wait, or skipped after a failure, share the whole run.
  */
 async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promise<void> {
   const nexts = orders.map(({ indexes }) => player.nextOf(indexes));
@@ -82,7 +83,7 @@ const permutationsOf = (items: readonly number[]): number[][] =>
         permutationsOf(items.toSpliced(place, 1)).map((rest) => [first, ...rest]),
       );
 
-/** Plays the transactions one after the other, in each of their orders. */
+/** Runs the transactions serially, in every possible order. */
 export async function playSerialOrders(plan: RunPlan): Promise<SerialResult[]> {
   const { steps } = plan.schedule;
   const runs: SerialResult[] = [];

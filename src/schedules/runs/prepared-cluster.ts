@@ -29,7 +29,7 @@ export interface RunPlan {
   readonly schedule: Schedule;
   readonly mode: Mode;
   readonly edition: number;
-  /** The id of a rule that is switched off. */
+  /** The id of an engine rule to switch off for this run. */
   readonly without?: string | undefined;
 }
 
@@ -42,7 +42,7 @@ export interface JudgedCluster {
 const STORES = 3;
 const AT_REST: Micros = 800_000;
 
-/** Links are fast and have no jitter, so that no lock expires between two steps. PD does not move leaders. */
+/** Use fast links without jitter, so that no lock expires between two steps, and stop PD from moving leaders. */
 const SETTINGS: SettingChanges = {
   'network.latency': 2,
   'client.lease-reads': true,
@@ -56,14 +56,14 @@ const SETTINGS: SettingChanges = {
 export const clientOfTxn = (schedule: Schedule, txn: number): NodeId =>
   must(ALL_CLIENTS[txnsOf(schedule).indexOf(txn)], 'a client');
 
-/** An edit rarely changes the keys, so the newest cluster serves most runs. */
+/** Caches the most recently prepared cluster. Editing a schedule rarely changes its keys, so most runs can reuse it. */
 let newest: { readonly key: string; readonly copy: Promise<() => Promise<JudgedCluster>> } | null =
   null;
 
 export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
   const { schedule, edition, without } = plan;
   const start = startValues(schedule);
-  // After a crash, a lone transaction's keys are read by the second client.
+  // Start at least two clients, so that one is left to read the keys if the only transaction's client crashes.
   const clients = Math.max(2, txnsOf(schedule).length);
   const key = JSON.stringify([start, clients, edition, without]);
   if (newest?.key !== key) newest = { key, copy: prepare(start, clients, plan) };

@@ -53,14 +53,14 @@ import {
 
 /** The result of one step. */
 export interface StepOutcome {
-  /** The journal's length when the step's turn came. */
+  /** The length of the journal when the step was started. */
   readonly n: number;
   readonly ops: number[];
   /** The reason the step sent no request: its `if` was false, it had no value, or its transaction had failed. */
   readonly skipped?: 'condition' | 'no-value' | 'failure';
   /** The step's `if` or value, with the values that its transaction had read filled in. */
   readonly expression?: string;
-  /** Whether a later step ran first because this step's transaction was waiting. */
+  /** True if this step was delayed by its transaction's wait, so that a later step ran before it. */
   readonly isLate: boolean;
   hasWaited?: true;
   hasFailed?: true;
@@ -79,7 +79,7 @@ export class SchedulePlayer {
   readonly plan: RunPlan;
   readonly lab: ClusterLab;
   readonly monitor: InvariantMonitor;
-  /** The results by step index, undefined until a step's turn comes. */
+  /** The result of each step, by index. Undefined for steps that have not started. */
   readonly results: (StepOutcome | undefined)[];
   readonly #cluster: JudgedCluster;
   readonly #programs: readonly Program[];
@@ -181,7 +181,7 @@ export class SchedulePlayer {
     this.results[index] = { ...result, ...decided };
     program.open = index;
     if (plain !== null) return this.run(program, plain, this.results[index], within);
-    // A skipped write can be a transaction's first step, which begins it.
+    // Begin the transaction even though this step sends no request, because it may be the transaction's first step.
     if (program.mode !== 'none')
       for (const command of beginCommands(this.lab.world, program)) await this.give(command);
     await settleInTurn(this.lab, within);
@@ -216,7 +216,7 @@ export class SchedulePlayer {
     return answer;
   }
 
-  /** A failed commit has ended its transaction already. */
+  /** Rolls back a failed transaction, unless a failed commit has already ended it, and skips its remaining steps. */
   async #rollBack(program: Program): Promise<void> {
     program.state = 'failed';
     if (program.mode === 'none' || isInTransaction(this.lab.world, program.client))
@@ -266,7 +266,7 @@ export class SchedulePlayer {
   }
 }
 
-/** `plain` is null if the step sends no request of its own. */
+/** How to run a step. `plain` is the step with its value computed, or null if it sends no request. */
 type StepPlan = Pick<StepOutcome, 'skipped' | 'expression'> & {
   readonly plain: ResolvedStep | null;
 };
@@ -295,7 +295,7 @@ function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''):
   const computed = computeValue(value, read);
   const expression = withValues(value, read);
   if (computed === null) return { plain: null, skipped: 'no-value', expression };
-  // The Transactions tab notes an addition to a key's own value as `+10`, and can take such a step over.
+  // Record `x=x+10` as `+10`, the form that the Transactions tab uses, so that the tab can continue from this step.
   const tight = value.replaceAll(' ', '');
   const change = tight.startsWith(printKey(key)) ? tight.slice(printKey(key).length) : '';
   const isAddition = RELATIVE_VALUE.test(change) && isBalance(read.get(key) ?? null);

@@ -1,4 +1,4 @@
-// Defines the stored form and console line of each client command: reads, writes, transactions and workloads.
+// Defines, validates and executes the commands for clients: reads, writes, transactions and workloads.
 
 import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
@@ -10,13 +10,13 @@ import { actorProblem } from './validation.ts';
 import type { CommandTable } from './table.ts';
 
 export type ClientsCommand =
-  /** A client begins an operation. */
+  /** Starts an operation on a client. */
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
-  /** A client lets its held commit run to the next step, or to the end. */
+  /** Resumes a client's paused step-by-step commit, up to the next step or to the end. */
   | { readonly type: 'continue-commit'; readonly client: NodeId; readonly toEnd: boolean }
-  /** A client passes on one request from a program outside Loom. */
+  /** Forwards one request from an external program through a client. */
   | ({ readonly type: 'outside'; readonly client: NodeId } & OutsideRequest)
-  /** A client works on its own until it is stopped, or its time is over. One at a time. */
+  /** Starts a workload, which runs until it is stopped or its duration ends. A client runs only one at a time. */
   | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
   | { readonly type: 'load-stop'; readonly client: NodeId };
 

@@ -1,23 +1,23 @@
-// What a command breaks or repairs, as data. Code that classifies commands reads this instead of their types, so two
-// commands with the same effect, such as `isolate s3` and the equal partition, are the same fault everywhere.
+// Describes what a command breaks or repairs. Code that classifies commands reads this instead of the command type, so
+// that equivalent commands, such as `isolate s3` and the matching partition, are always treated alike.
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { LinkTiming } from '../geography.ts';
 
 export type FaultKind =
-  /** A node loses or regains its power. */
+  /** A node loses or regains power. */
   | 'power'
-  /** Every node loses its power, and starts again at once. */
+  /** Every node loses power and restarts immediately. */
   | 'power-cut'
   | 'pause'
   | 'disk'
   | 'clock'
-  /** A client is set to die in its next commit. */
+  /** A client will be killed at a chosen step of its next commit. */
   | 'trap'
   | 'cut'
   | 'latency'
   | 'loss'
-  /** All properties of a link at once, apart from whether it is cut. */
+  /** Sets a link's latency, jitter and fault rates all at once. */
   | 'link'
   /** A message in flight is dropped, duplicated or delayed. */
   | 'message'
@@ -25,7 +25,7 @@ export type FaultKind =
   | 'election'
   | 'rule';
 
-/** Selects links by their direction. Null stands for any node. */
+/** Selects links by their direction. Null matches any node. */
 export interface LinkPattern {
   readonly from: NodeId | null;
   readonly to: NodeId | null;
@@ -33,12 +33,12 @@ export interface LinkPattern {
 
 export interface CommandFault {
   readonly kind: FaultKind;
-  /** To steer is to decide what chance could have decided, such as who starts an election. */
+  /** `steer` forces an outcome that could also have happened by chance, such as which store starts an election. */
   readonly does: 'break' | 'repair' | 'steer';
-  /** The nodes that it acts on. A fault of the network has `links` instead. */
+  /** The nodes that the fault affects. Network faults use `links` instead. */
   readonly nodes: readonly NodeId[];
   readonly links: readonly LinkPattern[];
-  /** Present if it sets only its links' timing. That is a repair if the timing is normal, which only the cluster knows. */
+  /** Set if the command changes only latency and jitter. Restoring the cluster's normal timing then counts as a repair. */
   readonly timing?: LinkTiming;
 }
 
@@ -76,7 +76,7 @@ export const hitsNode = (fault: CommandFault, node: NodeId): boolean =>
 const canBeSame = (a: NodeId | null, b: NodeId | null): boolean =>
   a === null || b === null || a === b;
 
-/** Lists the fault's links in a cluster of these nodes. */
+/** Expands the fault's link patterns into the concrete links between these nodes. */
 export function linksAmong(
   { links }: CommandFault,
   nodes: readonly NodeId[],
@@ -87,7 +87,10 @@ export function linksAmong(
     .filter(({ from, to }) => from !== to);
 }
 
-/** The nodes that a fault is aimed at. For links, they are the ends that occur most: the smaller side of a partition. */
+/**
+ * Returns the nodes that a fault targets. For links, these are the most frequent endpoints, such as a partition's smaller
+ * side.
+ */
 export function targetsOf({ nodes, links }: Pick<CommandFault, 'nodes' | 'links'>): NodeId[] {
   const counts = new Map<NodeId, number>();
   for (const node of [...nodes, ...links.flatMap(({ from, to }) => [from, to])])
@@ -96,16 +99,16 @@ export function targetsOf({ nodes, links }: Pick<CommandFault, 'nodes' | 'links'
   return [...counts.keys()].filter((node) => counts.get(node) === most);
 }
 
-/** Null if the fault is aimed at several nodes, or at none. */
+/** Returns the single node that the fault targets, or null if there are several or none. */
 export function soleTargetOf(fault: Pick<CommandFault, 'nodes' | 'links'>): NodeId | null {
   const [node = null, ...others] = targetsOf(fault);
   return others.length === 0 ? node : null;
 }
 
-/** Whether it can take a node out of service, or put it back. */
+/** Checks whether the fault can take a node out of service or return it to service. */
 export const affectsService = (fault: CommandFault | null): boolean =>
   fault !== null && ['power', 'power-cut', 'pause', 'disk', 'cut'].includes(fault.kind);
 
-/** Whether it brings back a node that was stopped or cut off. A node with a bad disk was never away. */
+/** Checks whether this repair brings back a stopped or isolated node. A disk repair does not, as the node stayed reachable. */
 export const bringsBack = (fault: CommandFault | null): boolean =>
   affectsService(fault) && fault?.does === 'repair' && fault.kind !== 'disk';

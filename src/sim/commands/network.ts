@@ -1,4 +1,4 @@
-// Defines the stored form and console line of each command for network links and in-flight messages.
+// Defines, validates and executes the commands for network links and in-flight messages.
 
 import type { NodeId, Micros } from '../../tikv/ids.ts';
 import type { LinkQuality } from '../event.ts';
@@ -42,11 +42,11 @@ export type NetworkCommand =
       readonly groups: readonly (readonly NodeId[])[];
       readonly oneWay: boolean;
     }
-  /** Cuts a node from every other node. */
+  /** Disconnects a node from all other nodes. */
   | { readonly type: 'isolate'; readonly node: NodeId }
-  /** Opens every cut link, or every cut link of one node. */
+  /** Restores all cut links, or only those of `node` if it is set. */
   | { readonly type: 'heal'; readonly node: NodeId | null }
-  /** One way through the link, both directions. `jitter` to either side. */
+  /** Sets a link's one-way latency in both directions. Each message takes `latency` ± `jitter`. */
   | {
       readonly type: 'latency';
       readonly a: NodeId;
@@ -54,34 +54,34 @@ export type NetworkCommand =
       readonly latency: Micros;
       readonly jitter: Micros;
     }
-  /** Sets the usual timing of all links between two zones, also for nodes that come later. */
+  /** Sets the default latency of all links between two zones, including those of nodes that join later. */
   | ({ readonly type: 'distance' } & ZoneDistance)
-  /** The same latency on every link of a node. */
+  /** Sets the same latency on every link of a node. */
   | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
-  /** The probability that a message on the link is lost, in parts per million, for both directions. */
+  /** Sets the probability of losing a message on the link, in parts per million, for both directions. */
   | { readonly type: 'loss'; readonly a: NodeId; readonly b: NodeId; readonly perMillion: number }
-  /** Cuts a link one way. */
+  /** Cuts a link in one direction. */
   | { readonly type: 'cut'; readonly from: NodeId; readonly to: NodeId }
-  /** Opens a link one way. */
+  /** Restores a link in one direction. */
   | { readonly type: 'mend'; readonly from: NodeId; readonly to: NodeId }
-  /** Everything about a link, one way. */
+  /** Sets the latency, jitter and fault rates of a link in one direction. */
   | ({ readonly type: 'link'; readonly from: NodeId; readonly to: NodeId } & LinkQuality)
-  /** A message that is under way, by the id of its `network/sent` record. */
+  /** These commands act on one in-flight message, identified by the id of its `network/sent` record. */
   | { readonly type: 'drop'; readonly message: RecordId }
   | { readonly type: 'duplicate'; readonly message: RecordId }
   | { readonly type: 'delay'; readonly message: RecordId; readonly by: Micros }
-  /** It is the next input of all. */
+  /** Delivers the message immediately, before any other input. */
   | { readonly type: 'deliver'; readonly message: RecordId }
-  /** It waits until it is released. */
+  /** Holds the message in the network until it is released. */
   | { readonly type: 'hold'; readonly message: RecordId }
-  /** Holds every message of a kind (raft-rs's name, or the name of the call), from and to; null: any. */
+  /** Holds all messages that match a kind (raft-rs message type or RPC name), sender and receiver. Null matches any. */
   | {
       readonly type: 'hold-kind';
       readonly kind: string | null;
       readonly from: NodeId | null;
       readonly to: NodeId | null;
     }
-  /** Ends one such holding; what it held goes on, but for what another one holds too. */
+  /** Removes a `hold-kind` filter and releases its messages, except those that another filter also holds. */
   | {
       readonly type: 'release-kind';
       readonly kind: string | null;
@@ -90,7 +90,7 @@ export type NetworkCommand =
     }
   /** Drops every message of a kind that is in flight or held now. Later ones are not affected. */
   | ({ readonly type: 'drop-kind' } & HoldFilter)
-  /** Lets one message go on, or (null) all of them and holds no more. */
+  /** Releases one held message or, if `message` is null, releases all of them and removes every hold filter. */
   | { readonly type: 'release'; readonly message: RecordId | null };
 
 type Of<Type extends NetworkCommand['type']> = Extract<NetworkCommand, { readonly type: Type }>;

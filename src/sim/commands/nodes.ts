@@ -39,33 +39,36 @@ import { onNodes } from './fault.ts';
 export type NodesCommand =
   /** Simulates a power loss. Memory and unsynced writes are lost, and the rest of the disk survives. */
   | { readonly type: 'kill'; readonly node: NodeId }
-  /** The same to a client, at this step of its next commit. Null: it is spared. */
+  /** Kills a client when its next commit reaches `step`. A null `step` cancels the pending kill. */
   | { readonly type: 'kill-at'; readonly node: NodeId; readonly step: CommitStep | null }
-  /** From its disk. */
+  /** Restarts a killed node from its disk. */
   | { readonly type: 'restart'; readonly node: NodeId; readonly missed?: MissedNodes }
-  /** SIGSTOP: takes nothing in; arrivals wait; its clock runs on. */
+  /** Freezes a node like SIGSTOP: it processes nothing and incoming messages queue up, but its clock keeps running. */
   | { readonly type: 'pause'; readonly node: NodeId }
   | { readonly type: 'resume'; readonly node: NodeId }
-  /** Power loss, and the disk is gone too. */
+  /** Kills a node and permanently erases its disk. */
   | { readonly type: 'destroy'; readonly node: NodeId }
   | { readonly type: 'disk'; readonly node: NodeId; readonly fault: DiskFault }
-  /** The node's clock is `offset` away from virtual time and gains `ppm` millionths. */
+  /** Shifts the node's clock by `offset` from virtual time, and makes it drift by `ppm` parts per million. */
   | { readonly type: 'skew'; readonly node: NodeId; readonly offset: Micros; readonly ppm: number }
-  /** A new store, with an empty disk and a number that no store had; or the next client. */
+  /** Adds a client, or a store with an empty disk and a number that has never been used. */
   | {
       readonly type: 'join';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
       readonly missed?: MissedNodes;
     }
-  /** Says where a client or a member of PD is. Stores are labeled through PD. */
+  /** Sets the location labels of a client or PD member. Stores are labeled through PD instead. */
   | {
       readonly type: 'label';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
       readonly missed?: MissedNodes;
     }
-  /** The tab was closed or died: every node lost its power at this point; what it kept beyond is said per node. */
+  /**
+   * The browser tab was closed or crashed, so every node lost power. `kept` says how far past this point each node's disk
+   * got.
+   */
   | {
       readonly type: 'power-cut';
       readonly kept: readonly (readonly [NodeId, InputKey])[];
@@ -312,7 +315,7 @@ async function pauseOrResume(sim: Simulation, command: Of<'pause' | 'resume'>): 
   return null;
 }
 
-/** A node's environment changes between two windows, and its host is notified first. */
+/** Tells a running node's host about a change to its disk or clock. Resolves to null if the node is down. */
 const notifyHost = (node: WorldNode, request: RunRequest): Promise<RunResult | null> =>
   node.host === null ? Promise.resolve(null) : runOnNode(node, request);
 

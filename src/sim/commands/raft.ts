@@ -11,14 +11,14 @@ import { onNodes } from './fault.ts';
 
 export type ReplicaCommand =
   | { readonly type: 'campaign'; readonly node: NodeId; readonly region: RegionId }
-  /** What is asked of the peer of a store besides reading and writing: members, leadership, the log. */
+  /** Sends an admin request to a store's peer, such as a membership change, leader transfer or log operation. */
   | {
       readonly type: 'admin';
       readonly node: NodeId;
       readonly region: RegionId;
       readonly request: AdminRequest;
     }
-  /** How long each of these stores waits for a leader, until its timer is set again. */
+  /** Sets the election timeout of each listed store. It applies until Raft next picks a random timeout for that store. */
   | {
       readonly type: 'set-timer';
       readonly region: RegionId;

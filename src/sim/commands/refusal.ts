@@ -115,8 +115,8 @@ export type CommandRefusal =
       readonly rule: string;
     }
   | { readonly kind: 'already-upgraded'; readonly edition: number }
-  /** The expression's parser and the engine's settings describe their own problems, in English. */
+  /** The expression parser and the settings validator supply their own error descriptions, in English. */
   | { readonly kind: 'bad-expression'; readonly mistake: Mistake }
   | { readonly kind: 'bad-setting'; readonly problem: string }
-  /** The node's host died while it took the command. */
+  /** The node's host (the worker that runs it) died while processing the command. */
   | { readonly kind: 'host-died'; readonly node: NodeId; readonly error: string };

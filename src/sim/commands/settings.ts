@@ -1,5 +1,5 @@
-// The commands that change settings, rules, the seed and the engine's edition. The simulation remembers each change, so
-// that it also applies to nodes that start later.
+// The commands that change settings, rules, the seed and the edition (engine version). The simulation remembers each
+// change, so that it also applies to nodes that start later.
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';

@@ -12,7 +12,7 @@ import type { CommandRefusal } from './refusal.ts';
 import type { ValidationContext } from './validation.ts';
 
 export interface IssueOptions extends Marked {
-  /** For a power cut, provides the hosts that run the nodes afterward. */
+  /** For a power cut, supplies the new hosts (workers and disks) on which the nodes restart. */
   readonly swap?: () => Promise<Hosts>;
 }
 
@@ -20,11 +20,11 @@ export interface CommandHandler<C> {
   /** The nodes that the command names. */
   readonly nodes: (command: C) => readonly NodeId[];
   /**
-   * Whether `standingFaults` must replay it for a cluster that continues from its disks. That is false if a power cut
-   * ends its effect, as with a pause, or if the disks or the cluster's configuration keep the effect.
+   * Whether `activeFaultCommands` must replay this command when a cluster restarts from its disks. False if a power cut
+   * ends the effect, as with a pause, or if the disks or the cluster's configuration already preserve it.
    */
   readonly lasts: boolean;
-  /** What it breaks, repairs or steers. Null for work and administration. */
+  /** Describes what the command breaks, repairs or steers. Null for client work and administrative commands. */
   readonly fault: ((command: C) => CommandFault) | null;
   /** Returns why the command cannot run now, or null if it can. All the nodes it names are known to exist. */
   readonly refusal: (command: C, world: ValidationContext) => CommandRefusal | null;
@@ -54,7 +54,7 @@ export const journaled =
     return null;
   };
 
-/** The command without the nodes that died while starting. The journal reports those deaths when they happen. */
+/** Strips `missed` (the nodes that died while starting) from a command, because those deaths are journaled separately. */
 function withoutMissed({ missed: _missed, ...command }: MissableCommand): AnyCommand {
   return command;
 }

@@ -16,7 +16,7 @@ export interface ValidationContext {
   readonly statuses: NodeStatuses;
   /** The only PD member or the PD group's leader, or null if the group has no leader. */
   readonly pdLeader: NodeId | null;
-  /** Looks up a message in flight, or returns null. `raft` distinguishes Raft messages from calls. */
+  /** Looks up an in-flight message, or returns null. `raft` is true for Raft messages and false for RPCs. */
   message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
   readonly anyHeld: boolean;
   /** The filters for messages that are held as soon as they are sent. */
@@ -29,7 +29,7 @@ export interface ValidationContext {
   readonly edition: number;
 }
 
-/** Returns null if the node is up and is the right kind for the task. */
+/** Returns why the node cannot perform the task, or null if it is running and of the right kind. */
 export function actorProblem(
   node: NodeId,
   { statuses }: ValidationContext,
@@ -41,7 +41,7 @@ export function actorProblem(
   return status === 'up' ? null : { kind: `node-${status}`, node, task };
 }
 
-/** Returns null if PD has a running leader. */
+/** Returns why PD cannot perform the task, or null if it has a running leader. */
 export function pdProblem(world: ValidationContext, task: NodeTask): CommandRefusal | null {
   if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
   return actorProblem(world.pdLeader, world, 'pd', task);

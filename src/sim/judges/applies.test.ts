@@ -40,7 +40,7 @@ describe('R5 state machine safety', () => {
   });
 });
 
-/** S1 leads and has committed an entry that only the others have on disk. */
+/** Builds a journal in which the leader, S1, has committed an entry that only its followers have on disk. */
 function committedByOthers() {
   const journal = judgedJournal();
   journal.elect('s1', 6, ['s2', 's3']);

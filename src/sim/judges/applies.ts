@@ -9,7 +9,7 @@ import { RangeTracker, RANGE_EVENTS, type TrackedRegion } from './range-tracker.
 import { nodeLabel, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';
 
-/** An entry that is applied again after a restart is also compared with its first application. */
+/** Checks that all stores apply the same entry at each index, including when they apply it again after a restart. */
 export const stateMachineSafety = (): Judge =>
   judgeOf({
     id: 'inv:R5',
@@ -31,7 +31,7 @@ export const stateMachineSafety = (): Judge =>
     },
   });
 
-/** A leader may apply an entry that a majority has before its own disk has it, and may then lose power. */
+/** Checks that a store applies only committed entries that are on its disk. A leader may apply its own before syncing them. */
 export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
@@ -80,7 +80,10 @@ export const appliedBound = (): Judge =>
     },
   });
 
-/** A neighbor counts too, because a store applies a merge before it reports the new bounds. */
+/**
+ * Checks whether the Region or a neighbor overlaps the destroyed range. Neighbors count, as a merge is applied before it
+ * is reported.
+ */
 function isNear(
   destroyed: BytesRange,
   id: RegionId,
@@ -96,7 +99,7 @@ function isNear(
   return [...held.values()].some((each) => touches(each) && regionsOverlap(each.region, bounds));
 }
 
-/** UnsafeDestroyRange bypasses the log, so replicas may differ permanently where it was used. */
+/** Checks that replicas at the same index have the same data, except where UnsafeDestroyRange has bypassed the log. */
 export function replicaAgreement(): Judge {
   const ranges = new RangeTracker();
   const memory = { held: ranges.held, destroyed: null as BytesRange | null };

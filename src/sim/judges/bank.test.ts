@@ -4,7 +4,7 @@ import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { sameTotal } from './bank.ts';
 
-/** Ann and Bob have 100 each. */
+/** Builds a journal in which ann and bob have 100 each. */
 function bank(): TxnJournal {
   const journal = new TxnJournal();
   const cluster = { stores: 3, clients: 1, settings: {}, accounts: ['ann', 'bob'] };
@@ -13,7 +13,7 @@ function bank(): TxnJournal {
   return journal;
 }
 
-/** One transaction in two phases; the first account is its primary. */
+/** Records a two-phase commit of these balances, with the first account as the primary. */
 function pay(
   journal: TxnJournal,
   at: readonly [number, number],

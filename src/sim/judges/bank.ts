@@ -13,7 +13,7 @@ import { isLostKey } from './losses.ts';
 import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
-/** A transaction counts as one change: at its first commit record, the values in all its locks are committed. */
+/** One transaction's change to the balances. All its writes count as applied at its first commit record. */
 interface Change {
   readonly startTs: Ts;
   readonly commitTs: Ts;
@@ -21,13 +21,13 @@ interface Change {
 
 export const SAME_TOTAL = 'same-total';
 
-/** Whether a check applies to this cluster. One that does not must not be counted as passing. */
+/** Checks whether an invariant applies to this cluster, so that one that does not apply is not reported as passing. */
 export const isCheckedIn = (
   { accounts = [] }: Pick<ClusterConfig, 'accounts'>,
   { name }: Pick<Judge, 'name'>,
 ): boolean => name !== SAME_TOTAL || accounts.length > 0;
 
-/** The total is checked from the moment at which every account has a balance. */
+/** Checks that transactions never change the sum of all accounts, starting once every account has a balance. */
 export function sameTotal(): Judge {
   /** The balance of each account, or null if it has not been written yet. */
   const accounts = new Map<Bytes, number | null>();

@@ -13,7 +13,7 @@ test('no update is lost if garbage collection removed a record that only locked 
     );
   await run('begin', 'put bob 1', 'commit', 'begin pessimistic as G', 'lock bob');
 
-  // Without PD, the heartbeats end, and so G's lock expires.
+  // Killing PD stops the transaction heartbeats, so G's lock expires.
   await run('kill pd1', 'wait 40s', 'restart pd1', 'c2: begin', 'c2: lock bob', 'c2: commit');
   await run(`c2: gc to ${lab.world.pd.timestamp}`, 'commit');
 

@@ -12,7 +12,7 @@ type CommitRecord = RecordOf<
   'raft/committed' | 'raft/appended' | 'raft/truncated' | 'raftstore/peer-started'
 >;
 
-/** A peer's commit index may be lower after a restart, but the entries it covers must still be the committed ones. */
+/** Checks that committed entries never change, even though a peer's commit index may drop after a restart. */
 export const commitStable = (): Judge =>
   judgeOf({
     id: 'inv:R6',
@@ -137,8 +137,8 @@ export const currentTermCommit = (): Judge =>
   });
 
 /**
- * Safety requires every majority that could elect a leader to include a disk with the entry. With an even number of
- * voters, half is enough and is not a violation, because the two quorums still overlap.
+ * Checks that every majority includes a store with the committed entry on disk. With an even number of voters, half of
+ * them is enough, because any majority still overlaps them.
  */
 export const quorumDurability = (): Judge =>
   judgeOf({
@@ -174,7 +174,7 @@ function onlySomeHave(holders: number, voters: number): Phrase {
     : phrase('Only {holders} of {voters} voters have it on disk.', { holders, voters });
 }
 
-/** Null if every majority includes a store with the entry on disk. Otherwise, the stores that have it. */
+/** Returns null if every majority includes a store with the entry on disk, and otherwise the stores that have it. */
 export function notOnDisks(
   region: RegionPast,
   conf: Voters,
@@ -183,7 +183,7 @@ export function notOnDisks(
   return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
 }
 
-/** A forced leader has no majority, so every surviving voter must have the entry. */
+/** Like `notOnDisks`, but for a forced leader in an unsafe recovery, where every surviving voter must have the entry. */
 export function notOnSurvivors(
   region: RegionPast,
   conf: Voters,

@@ -13,7 +13,10 @@ import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerLabel } from './peer-name.ts';
 
-/** Everything that a message claims must survive a power loss at the moment it is sent. */
+/**
+ * Checks that any term or vote that a Raft message announces, and any entry that it acknowledges, is already on the
+ * sender's disk.
+ */
 export const persistBeforeReply = (): Judge =>
   judgeOf({
     id: 'inv:R11',
@@ -103,7 +106,7 @@ function unpersistedEntry(
       facts,
       witnesses: [peer.log.at(index)?.by],
     };
-  // Only the leader of that term knows which entry is meant.
+  // Compare with the recipient's log only if it leads this term, since otherwise the intended entry is unknown.
   const leader = region.byId.get(to);
   if (leader?.role !== 'Leader' || leader.term !== term) return null;
   const meant = leader.log.at(index);
@@ -118,7 +121,7 @@ function unpersistedEntry(
   };
 }
 
-/** Finds a committed entry that has disappeared from the disk, which voids the peer's acknowledgment. */
+/** Detects a committed entry that was on the peer's disk before a restart and is now missing. */
 function lost(
   { region: announced, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
   { node }: RecordId,
@@ -156,7 +159,7 @@ const PENDING_MAX = 10_000;
 
 /** An acknowledged write must survive any failure of a minority of stores. */
 export function durableAck(): Judge {
-  /** Keyed by call number, which several clients may share. */
+  /** The unanswered proposals, keyed by request id. Each has a list, because different clients may use the same id. */
   const pending = new Map<number, readonly Proposal[]>();
   return judgeOf({
     id: 'inv:durable-ack',
@@ -186,7 +189,7 @@ export function durableAck(): Judge {
       else if (proposal !== undefined) pending.delete(message.id);
       if (!message.result.ok) return null;
       if (proposal !== undefined) return ackedEarly(proposal, { node: id.node, client: to }, past);
-      // Transactions may find that there is nothing to write.
+      // A transactional request may succeed without a proposal, because it can turn out to have nothing to write.
       if (message.type === 'txn-response' || !saysWritten(message)) return null;
       return {
         says: phrase('{store} told {receiver} that its write is done, but never proposed it.', {

@@ -8,7 +8,7 @@ import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerLabel } from './peer-name.ts';
 
-/** Compares against all past leaders, not only the current one. */
+/** Checks that a Region has at most one leader per term, comparing each new leader with all past ones. */
 export const electionSafety = (): Judge =>
   judgeOf({
     id: 'inv:R1',
@@ -40,8 +40,8 @@ type TermRecord = RecordOf<
 >;
 
 /**
- * Across a power loss, only what the peer has sent counts. A vote that reached neither a disk nor another peer had no
- * effect.
+ * Checks that terms never decrease and that a peer votes once per term. A restart may lose a term or vote that was never
+ * sent.
  */
 export const termMonotonic = (): Judge =>
   judgeOf({

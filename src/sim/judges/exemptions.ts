@@ -8,7 +8,7 @@ import type { Plain } from '../../base/plain.ts';
 import { isLostKey, type DataLoss } from './losses.ts';
 import type { TxnsPast, WritePast } from './txn-past.ts';
 
-/** A transaction that lost a lock or record may end differently on each key, so it is no longer checked. */
+/** Forgets the locks and versions lost in an unsafe recovery. Their transactions are marked as torn and no longer checked. */
 export function forgetVersions(past: TxnsPast, loss: DataLoss): void {
   for (const [key, known] of past.keys) {
     if (!isLostKey(loss, 'txn', key)) continue;
@@ -17,14 +17,14 @@ export function forgetVersions(past: TxnsPast, loss: DataLoss): void {
       past.torn.add(known.lock.startTs);
       known.lock = null;
     }
-    // The survivor's log may hold a commit that the lost majority never had, and that its reads therefore missed.
+    // Also forget the affected reads, because the survivor's log may hold a commit that they could not have seen.
     known.reads = known.reads.filter(
       ({ n, startTs }) => n <= loss.since && startTs !== null && !past.torn.has(startTs),
     );
   }
 }
 
-/** Each store destroys a range at a different time, so from now on its contents may or may not be visible. */
+/** Stops checking keys in a range passed to UnsafeDestroyRange. Each store deletes them at a different time. */
 export function forgetDestroyed(past: TxnsPast, range: BytesRange): void {
   for (const key of keysInRange(past.keys, range.from, range.to || null)) {
     const { lock, writes } = past.keys.get(key)!;
@@ -34,7 +34,10 @@ export function forgetDestroyed(past: TxnsPast, range: BytesRange): void {
   }
 }
 
-/** A rollback whose start_ts is another transaction's commit_ts only marks that commit's record, which survives without it. */
+/**
+ * Returns what is left of a write record after data loss. If a lost rollback only flagged another transaction's commit
+ * record (an overlapped rollback), that commit record survives.
+ */
 function survivorOf(write: WritePast, past: TxnsPast, loss: DataLoss): WritePast[] {
   const { n, ts, startTs, replaced } = write;
   if (n <= loss.since) return [write];
@@ -42,7 +45,7 @@ function survivorOf(write: WritePast, past: TxnsPast, loss: DataLoss): WritePast
   return replaced === undefined ? [] : survivorOf(replaced, past, loss);
 }
 
-/** Whether a finding is about a torn transaction, or one from an earlier history. */
+/** Checks whether a violation should be ignored, because its transaction is torn or predates this run. */
 export function isExempt(
   { facts }: { readonly facts: Readonly<Record<string, Plain>> },
   { torn, firstIssued }: TxnsPast,

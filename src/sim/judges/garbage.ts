@@ -15,26 +15,26 @@ import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
-/** Reports are remembered because the network may deliver them late or twice. The oldest is evicted first. */
+/** How many of the clients' min start_ts reports to remember, since the network may deliver them late or twice. */
 const REPORTS_MAX = 256;
 
 /** A client's open transaction. */
 interface Reader {
   readonly startTs: Ts;
   readonly by: RecordId;
-  /** When PD last accepted this reader's report, on PD's clock. */
+  /** When PD last accepted a report of this transaction's start_ts, by PD's clock. */
   heardAt: Micros;
-  /** When the reader last sent a report. */
+  /** When the client last sent PD such a report. */
   triedAt: Micros;
   /** Whether the client has been paused, or had its clock set, since that report. */
   isStalled: boolean;
 }
 
-/** A lock from before the transaction safe point that was there when that safe point moved. */
+/** A lock older than the transaction safe point that still existed when that safe point advanced. */
 interface OldLock {
   readonly key: Bytes;
   readonly startTs: Ts;
-  /** The safe point of the first round that had to find it. Rounds overlap, and an earlier one need not have seen it. */
+  /** The safe point of the first GC round that had to resolve this lock. An earlier, overlapping round may have missed it. */
   readonly round: Ts;
 }
 
@@ -48,7 +48,7 @@ const newMemory = () => ({
   readers: new Map<NodeId, Reader>(),
   txnSafePoint: 0,
   locks: [] as readonly OldLock[],
-  /** The highest safe point that a user has set explicitly, which is allowed to pass readers. */
+  /** The highest safe point that the user has set explicitly. It is allowed to overtake open transactions. */
   named: 0,
 });
 type Memory = ReturnType<typeof newMemory>;
@@ -133,12 +133,12 @@ function stall({ readers }: Memory, node: NodeId): void {
   if (reader !== undefined) reader.isStalled = true;
 }
 
-/** PD knows of a reader once it has answered the report. */
+/** Tracks the clients' min start_ts reports. A report counts as received once PD has responded to it. */
 function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): void {
   const { from, to, message } = event;
   const { reports, readers, pdClock } = memory;
   if (message.type === 'pd-request') {
-    // A client that restarts numbers its calls from the beginning.
+    // Forget any earlier call with this id, because a restarted client reuses call ids.
     const call = `${from} ${message.id}`;
     reports.delete(call);
     if (message.call.type === 'report-min-start-ts') reports.set(call, message.call.startTs);
@@ -156,7 +156,10 @@ function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): vo
     reader.heardAt = readClock(pdClock, at);
 }
 
-/** The safe point may pass a reader only if PD has no recent report, and the reader either failed to send one or was stalled. */
+/**
+ * Reports a safe point that overtakes an open transaction. That is allowed only if PD has no recent report from the
+ * client, and the client either tried to send one or was stalled.
+ */
 function disturbedReader(
   memory: Memory,
   { event, at }: RecordOf<'pd/safe-point-moved'>,
@@ -214,7 +217,7 @@ function leftoverLock(
   };
 }
 
-/** Reads at or after the safe point must be unaffected. A rollback record may also be removed when a newer one replaces it. */
+/** Reports the removal of a version that reads at or after the safe point still need. Rollback records may always go. */
 function neededVersion(
   event: EventOfType<'mvcc/write-removed'>,
   { txns: { keys, safePoint } }: RaftPast,

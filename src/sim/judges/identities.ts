@@ -89,13 +89,13 @@ interface PendingRemoval {
   readonly peer: PeerId;
   readonly node: NodeId;
   readonly by: RecordId;
-  /** The kv write that makes the removal durable, or null for the next one. */
+  /** The number of the kv write that makes the removal durable, or null if that write has not started yet. */
   readonly write: number | null;
 }
 
 /**
- * A destroyed store takes its peers with it. A peer that a running store removes is gone only once that is durable,
- * because a power loss before then undoes the removal.
+ * Checks that a removed peer never starts again. A removal counts once it is durable, because a power loss before that
+ * undoes it. Destroying a store removes its peers immediately.
  */
 export function noZombie(): Judge {
   const gone = new Map<PeerId, RecordId>();
@@ -130,12 +130,13 @@ export function noZombie(): Judge {
           leave(event.node, []);
           return null;
         case 'raftstore/leader-forced':
-          // The survivor may have missed a removal. That peer then returns empty, and without its vote.
+          // Allow removed peers on failed stores to return, empty and without their vote, because the survivor may have
+          // missed their removal.
           for (const peer of past.region(event.region)?.byId.values() ?? [])
             if (event.failed.some((store) => storeNode(store) === peer.node)) gone.delete(peer.id);
           return null;
         case 'raftstore/peer-destroyed':
-          // An unused peer leaves no tombstone, because it was never told that it had been removed.
+          // Ignore a peer that was dropped as unused. It was never removed from its Region, so it leaves no tombstone.
           if (event.reason === 'unused') return null;
           leave(id.node, [...mine, { peer: event.peer, node: id.node, by: id, write: null }]);
           return null;

@@ -18,18 +18,18 @@ export interface Judge {
   readonly name: string;
   /** The event types that the judge subscribes to. */
   readonly reads: readonly EventType[];
-  /** Skips appends, heartbeats and their responses, which are 90% of all messages, and the Raft engine's writes. */
+  /** If set, the checker does not receive appends, heartbeats and their responses (90% of messages), or Raft engine writes. */
   readonly skipsReplication?: true;
-  /** The judge's own state in addition to `past`, made of plain data, maps and sets. */
+  /** The checker's private state, made only of plain data, maps and sets so that it can be saved. */
   readonly memory?: JudgeMemory;
   /**
-   * Called when unsafe recovery rolls these keys back to this Region, so later events may now happen differently.
-   * `losses` is empty if the survivor had everything.
+   * Called when an unsafe recovery resets this Region, so that the checker can drop state that no longer holds. `losses`
+   * is empty if the surviving replica had everything.
    */
   readonly forget?: (region: Region, losses: readonly DataLoss[]) => void;
   /**
-   * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
-   * only after all judges have seen it. A judge may have its own memory, so each serves one journal.
+   * Checks one record, and returns null if nothing is wrong. `past` is the shared history up to, but not including, this
+   * record. Checkers may keep state, so each instance serves one journal.
    */
   readonly find: (record: JournalRecord, past: RaftPast) => Finding | null;
 }
@@ -60,13 +60,13 @@ export interface Violation {
   /** The records that prove the violation, starting with the violating one. */
   readonly witnesses: readonly RecordId[];
   readonly facts: { readonly [fact: string]: Plain };
-  /** Always English. */
+  /** The description of the violation in English, regardless of the UI language. */
   readonly text: string;
   /** The same sentence in a form that the page can translate. */
   readonly says: Phrase;
 }
 
-/** What a judge found at a record. The monitor adds the judge and the time. */
+/** A violation as a checker reports it. The monitor then adds the checker's id and the time. */
 export interface Finding {
   readonly says: Phrase;
   readonly facts: Violation['facts'];
@@ -109,7 +109,7 @@ export const nodeLabel = (node: string): string =>
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** These types make up 40% of all records. No judge may subscribe to them, and RaftPast does not receive them. */
+/** Checks for an event type that neither the invariant checkers nor `RaftPast` may receive. These make up 40% of all records. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

@@ -15,7 +15,7 @@ const SECOND = 1_000_000;
 
 const USED = { 'client.lease-reads': true };
 
-/** S1 leads term 6 and has applied its first entry. */
+/** Builds a journal in which S1 leads term 6 and has applied its first entry. */
 const led = (settings: SettingChanges = USED): HandJournal => settledJournal([NOOP], settings);
 
 const lease = (journal: HandJournal, node: string, until: number | null, state = 'valid') =>

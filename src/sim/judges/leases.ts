@@ -19,16 +19,16 @@ import type { RecordOf } from './record-of.ts';
 const LEASE_READS = 'client.lease-reads';
 
 interface Lease {
-  /** On the holder's own clock. */
+  /** When the lease expires, by the holder's own clock. */
   readonly until: Micros;
   readonly by: RecordId;
 }
 
 /**
- * A lease is valid according to its holder's clock, and usable once the holder has applied an entry of its own term. It
- * depends on followers that refuse to vote for that long, and on clocks that run at the same rate. Switching off
- * check-quorum, forcing an election or making a clock jump breaks those assumptions. While `client.lease-reads` is off,
- * only a read that is actually served from a lease counts.
+ * Checks that no newer leader exists while a lease is usable, meaning unexpired by its holder's clock, with an entry of
+ * the holder's term applied. Leases rely on followers refusing to vote for that long and on clocks running at the same
+ * rate, so disabling check-quorum, forcing an election or making a clock jump can violate this. While
+ * `client.lease-reads` is off, only reads actually served from a lease are checked.
  */
 export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, NodeClock>();

@@ -249,7 +249,7 @@ test('many lost answers of one kind are one case', () => {
 });
 
 test('a full queue on one key is decided, and its one stale read is found', () => {
-  // Write i takes effect at 10 i + 320. Its reader waits in the same queue, or asks an idle follower.
+  // Write i takes effect at time 10i + 320. The matching read either waits in the same queue or goes to an idle follower.
   const lines = Array.from({ length: 100 }, (_, i) => [
     `c1 put ${i} ${10 * i} ${10 * i + 321}`,
     `c2 get ${i} ${10 * i + (i % 2 === 0 ? 1 : 322)} ${10 * i + 323}`,
@@ -334,7 +334,10 @@ function made({ kind, value, next, call, length, status }: Drawn, op: number): O
   return { ...common, operation: 'cas', value: next, expected, succeeded, found: value };
 }
 
-/** Tries every order that the times allow, with and without each operation that may not have happened. */
+/**
+ * A brute-force linearizability check. It tries every order that the times allow, with and without each undetermined
+ * operation.
+ */
 function someOrder(rest: readonly OperationEntry[], value: string | null): boolean {
   if (rest.every(({ status }) => status !== 'ok')) return true;
   return rest.some((entry) => {

@@ -35,12 +35,12 @@ export type LinearizabilityVerdict =
       readonly entry: OperationEntry;
       /** The values that the key could have held while that operation ran. Null means no value. */
       readonly possible: readonly RegisterValue[];
-      /** Always English. */
+      /** The description of the violation in English, regardless of the UI language. */
       readonly text: string;
       /** The same sentence in a form that the page can translate. */
       readonly says: Phrase;
     }
-  /** Too many orders are possible to try them all. */
+  /** The search gave up, because there were too many possible orders. */
   | { readonly verdict: 'undecided'; readonly key: Bytes };
 
 /** The maximum number of simultaneous states before the search gives up. */
@@ -67,7 +67,7 @@ export function* checkLinearizableInSteps(
   for (const key of [...byKey.keys()].toSorted()) {
     const ops = registerOps(key, ranges.joinedWith(key, byKey.get(key) ?? []));
     yield ops.length;
-    // Writes that nobody read fit in any order.
+    // Skip a key that was never read, because writes alone are linearizable in any order.
     if (ops.every(({ step }) => step.needs === undefined)) continue;
     const found = yield* checkRegister(ops, fromEmpty ? [null] : anyOf(ops));
     if (found === null) continue;
@@ -106,7 +106,7 @@ type SearchResult =
   | 'too-many'
   | { readonly op: RegisterOp; readonly possible: RegisterValue[] };
 
-/** A search with lookahead decides quickly, but may fail before it reaches the operation that is to blame. */
+/** Decides quickly using lookahead. On failure, searches again without it, since lookahead may blame the wrong operation. */
 function* checkRegister(
   ops: readonly RegisterOp[],
   initial: readonly RegisterValue[],
@@ -117,7 +117,7 @@ function* checkRegister(
   return blamed === 'too-many' ? yield* bisect(ops, initial) : blamed;
 }
 
-/** Finds the first end that no order explains, as the nearest horizon at which the search fails. */
+/** Finds the first operation that cannot be linearized, by binary search over how much of the history is checked. */
 function* bisect(
   ops: readonly RegisterOp[],
   initial: readonly RegisterValue[],
@@ -135,7 +135,7 @@ function* bisect(
   return first;
 }
 
-/** With a horizon, the search looks ahead as far as that moment, and stops there. */
+/** Searches for a valid order. If `horizon` is set, the search uses lookahead and checks the history only up to that time. */
 function* searchOrders(
   ops: readonly RegisterOp[],
   initial: readonly RegisterValue[],
@@ -168,7 +168,7 @@ class Search {
   readonly #foresight: Lookahead | null;
   readonly #running = new Set<number>();
   #states = new Map<string, State>();
-  /** The time of the end that is being processed. */
+  /** The end time of the operation that is being processed. */
   #now = 0;
 
   constructor(
@@ -186,7 +186,10 @@ class Search {
     this.#running.add(op);
   }
 
-  /** Requires the operation to have taken effect by now. Returns null if it can, or else the key's possible values. */
+  /**
+   * Advances the search to the end of `op`. Returns null if `op` can be linearized, or else the values the key could have
+   * had.
+   */
   *end(op: number): Steps<null | 'too-many' | RegisterValue[]> {
     this.#now = this.#op(op).end ?? this.#now;
     this.#retire();
@@ -228,7 +231,7 @@ class Search {
     return (this.#uses.get(value) ?? -1) >= this.#now;
   }
 
-  /** Values that no operation needs anymore are treated as equal. */
+  /** Returns a key for deduplicating states. Values that no remaining operation reads are treated as equal. */
   #keyOf({ value, done }: State): string {
     const held = !this.#isUsed(value) ? '' : value === null ? ' -' : ` =${value}`;
     return `${done.join()}${held}`;
@@ -250,7 +253,7 @@ class Search {
     }
   }
 
-  /** Applies every running read that matches the current value, since it changes nothing and leaves one less to place. */
+  /** Linearizes every pending read that matches the current value. This is always safe, because reads change nothing. */
   #read({ value, done }: State): State {
     const reads: number[] = [];
     for (const op of this.#running) {
@@ -260,7 +263,7 @@ class Search {
     return { value, done: reads.length === 0 ? done : ascending([...done, ...reads]) };
   }
 
-  /** A later operation needs the value, and nothing could bring it back. */
+  /** Checks whether the value must not be overwritten yet, because a later operation reads it and no write can restore it. */
   #mustStay({ value, done }: State): boolean {
     if (this.#foresight?.isAwaited(value, this.#now) !== true) return false;
     return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
@@ -270,7 +273,7 @@ class Search {
   #fits({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
     if (step.sets === undefined || done.includes(op) || !allows(step, value)) return false;
-    // An operation that need not happen is placed only if the next operation builds on it.
+    // Linearize an unanswered write only if a pending operation needs its value.
     if (end === null && !this.#isWanted(step.sets, done, op)) return false;
     return !this.#hasTwin(done, op);
   }
@@ -281,7 +284,7 @@ class Search {
     return false;
   }
 
-  /** Among operations with the same effect, the one that ends first is placed first. */
+  /** Checks for a pending operation with the same effect that ends earlier. Trying only that one avoids redundant orders. */
   #hasTwin(done: readonly number[], op: number): boolean {
     const { step, end } = this.#op(op);
     for (const other of this.#running) {
@@ -294,7 +297,7 @@ class Search {
     return false;
   }
 
-  /** Writes whose values nobody needs later take effect, with their readers, just before another write hides them. */
+  /** Linearizes `op`. Pending writes whose values are not needed later go just before it, together with their readers. */
   #place({ value, done }: State, op: number): State {
     const { step } = this.#op(op);
     let placed = [...done, op];
@@ -371,7 +374,7 @@ function explain(key: Bytes, { entry }: RegisterOp, possible: readonly RegisterV
             found: shown(entry.found),
             could,
           });
-    // These operations have no precondition, so they fit anywhere.
+    // Unreachable in practice: these operations have no precondition, so they can always be linearized.
     case 'put':
     case 'delete':
     case 'delete-range':

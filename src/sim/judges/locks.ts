@@ -30,7 +30,10 @@ export const oneLock = (): Judge =>
     },
   });
 
-/** Another transaction's commit may take the place of a rollback record. A pessimistic lock guarantees nothing yet. */
+/**
+ * Checks that a prewrite lock is removed only with a commit or rollback record. Another transaction's commit at the
+ * lock's start_ts counts as the rollback record. Pessimistic locks are exempt, because they guarantee nothing yet.
+ */
 export const noLostLock = (): Judge =>
   judgeOf({
     id: 'inv:M2',
@@ -76,14 +79,14 @@ export const pessimisticLock = (): Judge =>
     },
   });
 
-/** The number of times a writer may find that a lock's transaction has ended before the lock must be gone. */
+/** How many times an operation may resolve the same finished transaction's lock before the lock counts as orphaned. */
 const SETTLED_MAX = 3;
 /** The maximum number of locks to track. The oldest is evicted first. */
 const LOCKS_MAX = 1000;
 
-/** There is no time limit, because an orphaned lock stays until another transaction meets it. */
+/** Checks that a finished transaction's locks can be removed. There is no time limit, since locks are resolved lazily. */
 export function noOrphanLock(): Judge {
-  /** How often an operation has learned that the lock on a key may go. Many stale reads can share one timestamp. */
+  /** Counts how often each operation has resolved each lock. Keyed by operation too, as stale reads can share a timestamp. */
   const settled = new Map<string, number>();
   return judgeOf({
     id: 'inv:M13',

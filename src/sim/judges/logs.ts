@@ -109,7 +109,7 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
   return null;
 }
 
-/** Checked when a leader is elected, and when an entry is committed in a term that has been superseded. */
+/** Checks that a leader has all entries committed in earlier terms, both at its election and when an old leader commits late. */
 export const leaderCompleteness = (): Judge =>
   judgeOf({
     id: 'inv:R4',
@@ -131,7 +131,7 @@ function electedWithout(
   const { committed } = region;
   let last = committed.last;
   while ((committed.at(last)?.term ?? 0) >= event.term) last -= 1;
-  // Entries up to the peer's commit index have already been compared (R6).
+  // Skip the entries up to the peer's commit index, which the commit-stable check (R6) has already compared.
   for (let i = Math.max(peer.committed, peer.log.base, committed.base) + 1; i <= last; i++) {
     const known = committed.at(i);
     const mine = peer.log.at(i);
@@ -179,7 +179,7 @@ function incomplete(
   };
 }
 
-/** A new commit in a term that already has a later leader. */
+/** Reports an entry that an old leader commits after the election of a newer leader that lacks it. */
 function committedBehind(
   { event, id }: RecordOf<'raft/committed'>,
   past: RaftPast,
@@ -200,7 +200,7 @@ function committedBehind(
   return null;
 }
 
-/** Whether this leader's log lacked the entry. Null if it had the entry, or if that is no longer known. */
+/** Returns true if this leader's log lacked the entry, and null if it had the entry or that is no longer known. */
 function lacks(region: RegionPast, leader: ElectedLeader, entry: TrackedEntry): true | null {
   if (leader.lastIndex < entry.index) return true;
   const peer = region.peerOn(leader.node);

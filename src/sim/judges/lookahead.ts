@@ -1,16 +1,16 @@
-// Looks ahead in an operation history to prune the linearizability search. It skips orders that must fail later, and
-// orders that differ only in writes whose readers have all been called.
+// Looks ahead in an operation history to prune the linearizability search. It rules out orders that are bound to fail
+// later, and orders that differ only in writes whose readers have all started already.
 
 import type { RegisterOp, RegisterValue } from './register.ts';
 
 export class Lookahead {
-  /** For each value, the last call that writes it, that may need it, and that certainly needs it before the horizon. */
+  /** For each value, the start of the last operation that writes it, may read it, and must read it before the horizon. */
   readonly #lastWrite = new Map<RegisterValue, number>();
   readonly #lastNeed = new Map<RegisterValue, number>();
   readonly #lastCertainNeed = new Map<RegisterValue, number>();
   readonly #swapped = new Set<RegisterValue>();
 
-  /** The operations are in the order of their calls. */
+  /** `ops` must be sorted by start time. */
   constructor(ops: readonly RegisterOp[], horizon: number) {
     for (const { call, end, step } of ops) {
       if (step.sets !== undefined) this.#lastWrite.set(step.sets, call);
@@ -21,14 +21,14 @@ export class Lookahead {
     }
   }
 
-  /** Whether a later call finds this value, although no later call writes it. */
+  /** Checks whether an operation that starts after `now` reads this value, although none that starts after `now` writes it. */
   isAwaited(value: RegisterValue, now: number): boolean {
     return (
       (this.#lastCertainNeed.get(value) ?? now) > now && (this.#lastWrite.get(value) ?? now) <= now
     );
   }
 
-  /** Whether only reads need this value, and all of them have been called. */
+  /** Checks whether every read of this value has started by `now`, and no compare-and-swap expects the value. */
   hasAllReaders(value: RegisterValue, now: number): boolean {
     return !this.#swapped.has(value) && (this.#lastNeed.get(value) ?? now) <= now;
   }

@@ -17,7 +17,7 @@ export interface DataLoss {
   readonly until: number;
   /** The record of the first lost entry, if known. Everything answered before it has survived. */
   readonly firstLost?: number | undefined;
-  /** The last surviving entry, or null if these keys are not governed by the forced Region's log. */
+  /** The index of the last surviving entry, or null if these keys do not belong to the forced leader's log. */
   readonly kept: number | null;
   /** False if the survivor is behind the oldest tracked entry. `since` is then 0, and some of the data may survive. */
   readonly isExact: boolean;
@@ -26,22 +26,22 @@ export interface DataLoss {
 export const isLostKey = (loss: DataLoss, space: KeySpace, key: Bytes): boolean =>
   regionHolds(loss.region, boundOf(space, key));
 
-/** The term and the record of each entry's first application, from entry `base` on. */
+/** For one Region, the term of each entry from index `base` on, and the journal position where it was first applied. */
 interface FirstApplies {
   base: number;
   readonly terms: number[];
   readonly records: number[];
-  /** The record at which another Region took over its keys. */
+  /** The journal position at which this Region was merged into another, or null. */
   mergedAt: number | null;
   /** The Region after each split and merge among these entries. */
   shapes: { readonly index: number; readonly region: Region }[];
   /** The Region after its newest PrepareMerge, and the record of that entry's first application. */
   frozen: { readonly region: Region; readonly record: number } | null;
-  /** The CommitMerge entries that its leaders have proposed, applied or not. */
+  /** The CommitMerge entries that this Region's leaders have proposed, whether or not they were applied. */
   merges: { readonly index: number; readonly term: number; readonly source: RegionId }[];
 }
 
-/** Plain data, so that a structured clone can copy it. */
+/** The order in which each Region's entries were first applied. It is plain data, so `structuredClone` can copy it. */
 export interface AppliedOrder {
   readonly regions: Map<RegionId, FirstApplies>;
   readonly keys: SurvivingKeys;
@@ -81,15 +81,15 @@ export function noteApplied(
   firsts.merges = firsts.merges.filter(({ index }) => index > firsts.base);
 }
 
-/** A replica has what was first applied to the keys of `range` up to record `upTo`, and nothing later. */
+/** A replica's contents: everything applied to the keys of `range` up to journal position `upTo`. */
 export interface ReplicaContents {
   readonly range: Region;
   readonly upTo: number;
-  /** Whether the Region has advanced further or was merged away. */
+  /** True if other replicas have applied more entries, or the Region was merged away. */
   readonly isBehind: boolean;
 }
 
-/** Returns null for a replica that has no data, was abandoned by a recovery, or has applied lost entries. */
+/** Returns a replica's contents, or null if it has no data, was abandoned by a recovery, or has applied lost entries. */
 export function replicaContentsOf(
   { regions, keys }: AppliedOrder,
   { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
@@ -160,7 +160,7 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
   }
 }
 
-/** The last applied entry that a survivor has. */
+/** Returns the index of the last entry that was applied anywhere and that the survivor's log also has. */
 function lastKept(
   { base, terms }: FirstApplies,
   { applied, tail }: { readonly applied: number; readonly tail: readonly number[] },
@@ -170,7 +170,7 @@ function lastKept(
   return kept;
 }
 
-/** The parts of an empty Region whose keys no survivor had when the recovery began. */
+/** Returns the parts of a recreated empty Region whose keys no surviving store had when the recovery began. */
 const lostWithoutSurvivor = ({ keys }: AppliedOrder, empty: Region): Region[] =>
   partsOutside(empty, keys.survived);
 
@@ -197,13 +197,13 @@ function forced(
   const since = firstLost === undefined ? mergedAt : (records[kept - base] ?? 0);
   terms.length = records.length = Math.min(terms.length, kept + 1 - base);
   firsts.shapes = firsts.shapes.filter(({ index }) => index <= kept);
-  // A CommitMerge that only the survivor has brings the source's whole log up to PrepareMerge with it.
+  // An unapplied CommitMerge in the survivor's log preserves the source Region's data up to its PrepareMerge.
   const ofSources = merges
     .filter(({ index, term }) => index > kept && tail[index - applied - 1] === term)
     .flatMap(({ source }) => regions.get(source)?.frozen ?? [])
     .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
   if (since === null) return ofSources;
-  // Keys that a surviving split moves away are governed by the logs of their new Regions.
+  // Exclude keys that a split in the survivor's log moves away, because their fate depends on their new Regions' logs.
   const own = firsts.shapes.findLast(({ index }) => index > applied)?.region ?? described;
   const parts = partsOutside(
     own,
@@ -225,7 +225,7 @@ function salvaged(
   const kept = lastKept(firsts, event);
   const since = records[kept - base];
   if (since === undefined) return unknown;
-  // After a split in the salvaged log, another Region may have written these keys.
+  // If the salvaged log has a split, the first lost entry is unknown, since another Region may have written these keys.
   const isSplit = shapes.some(({ index }) => index > event.applied && index <= kept);
   return {
     ...unknown,

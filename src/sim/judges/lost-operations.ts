@@ -14,8 +14,9 @@ function touches(entry: OperationEntry, loss: DataLoss): boolean {
 }
 
 /**
- * Returns the operation history after a loss. A confirmed write that lies entirely within the loss is removed, so it must
- * not be seen later. A write that only overlaps the loss may have survived, and a read there no longer proves anything.
+ * Adjusts the operation history for lost data. A confirmed write entirely within the loss is removed, so it must not be
+ * seen later. Other overlapping writes may have survived and become `unknown`. Overlapping reads no longer prove anything
+ * and are removed.
  */
 export function withoutLost(
   operationHistory: readonly OperationEntry[],
@@ -27,7 +28,7 @@ export function withoutLost(
     if (isBefore || entry.call >= loss.until || !touches(entry, loss)) return [entry];
     if (entry.operation === 'get' || entry.operation === 'scan') return [];
     const isInside = loss.isExact && entry.call > loss.since && end < loss.until;
-    // The survivor's log may hold an entry that the lost leader had already replaced, and reported as failed.
+    // Keep failed writes as `unknown`, because the survivor's log may hold an entry that the lost leader had replaced.
     const isGone = isInside && entry.status === 'ok' && entry.operation !== 'delete-range';
     return isGone ? [] : [{ ...entry, status: 'unknown' }];
   });

@@ -12,7 +12,10 @@ interface ConfEntry {
   readonly by: RecordId;
 }
 
-/** Changes that a new leader finds in its log are exempt, because it proposes no others until they are applied. */
+/**
+ * Checks that a leader proposes only one membership change at a time. Changes that a new leader finds in its log are
+ * exempt, because it proposes no others until they are applied.
+ */
 export function singleConfChange(): Judge {
   /** Membership changes in a peer's log, ascending, by Region and node. */
   const pending = new Map<number, ConfEntry[]>();
@@ -109,9 +112,9 @@ function nested(
  * other.
  */
 interface UnmatchedChanges {
-  /** The Region after each membership change that Raft has yet to report, in order. */
+  /** The Region's metadata after each membership change that Raft has not reported yet, oldest first. */
   readonly changed: readonly Region[];
-  /** Snapshots that Raft has restored, each with its last configuration. Their Regions are reported on installation. */
+  /** Snapshots that Raft has restored but the store has not installed yet, each with its latest Raft configuration. */
   readonly restored: readonly { readonly index: number; readonly conf: ConfState | null }[];
 }
 

@@ -88,7 +88,7 @@ export function mergeHandover(): Judge {
           };
         }
         case 'raftstore/read-served': {
-          // A read that asked a majority began before the merge, however late it is answered.
+          // Check only lease reads. A ReadIndex read was confirmed before the merge, however late its response is sent.
           const taken = event.path === 'local' ? merged.get(event.region) : undefined;
           if (taken === undefined) return null;
           return {

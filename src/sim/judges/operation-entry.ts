@@ -13,7 +13,7 @@ export interface OpTiming {
   /** The operation's number in the recording. */
   readonly op: number;
   readonly client: NodeId;
-  /** Positions in the journal. An operation that ended before another was called precedes it. */
+  /** The journal position at which the operation started. `return` is the position at which it ended. */
   readonly call: number;
   /** Null if the operation has not ended. */
   readonly return: number | null;
@@ -22,14 +22,14 @@ export interface OpTiming {
   readonly status: OperationEntryStatus;
 }
 
-/** Keys and values are byte strings; null is no value. Answers are null unless the status is `ok`. */
+/** One client operation. A null value means that the key does not exist. Results are null unless the status is `ok`. */
 export type OperationEntry = OpTiming &
   (
     | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
     | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }
-    /** `value` is the answer: null for no such key, and if there was no answer. */
+    /** `value` is the value read, or null if the key does not exist or there was no response. */
     | { readonly operation: 'get'; readonly key: Bytes; readonly value: Bytes | null }
-    /** Writes `value` where the key holds `expected`; `found` is what it held. */
+    /** Writes `value` if the key holds `expected`. `found` is the value that it actually held. */
     | {
         readonly operation: 'cas';
         readonly key: Bytes;
@@ -38,14 +38,14 @@ export type OperationEntry = OpTiming &
         readonly succeeded: boolean | null;
         readonly found: Bytes | null;
       }
-    /** From `key` up to `to` (empty: no end). */
+    /** Deletes the keys from `key` up to `to`. An empty `to` means that the range is unbounded. */
     | {
         readonly operation: 'delete-range';
         readonly key: Bytes;
         readonly to: Bytes;
         readonly value: null;
       }
-    /** From `key` up to `to` (empty: no end), at most `limit` pairs. */
+    /** Reads at most `limit` pairs from `key` up to `to`. An empty `to` means that the range is unbounded. */
     | {
         readonly operation: 'scan';
         readonly key: Bytes;

@@ -126,7 +126,7 @@ export function operationHistoryOf(records: readonly JournalRecord[]): Operation
   return operationHistory.entries();
 }
 
-/** A batch has an entry for each key. A scan for keys only has none, because it does not say what a key holds. */
+/** Converts a request to history entries, one per key for a batch. A key-only scan gives none, as it reveals no values. */
 function entriesOf(
   { timed, request }: Open,
   end: Pick<OpTiming, 'return' | 'returnedAt' | 'status'>,
@@ -134,7 +134,8 @@ function entriesOf(
 ): OperationEntry[] {
   const { op, client, call, calledAt } = timed;
   const { returnedAt, status } = end;
-  // In Node 20, an object literal that starts with a spread gets its own hidden class, which is slow to create and read.
+  // List the fields explicitly, because in Node 20 an object that starts with a spread gets a slow hidden class of its
+  // own.
   const entry = <const Fields>(fields: Fields): OpTiming & Fields => ({
     op,
     client,
@@ -197,7 +198,7 @@ function entriesOf(
   }
 }
 
-/** Saved files contain this name, so it must stay as it is. */
+/** The format id in saved operation histories. Changing it would break existing files. */
 export const OPERATION_HISTORY_FORMAT = 'loom-history/1';
 
 /** Serializes the history as a JSON object with the format and the entries, one per line. */

@@ -5,7 +5,7 @@ import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
 
-/** A one-phase commit is executed, its answer is lost, and the Region splits between its keys. */
+/** A script in which a one-phase commit executes, its response is lost, and the Region then splits between its keys. */
 const ANSWER_LOST = [
   "wait until {leader('r1') && quiet()}",
   'begin 1pc as T',

@@ -39,7 +39,10 @@ export const trueFailure = (): Judge =>
     },
   });
 
-/** An async commit is reported before it has versions; the first one is checked here, and M6 ties the others to it. */
+/**
+ * Checks that a reported commit_ts matches the transaction's first version, which for an async commit is written later.
+ * M6 ties the other versions to the first.
+ */
 export const trueCommit = (): Judge =>
   judgeOf({
     id: 'inv:true-commit',
@@ -72,7 +75,8 @@ export const trueCommit = (): Judge =>
       if (event.commitTs === null) return null;
       if (commit !== null)
         return commit.ts === event.commitTs ? null : untrue(event.commitTs, commit.ts);
-      // A transaction without a name began before the journal did, and may have committed back then too.
+      // Skip async commits, which have no versions yet, and unnamed transactions, which may have committed before this
+      // journal.
       return event.path === 'async' || txn.name === null ? null : untrue(event.commitTs, null);
     },
   });

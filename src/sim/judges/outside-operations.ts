@@ -5,8 +5,8 @@ import type { ClientResult, RawClientRequest } from '../../tikv/client/request.t
 import type { RawResponse } from '../../tikv/raftstore/message.ts';
 
 /**
- * Null if it is not a raw request. A scan ends with its Region, so it counts as a read of the keys in its `response` and
- * says nothing about others.
+ * Converts a raw request, or returns null for any other. A scan stops at its Region's end, so it is treated as a read of
+ * just the keys in its `response`.
  */
 export function operationOf(
   message: OutsideMessage,
@@ -33,7 +33,7 @@ export function operationOf(
       return request.space === 'txn'
         ? null
         : { type: 'delete-range', from: request.startKey, to: request.endKey };
-    // A checksum does not say what any one key holds.
+    // Ignore checksums, because they do not reveal the value of any key.
     case 'raw-checksum':
       return null;
     case 'raw-scan': {

@@ -6,7 +6,7 @@ import type { PdAnswer } from '../../tikv/pd/message.ts';
 import type { RecordId } from '../record-id.ts';
 import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 
-/** A paused leader still believes that it leads, so only acting as the leader counts as a violation. */
+/** Checks that only PD's current leader responds or gives orders. A paused old leader may still believe that it leads. */
 export function onePdLeader(): Judge {
   const memory = { leader: null as RecordId | null };
   return judgeOf({

@@ -13,7 +13,7 @@ export interface TrackedEntry {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
-  /** The record that put it into the log. */
+  /** The journal record that added this entry to the log. */
   readonly by: RecordId;
 }
 
@@ -47,9 +47,9 @@ export class PeerPast {
   readonly disk = new IndexedLog<TrackedEntry>(0);
   committed = 0;
   applied = 0;
-  /** The last entry applied before it was on the peer's own disk. After a restart, the peer may not know that it is committed. */
+  /** The last index applied before it was on the peer's own disk. After a restart, the commit index may be lower than this. */
   appliedFirst = 0;
-  /** The term of the last entry that it applied since it started, or 0. */
+  /** The term of the last entry applied since the peer started, or 0. */
   appliedTerm = 0;
   conf: Voters = { voters: [], votersOutgoing: [] };
   /** The record of the peer's latest start. */
@@ -60,7 +60,7 @@ export class PeerPast {
   private promises: { readonly write: number; readonly term: number; readonly vote: number }[] =
     newList();
 
-  /** Creates an uninitialized peer, as a message does. It knows and stores nothing until a snapshot arrives. */
+  /** Creates an uninitialized peer, like one that a Raft message creates. It stores nothing until a snapshot arrives. */
   constructor(of: { readonly region: RegionId; readonly peer: PeerId; readonly by: RecordId }) {
     this.node = of.by.node;
     this.region = of.region;
@@ -68,7 +68,7 @@ export class PeerPast {
     this.startedBy = of.by;
   }
 
-  /** Initializes the replica from a snapshot. Anything received while the snapshot was written is already in memory. */
+  /** Initializes the replica from a snapshot, keeping any entries that it received while the snapshot was being written. */
   initialize(record: RecordOf<'raftstore/peer-started'>): void {
     const { region, term, vote, commit, applied, firstIndex, log } = record.event;
     this.initialized = true;
@@ -119,7 +119,7 @@ export class PeerPast {
     this.role = 'Follower';
   }
 
-  /** Handles the loss of the disk too. The peer never returns under this id. */
+  /** Marks the peer as permanently gone, along with its disk. */
   destroy(): void {
     this.stop();
     this.gone = true;
@@ -151,7 +151,7 @@ export class PeerPast {
     }
   }
 
-  /** A Ready hands entries to the disk. */
+  /** Records that a Raft Ready has started to write these entries to disk. */
   write(entries: Entries, by: RecordId): void {
     this.underWay.push(
       mapped(entries, (entry) => {

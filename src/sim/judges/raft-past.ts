@@ -27,7 +27,7 @@ export interface FirstCommit {
   readonly entry: TrackedEntry;
   /** The term of the first peer that saw it committed. */
   readonly term: number;
-  /** The voters at that time, according to that peer. */
+  /** The voters at the time of the commit, according to the first peer that saw it. */
   readonly conf: Voters;
   readonly by: RecordId;
 }
@@ -48,10 +48,10 @@ export interface ElectedLeader {
   readonly by: RecordId;
 }
 
-/** No peer can win an election in a term this far behind. */
+/** The number of past leaders to remember. No peer can win an election in a term that is further behind. */
 const LEADERS_MAX = 4096;
 
-/** How many entries are kept below the index that all peers have settled, and how often older ones are pruned. */
+/** How many entries to keep below the index that all peers have persisted and applied, and how often to prune the rest. */
 const ENTRIES_KEPT = 4096;
 const PRUNED_EVERY = 1024;
 
@@ -66,14 +66,14 @@ export class RegionPast {
   lastLed = 0;
   readonly committed: IndexedLog<FirstCommit>;
   readonly applied: IndexedLog<FirstApply>;
-  /** The term of its newest forced leader, which commits without a majority. */
+  /** The term of the latest leader forced by an unsafe recovery, which commits without a majority. */
   forcedTerm = 0;
-  /** The stores that the forced leader excludes. A running one may get a new, empty replica meanwhile. */
+  /** The stores that the forced leader treats as failed. One that is still running may get a new, empty replica. */
   forcedWithout: readonly NodeId[] = NONE;
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
-  /** The index of the most recently requested peer. */
+  /** The position in `peers` of the last lookup, which `peerOn` tries first. */
   private asked = 0;
 
   constructor(id: RegionId, base: number) {
@@ -125,7 +125,7 @@ export class RegionPast {
       this.applied.put(index, { term, digest, state, by });
   }
 
-  /** Makes this survivor's log authoritative after an unsafe recovery. `kept` is the last applied entry that it has. */
+  /** Resets the history to this survivor's log after an unsafe recovery. `kept` is the last applied entry that survived. */
   goOnFrom(survivor: PeerPast, kept: number): void {
     const { committed, leaders } = this;
     let index = Math.max(survivor.committed, committed.base) + 1;
@@ -145,7 +145,7 @@ export class RegionPast {
   commit(peer: PeerPast, index: number, by: RecordId): void {
     const { committed } = this;
     if (index <= committed.last) return;
-    // The entries that a snapshot replaces cannot be compared one by one.
+    // Skip the entries that a snapshot has replaced, because their contents are unknown.
     if (peer.log.base > committed.last) committed.reset(peer.log.base);
     for (let i = committed.last + 1; i <= index; i++) {
       const entry = peer.log.at(i);
@@ -234,7 +234,7 @@ export class RaftPast {
     return this.#onNode.get(node) ?? NONE;
   }
 
-  /** Whether this store is the first to apply the Region's current entry. Later replicas only repeat it. */
+  /** Checks whether this store is the first to apply the Region's current entry, so that each change is checked only once. */
   isFirst(region: RegionId, node: NodeId): boolean {
     const known = this.#regions.get(region);
     const peer = known?.peerOn(node);
@@ -302,7 +302,8 @@ export class RaftPast {
         const survivor = region?.peerOn(id.node);
         if (region === undefined || survivor === undefined) return;
         region.forcedWithout = event.failed.map(storeNode);
-        // The leader also skips a running store whose peer has no data, but that peer stays and may get data later.
+        // Remove only the peers that are down. The forced leader also excludes running peers without data, which may get
+        // it later.
         for (const node of region.forcedWithout)
           if (region.peerOn(node)?.alive !== true) this.#leave(region.id, node);
         return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
@@ -389,7 +390,7 @@ export class RaftPast {
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
-    // On older disks, a store can start beyond what another has replayed. The journal never shows the entries between.
+    // On reused disks, a store may start ahead of the entries seen so far. Their writes are unknown, so forget all keys.
     if (this.txns.firstIssued > 0 && region.reached > 0 && peer.applied > region.reached)
       this.txns.keys.clear();
     region.reached = Math.max(region.reached, peer.applied);
@@ -397,7 +398,7 @@ export class RaftPast {
     region.prune();
   }
 
-  /** A new peer takes the place of any other on that store. */
+  /** Adds a new peer to the Region, replacing any earlier peer on the same store. */
   #join(region: RegionPast, of: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
     const { node } = of.by;
     const before = region.peerOn(node);
@@ -471,7 +472,7 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
   }
 }
 
-/** The term that a message claims for its sender. A pre-vote refers to a term that no peer has entered. */
+/** Returns the sender's term as stated in a message, or null for pre-votes, which use a term that no peer has entered yet. */
 export function announcedTerm({ message }: RaftMessage): number | null {
   const { msgType, term } = message;
   if (term === 0 || msgType === 'MsgRequestPreVote') return null;

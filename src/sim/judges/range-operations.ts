@@ -37,7 +37,7 @@ export class RangeOperations {
     this.#bounds.sort((a, b) => (a.key > b.key ? -1 : 1));
   }
 
-  /** A key's own operations, and the range operations that matter to it. Keys must come in ascending order. */
+  /** Returns the key's `own` operations plus the range operations that affect it. Call it with keys in ascending order. */
   joinedWith(key: Bytes, own: readonly OperationEntry[]): OperationEntry[] {
     this.#moveTo(key);
     const entries = own.concat(this.#others);
@@ -58,7 +58,7 @@ export class RangeOperations {
     }
   }
 
-  /** A read cannot see a delete that began after it, or one that another delete certainly followed before the read. */
+  /** Returns the range deletes that a read might observe: those that began before it ended and were not certainly superseded. */
   #deletesSeenBy(read: OperationEntry): RangeEntry[] {
     const seen: RangeEntry[] = [];
     let hiddenBefore = -Infinity;

@@ -57,7 +57,7 @@ interface LedRegion {
   readonly by: RecordId;
 }
 
-/** An isolated old leader may not know about a split, but Regions of the same version never overlap. */
+/** Checks that led Regions of the same epoch version never overlap. Across versions they may, if an old leader missed a split. */
 export function leadersDisjoint(): Judge {
   const ranges = new RangeTracker();
   const led = new Map<RegionId, LedRegion>();
@@ -112,7 +112,7 @@ type Shape = { readonly range: string; readonly by: RecordId };
 export function epochRange(): Judge {
   const known = new Map<RegionId, Map<number, Seen>>();
   const recovered = new Set<RegionId>();
-  /** What each client has cached. A recovery discards versions on the stores, but a client may still hold one. */
+  /** The Regions that each client has cached. A client may still hold an epoch version that a recovery has discarded. */
   const cached = new Map<number, { readonly region: Region; readonly by: RecordId }>();
   const check = (region: Region, by: RecordId): Finding | null => {
     const versions = known.get(region.id) ?? new Map<number, Seen>();

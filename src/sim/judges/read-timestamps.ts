@@ -32,13 +32,13 @@ interface RequiredReadTs {
 
 export interface ReadingClient {
   txn: { readonly begun: EventOfType<'client/txn-begun'>; readonly by: RecordId } | null;
-  /** Its unfinished reading statements by operation, each with the timestamp that it got, if any. */
+  /** The client's pending reads by operation number, each with its read timestamp, or null if it has none yet. */
   readonly statements: Map<number, Ts | null>;
-  /** A request does not name its operation, but requests are sent in the order in which they were routed. */
+  /** The required timestamps of routed requests, oldest first. Requests carry no operation id, so they are matched by order. */
   readonly routed: (RequiredReadTs | null)[];
 }
 
-/** Such a request reads for its client's transaction, if one is open. */
+/** Checks whether the request is a read that belongs to its client's transaction, if one is open. */
 export const isReadingStatement = (request: ClientRequest): boolean =>
   request.type === 'read'
     ? request.at === null && request.read?.type !== 'stale'
@@ -77,7 +77,7 @@ export function wrongTimestamp(
     case 'client/op-ended': {
       const required = client.statements.has(event.op) ? requiredReadTs(client, event.op) : null;
       client.statements.delete(event.op);
-      // A read served from the cache sends no request, so it can be caught only when it ends.
+      // Also check when the read ends, because one that is served from the client's cache sends no request.
       return required?.readTs === null && event.outcome.status === 'ok'
         ? notFresh(required, past)
         : null;
@@ -87,7 +87,7 @@ export function wrongTimestamp(
   }
 }
 
-/** Returns null if the operation does not read for the open transaction. A transfer reads in the one that began it. */
+/** Returns the timestamp that this read must use, or null if it is not part of the client's open transaction. */
 function requiredReadTs({ txn, statements }: ReadingClient, op: number): RequiredReadTs | null {
   if (txn === null) return null;
   const { op: first, startTs, mode } = txn.begun;

@@ -31,8 +31,8 @@ interface ReadStart {
 const PENDING_READS_MAX = 10_000;
 
 /**
- * Checked twice: for the ReadIndex round (`raft/read-index-…`), and from the client's call until the store reads its
- * data, which must be applied that far. In a playground, the values in raw responses are checked too.
+ * Checks that each ReadIndex round, and each client read, reflects all entries committed before it began. If external
+ * programs are connected, the values in raw responses are checked too.
  */
 export function readIndex(): Judge {
   const rounds = new Map<string, ReadStart>();
@@ -70,7 +70,7 @@ export function readIndex(): Judge {
         case 'raftstore/leader-forced':
         case 'raftstore/region-recreated':
         case 'raftstore/region-salvaged':
-          // A read that is under way may miss the entries that the recovery loses.
+          // Stop tracking the Region's pending reads, because they may legitimately miss entries that the recovery loses.
           for (const asks of [rounds, calls])
             for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);
           return null;
@@ -115,8 +115,8 @@ export function readIndex(): Judge {
               facts: { node, region, index, applied },
               witnesses: [start?.by],
             };
-          // A lease read asks no other peer, and no client knows of an entry that is committed but not yet applied.
-          // A stale read is behind on purpose.
+          // Exempt stale reads, which lag on purpose, and lease reads, which miss only unapplied entries that no client
+          // knows of.
           return event.path === 'local' || event.path === 'stale'
             ? null
             : staleReadFinding(start, { node, region, index });

@@ -1,5 +1,5 @@
-// Converts an operation history into operations on registers, one per key, for the linearizability check. Each has the
-// value that it must find and the value that it leaves.
+// Converts an operation history into operations on registers, one per key, for the linearizability check. Each operation
+// has the value that it requires and the value that it writes.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { Steps } from '../../base/steps.ts';
@@ -25,7 +25,7 @@ export interface RegisterOp {
   readonly step: RegisterStep;
 }
 
-/** Each key that the operation history names, with the operations on that key alone. */
+/** Groups the operation history by key. Range operations are left out, but keys returned by a scan get an empty list. */
 export function* entriesByKey(
   operationHistory: readonly OperationEntry[],
 ): Steps<Map<Bytes, OperationEntry[]>> {
@@ -43,7 +43,7 @@ export function* entriesByKey(
   return byKey;
 }
 
-/** What these operations do to one key, in the order of their calls. */
+/** Converts history entries to register operations on one key, sorted by start time. */
 export function registerOps(key: Bytes, entries: readonly OperationEntry[]): RegisterOp[] {
   const ops: RegisterOp[] = [];
   for (const entry of entries) {
@@ -55,7 +55,7 @@ export function registerOps(key: Bytes, entries: readonly OperationEntry[]): Reg
   return withoutUnseen(ops.toSorted((a, b) => a.call - b.call));
 }
 
-/** What the operation does to the key. Null if it neither changes nor reveals anything. */
+/** Returns the operation's precondition and effect on the key, or null if it neither reads nor writes it. */
 function stepOf(key: Bytes, entry: OperationEntry): RegisterStep | null {
   if (entry.status === 'fail') return null;
   const known = entry.status === 'ok';
@@ -70,7 +70,7 @@ function stepOf(key: Bytes, entry: OperationEntry): RegisterStep | null {
     case 'cas': {
       if (entry.key !== key) return null;
       const { expected, value, found } = entry;
-      // Without an answer only its effect counts, and it has one only if the comparison holds.
+      // An unanswered compare-and-swap matters only for its write, which happens only if the comparison succeeds.
       if (!known) return { needs: expected, sets: value };
       // A self-contradictory result gets a precondition that can never hold.
       if (entry.succeeded === (found !== expected)) return { needs: found, refuses: found };
@@ -85,7 +85,7 @@ type Scan = Extract<OperationEntry, { operation: 'scan' }>;
 
 const scanned = new WeakMap<Scan, ReadonlyMap<Bytes, Bytes>>();
 
-/** Returns the scan's value for the key. The result under test may be unsorted, so a binary search would not work. */
+/** Returns the value that a scan found for the key. Uses a map, because a faulty scan's result may not be sorted. */
 export function scannedValue(scan: Scan, key: Bytes): RegisterValue {
   if (!scanned.has(scan)) scanned.set(scan, new Map(scan.value?.toReversed()));
   return scanned.get(scan)?.get(key) ?? null;
@@ -112,8 +112,8 @@ const isUsed = ({ sets }: RegisterStep, uses: ReadonlyMap<RegisterValue, number>
   sets !== undefined && uses.has(sets);
 
 /**
- * The last moment at which a client may read each value: the end of the last operation that saw it, or that leads to
- * such a value and may still happen.
+ * Returns the last time at which each value is needed: by an operation that reads it, or by an unanswered
+ * compare-and-swap whose own result is still needed.
  */
 export function lastUses(ops: readonly RegisterOp[]): Map<RegisterValue, number> {
   const uses = new Map<RegisterValue, number>();

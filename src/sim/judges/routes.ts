@@ -10,14 +10,14 @@ import { judgeOf, type Finding, type Judge } from './judge.ts';
 
 interface KnownRegion {
   readonly region: Region;
-  /** 0 after PD restarts, because terms are kept only in memory. */
+  /** The leader's term, or 0 after PD restarts, because PD keeps terms only in memory. */
   readonly term: number;
   readonly by: RecordId;
 }
 
 type Tree = ReadonlyMap<RegionId, KnownRegion>;
 
-/** An update that has not reached the disk. `write` is null if the next write will carry it. */
+/** A Region update that PD has not persisted yet. `write` is its disk write's number, or null if that has not started. */
 interface Staged {
   readonly known: KnownRegion;
   readonly write: number | null;
@@ -111,7 +111,7 @@ function withKnown(tree: Tree, known: KnownRegion): Tree {
   return new Map([...others, [id, known]]);
 }
 
-/** Finds a newer entry that PD already had and should have kept. */
+/** Finds an entry in PD's Region tree that is newer than this update, and so should have blocked it. */
 function newerThan(tree: Tree, { region, term }: KnownRegion): KnownRegion | undefined {
   const { version, confVer } = region.epoch;
   return [...tree.values()].find((known) => {

@@ -1,5 +1,6 @@
-// Runs the judges (invariant checkers) on real nodes. Correct nodes never cause a violation, and each broken rule does.
-// The faults target elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
+// Runs the judges (invariant checkers) on real nodes. Correct nodes must never cause a violation, and each disabled
+// safety rule must. The faults target elections: the cluster is partitioned, a store on each side campaigns, and clients
+// reach every store.
 
 import { describe, expect, test } from 'vitest';
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -20,15 +21,15 @@ interface Storm {
   readonly stores?: number;
   readonly rounds?: number;
   readonly settings?: SettingChanges;
-  /** Raft messages are duplicated and reordered. */
+  /** Whether to duplicate and reorder Raft messages. */
   readonly doubled?: boolean;
-  /** Members are added and removed, leadership is transferred, and logs are compacted. */
+  /** Whether to add and remove members, transfer leadership and compact logs. */
   readonly members?: boolean;
-  /** No election is forced. */
+  /** Whether to let elections happen naturally instead of forcing them. */
   readonly unforced?: boolean;
-  /** The rule that is broken, on every node. */
+  /** The safety rule to disable on every node. */
   readonly broken?: string;
-  /** The storm ends when this judge finds a violation. */
+  /** Stop the run as soon as this invariant checker finds a violation. */
   readonly until?: string;
 }
 

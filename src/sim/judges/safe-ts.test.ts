@@ -7,7 +7,7 @@ import { InvariantMonitor } from './invariant-monitor.ts';
 const SETTINGS = {
   'resolved-ts.enable': true,
   'resolved-ts.advance-ts-interval': 300,
-  // A leader that is cut off then keeps believing that it is the leader.
+  // Disable CheckQuorum, so that an isolated leader keeps believing that it is the leader.
   'raftstore.check-quorum': false,
 };
 
@@ -42,7 +42,7 @@ const HARMS: Record<string, readonly ScriptStep[]> = {
     "wait until {count('raftstore/merge-prepared') >= 3}",
     'cut s2 s3',
     "wait until {count('raftstore/region-merged') >= 1}",
-    // Only S2 has finished the merge, so S1 and S3 go on confirming the source.
+    // Only S2 has finished the merge, so S1 and S3 keep confirming the source Region's leader.
     'cut s2 s1',
     'put ann 1',
     'commit',

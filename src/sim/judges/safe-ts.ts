@@ -29,7 +29,7 @@ interface Claim {
 
 export function safeTsComplete(): Judge {
   const claims = new Map<number, Claim>();
-  /** Transactions that prewrote again after a recovery tore them. They may have chosen their commit_ts before that. */
+  /** Transactions that prewrote again after a recovery lost part of them. Their commit_ts may predate the recovery. */
   const relocked = new Set<Ts>();
   return judgeOf({
     id: 'inv:safe-ts',
@@ -44,7 +44,7 @@ export function safeTsComplete(): Judge {
       'mvcc/write-written',
     ],
     memory: { claims, relocked },
-    // Only a safe-ts that depends on lost entries is exempt.
+    // After an unsafe recovery, stop checking only the safe-ts values that depend on lost entries.
     forget(_, losses) {
       for (const [replica, { held }] of claims)
         if (
@@ -71,7 +71,7 @@ export function safeTsComplete(): Judge {
           claims.set(replica, claim);
           return missingCommit(claim, past, relocked);
         }
-        // The safe-ts now covers a different key range.
+        // Recheck the safe-ts after a merge or snapshot, because it may now cover a different key range.
         case 'raftstore/region-merged':
         case 'raftstore/snapshot-installed': {
           const claim = claims.get(replica);
@@ -91,14 +91,14 @@ export function safeTsComplete(): Judge {
   });
 }
 
-/** Finds a commit that another replica has applied and that this replica's safe-ts covers, but that it lacks. */
+/** Finds a commit at or below this replica's safe-ts that another replica has applied but this one has not. */
 function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): Finding | null {
   const { region, safeTs, held, by } = claim;
   if (!held.isBehind) return null;
   for (const key of keysIn(past, held.range)) {
     const missed = past.txns.keys.get(key)?.writes.findLast((write) => {
       const { ts, startTs, replaced } = write;
-      // A rollback may have been folded into a commit that the replica already has.
+      // If a rollback flag was later added to this commit record, use the position of the original write.
       const { n } = replaced?.startTs === startTs ? replaced : write;
       return n > held.upTo && ts <= safeTs && isData(write) && !excused.has(startTs);
     });
@@ -122,7 +122,7 @@ function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): 
   return null;
 }
 
-/** No replica has this commit yet, so no safe-ts may cover its timestamp. */
+/** Reports a new commit whose timestamp is at or below some replica's safe-ts. */
 function lateCommit(
   event: EventOfType<'mvcc/write-written'>,
   claims: Iterable<Claim>,

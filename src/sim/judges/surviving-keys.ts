@@ -10,19 +10,19 @@ import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/
 import { partsOutside, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 
-/** Plain data, so that a structured clone can copy it. */
+/** Tracks which keys the surviving stores hold. It is plain data, so `structuredClone` can copy it. */
 export interface SurvivingKeys {
   /** The replicas with data, by store. */
   readonly replicas: Map<NodeId, Map<RegionId, Region>>;
   /** The replicas on the stores that survived the newest recovery, as they were when it began. */
   survived: readonly (Region & { readonly store: NodeId })[];
-  /** Whether the survivors have yet to report. They first finish what their lost leaders had begun. */
+  /** True while PD is collecting the survivors' reports, during which they may still apply changes from their lost leaders. */
   isCollecting: boolean;
   /** The stores that PD has not seen go silent. */
   readonly heard: Set<StoreId>;
   /**
-   * Whether PD had restarted and then declared such a store failed. The survivors may still trust what it told them about
-   * their majority.
+   * True if PD, after a restart, declared a store failed without seeing it go silent. The survivors may then still trust
+   * PD's earlier word that their Regions have a majority.
    */
   isEarly: boolean;
 }
@@ -80,8 +80,8 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
 }
 
 /**
- * A committed removal or a leader's snapshot takes keys from a survivor regardless of any recovery. So does a removal
- * notice that the survivor may still trust.
+ * Updates `survived` for keys that a store legitimately deletes before it reports: because of a committed removal, a
+ * leader's snapshot, or a removal notice that it may still trust.
  */
 function noteLateRemovals(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
   const isRemoval =

@@ -24,7 +24,7 @@ export interface LockPast {
   readonly n: number;
 }
 
-/** A record of the column family `write`. */
+/** A record in the `write` column family. */
 export interface WritePast {
   /** The commit_ts or, for a rollback, the start_ts. */
   readonly ts: Ts;
@@ -61,7 +61,7 @@ export interface KeyPast {
 
 export interface TxnPast {
   readonly startTs: Ts;
-  /** `c1’s transaction t5`, if a client has named it. */
+  /** A display name such as `c1’s transaction t5`, or null if no client has named the transaction. */
   name: Phrase | null;
   primary: Bytes | null;
   /** The secondaries listed in the primary's lock, for an async commit. */
@@ -73,15 +73,15 @@ export interface TxnPast {
   forUpdateTs: Ts;
   /** Keys that a pessimistic transaction prewrote without a lock. Stores skip the conflict check for them. */
   readonly unlocked: Set<Bytes>;
-  /** The first record of its commit, on any key. */
+  /** The transaction's first commit record, on any key. */
   commit: { readonly ts: Ts; readonly by: RecordId } | null;
-  /** The primary's record. */
+  /** The journal record in which the primary key was committed, or null. */
   decided: RecordId | null;
   /** The commit_ts that the client reported. */
   acknowledged: { readonly ts: Ts; readonly by: RecordId } | null;
   /** The record in which the client reported a failure. */
   failed: RecordId | null;
-  /** Its first rollback, on any key. */
+  /** The transaction's first rollback record, on any key. */
   rollback: { readonly key: Bytes; readonly by: RecordId } | null;
   /** The keys on which a store has reported the transaction as rolled back. If one is the primary, that is final. */
   readonly over: Map<Bytes, RecordId>;
@@ -95,15 +95,15 @@ export interface TxnsPast {
   /** Transactions that have lost a lock or a record to an unsafe recovery or to UnsafeDestroyRange. */
   readonly torn: Set<Ts>;
   /**
-   * In a history that continues from older disks, the first timestamp that PD has issued, or Infinity until then. The
-   * journal has only fragments of earlier transactions, in the order in which the stores replay their logs.
+   * For a cluster that reuses older disks, the first timestamp that PD issued in this run, or Infinity until then.
+   * Earlier transactions appear in the journal only in fragments, as the stores replay their logs.
    */
   firstIssued: Ts;
   /** The highest timestamp that PD has issued. */
   issued: Ts;
   /**
-   * Timestamps at which a program asked to read before PD had reached them, as when it makes one from the wall clock.
-   * PD can still issue a lower commit_ts, so such a read is not a snapshot, in TiKV or here.
+   * Read timestamps that an external program used before PD had reached them, such as ones made from the wall clock. PD
+   * can still issue a lower commit_ts, so such a read is not a consistent snapshot, in TiKV or here.
    */
   readonly madeUp: Set<Ts>;
 }
@@ -160,7 +160,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
   return known;
 }
 
-/** Records an event. A change to versions counts only on the replica that applies it first; RaftPast ensures that. */
+/** Adds an event to the transaction history. Callers pass MVCC changes only from the first replica that applies them. */
 export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): void {
   switch (event.type) {
     case 'mvcc/lock-written':
@@ -303,7 +303,7 @@ function keyRead(
   known.reads = [...others.slice(1 - READS_MAX), { readTs, startTs, by, n }];
 }
 
-/** The newest data that is committed at or before `ts`: a put or a delete. */
+/** Returns the newest put or delete committed at or before `ts`, or null if there is none. */
 export function visibleAt({ writes }: KeyPast, ts: Ts): WritePast | null {
   for (let i = writes.length - 1; i >= 0; i--) {
     const write = writes[i] as WritePast;

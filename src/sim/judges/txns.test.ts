@@ -3,7 +3,7 @@ import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journa
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
 
-/** c1's t5 began at 10 and has locked a, its primary, and b. */
+/** Builds a journal in which c1's transaction t5 started at timestamp 10, and has locked a (its primary) and b. */
 function prewritten(more = {}): TxnJournal {
   const journal = new TxnJournal();
   journal.beginTxn(10, 't5');

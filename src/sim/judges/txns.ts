@@ -35,7 +35,7 @@ export const isRewrite = (
 /** Builds a judge (invariant checker) for writes to the `write` column family. */
 export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name'> & {
-    /** A commit record rewritten to include a rollback is not a new commit, so only judges with this flag see it. */
+    /** If set, the checker also sees commit records that are rewritten to add a rollback flag, which are not new commits. */
     readonly judgesRollbacks?: true;
     readonly find: (write: AppliedWriteRecord, past: RaftPast) => Finding | null;
   },
@@ -56,11 +56,11 @@ export const judgeOfWrites = (
     },
   });
 
-/** `c1’s transaction t5`, or `T` and the start_ts if no client has named the transaction. */
+/** Returns a name such as `c1’s transaction t5`, or `T` plus the start_ts if no client has named the transaction. */
 export const txnWords = (past: RaftPast, startTs: Ts): Phrase | string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
-/** The transaction that a record rolls back: its own, or the one whose rollback is folded into a commit. */
+/** Returns the start_ts that a record rolls back, as a Rollback record or through a commit's rollback flag. Otherwise null. */
 const rolledBackBy = ({ type, ts, hasRollback }: AppliedWriteRecord): Ts | null =>
   type === 'Rollback' || hasRollback ? ts : null;
 
@@ -102,8 +102,8 @@ export const oneOutcome = (): Judge =>
   });
 
 /**
- * The primary's record commits the transaction, and the same entry may commit other keys. An async commit is exempt
- * because it is committed once all its keys are locked, and a one-phase commit has no prewrite locks.
+ * Checks that no secondary key is committed before the primary, except in the same log entry. Async and one-phase commits
+ * are exempt, because their primary does not decide the outcome.
  */
 export function primaryDecides(): Judge {
   const memory = { early: null as (Finding & { readonly startTs: Ts }) | null };
@@ -143,7 +143,7 @@ export function primaryDecides(): Judge {
   });
 }
 
-/** A commit that was acknowledged to a client counts too. A single key with both outcomes is left to M3. */
+/** Checks that no transaction is both committed (or acknowledged) and rolled back on different keys. M3 covers a single key. */
 export const allOrNothing = (): Judge =>
   judgeOfWrites({
     id: 'inv:M5',

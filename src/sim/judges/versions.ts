@@ -17,7 +17,7 @@ import {
 import { isData, visibleAt, type LockPast } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
-/** A computed commit_ts may collide with a rollback that is unprotected, or that the commit record preserves. */
+/** Checks that no version is overwritten. A commit may replace a rollback record if it is unprotected or is kept as a flag. */
 export const versionStays = (): Judge =>
   judgeOfWrites({
     id: 'inv:M7',
@@ -45,14 +45,15 @@ export const versionStays = (): Judge =>
     },
   });
 
-/** An optimistic transaction has seen everything committed before it began, and a pessimistic one before it locked. */
+/** Checks that no transaction overwrites a version committed after its start_ts or, if it is pessimistic, its for_update_ts. */
 export const noLostUpdate = (): Judge =>
   judgeOfWrites({
     id: 'inv:M8',
     name: 'no-lost-update',
     find({ key, ts, startTs, type, on, txn }, past) {
       if (type === 'Rollback') return null;
-      // A Lock record changes no value, and no store can find a conflict with one that has been collected.
+      // Ignore Lock records that GC has removed, since they changed no value and no store can detect a conflict with
+      // them.
       const newest = on?.writes.findLast(
         (write) => isData(write) || (write.type === 'Lock' && !write.isCollected),
       );
@@ -86,14 +87,18 @@ export const noLostUpdate = (): Judge =>
     },
   });
 
-/** Treats a lock as its future version if the read went through it or its transaction had committed by then. */
+/**
+ * Returns the lock as a visible version if the read took its value, or if its transaction committed at or before the
+ * read's timestamp.
+ */
 function lockedVersion(past: RaftPast, lock: LockPast | null, read: EventOfType<'mvcc/key-read'>) {
   if (lock === null || !isData(lock)) return null;
   const { startTs, type, by } = lock;
   const txn = past.txns.txns.get(startTs);
   const commit = txn?.commit ?? txn?.acknowledged;
   const ts = commit?.ts ?? Infinity;
-  // The lock was in the way, and the client knew that its transaction had committed. A follower may see an older lock.
+  // If this lock blocked the read, the client read through it knowing that it had committed. A follower may see an older
+  // lock.
   const isRead = read.verdicts.some(
     ({ rule, holds, facts }) =>
       rule === 'mvcc/lock-blocks-read' && holds && facts.lockTs === startTs,
@@ -121,7 +126,7 @@ function wrongVersion(event: EventOfType<'mvcc/key-read'>, past: RaftPast): Find
   const { key, readTs, found } = event;
   const known = past.txns.keys.get(key);
   if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
-  // Below the safe point, versions may have been collected. The client checks the safe point and returns nothing.
+  // Skip reads below the safe point. Their versions may have been collected, and the client discards the result.
   if (readTs < past.txns.safePoint) return null;
   const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
   if (visible === null) return fromTheFuture(event, past);
@@ -149,7 +154,7 @@ function wrongVersion(event: EventOfType<'mvcc/key-read'>, past: RaftPast): Find
   };
 }
 
-/** Even where no older version is remembered, a read must not return one that was committed after its timestamp. */
+/** Reports a read that returned a version committed after its timestamp. This works even if no older version is tracked. */
 function fromTheFuture(read: EventOfType<'mvcc/key-read'>, past: RaftPast): Finding | null {
   const { key, readTs } = read;
   if (read.startTs === null) return null;
@@ -193,7 +198,7 @@ export const commitAfterReads = (): Judge =>
     },
   });
 
-/** The maximum number of tracked begins that are waiting for a timestamp. The oldest is evicted first. */
+/** The maximum number of transactions to track while they wait for a start timestamp. The oldest is evicted first. */
 const BEGINS_MAX = 1000;
 
 interface Acknowledged {
@@ -201,7 +206,7 @@ interface Acknowledged {
   readonly by: RecordId;
 }
 
-/** The commit timestamp that a store has confirmed to an outside program. 0 if the answer confirms none. */
+/** Returns the commit timestamp that a store's response confirms to an external program, or 0 if it confirms none. */
 function confirmedIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
   if (answer.type !== 'txn-response' || !answer.result.ok) return 0;
   const { response } = answer.result;
@@ -209,7 +214,7 @@ function confirmedIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
   return response.type === 'commit' ? tsOf(response.commitTs) : 0;
 }
 
-/** A request with an explicit timestamp is a historical read. An outside program begins by asking PD for a timestamp. */
+/** Checks whether the event starts a read or transaction at the current time, rather than at an explicit past timestamp. */
 function beginsNow(event: EventOfType<'client/op-started' | 'client/outside-sent'>): boolean {
   if (event.type === 'client/outside-sent')
     return event.message.type === 'pd-request' && event.message.call.type === 'tso';
@@ -268,7 +273,7 @@ export function seesAcknowledged(): Judge {
       const { issued, madeUp } = past.txns;
       if (event.type === 'client/txn-ended') {
         const ts = event.commitTs ?? 0;
-        // A store computes a commit_ts above every read, even one at a timestamp that a program made up.
+        // Ignore a commit_ts that is ahead of PD because an external program read at a made-up future timestamp.
         if (ts <= issued + 1 || madeUp.size === 0) acknowledge(ts, id);
         return null;
       }
@@ -279,7 +284,8 @@ export function seesAcknowledged(): Judge {
         if (begins.size > BEGINS_MAX) begins.delete(begins.keys().next().value ?? '');
         return null;
       }
-      // A program can make up a future timestamp, for which the cluster guarantees nothing.
+      // Ignore a commit at a future timestamp that an external program made up, because the cluster guarantees nothing
+      // for it.
       if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
         acknowledge(confirmedIn(event), id);
       const before = begins.get(begin);

@@ -1,4 +1,5 @@
-// The judges over requests from outside programs: silent under faults, and firing when a rule is switched off.
+// Tests the invariant checkers on requests from external programs. They must stay silent under faults, and fire when a
+// safety rule is off.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -111,7 +112,7 @@ test('memory is bounded, and a forgotten write raises no alarm', () => {
   expect(call(get('lost'))({ value: 'late' })).toBeNull();
 });
 
-// `LOOM_SEEDS=100` tries many.
+// Set `LOOM_SEEDS=100` for a longer run.
 test.each(Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => i + 1))(
   'raw requests beside Loom’s own client raise no alarm under faults, seed %i',
   async (seed) => {

@@ -1,6 +1,6 @@
-// Checks a playground's raw responses as they are sent, in bounded memory. A program may run for days, so the full search
-// in linearizable.ts is not possible. Each value read must come from a write that was not certainly overwritten before
-// the read began. When memory runs out, responses go unchecked rather than being flagged.
+// Checks raw responses to external programs as they are sent. A program may run for days, so this uses bounded memory
+// instead of the full search in linearizable.ts. Each value read must come from a write that was not certainly
+// overwritten before the read began. When memory runs out, responses go unchecked rather than being flagged.
 
 import { phrase } from '../../base/phrase.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
@@ -17,7 +17,7 @@ import { nodeLabel, type Finding } from './judge.ts';
 import { isLostKey, type DataLoss } from './losses.ts';
 import type { RegisterValue } from './register.ts';
 
-/** Times are positions in the journal. Infinity means not yet, or never. */
+/** A write to one key. Its times are journal positions, where Infinity means not yet or never. */
 interface Write {
   /** The call that made the write, or empty for the key's initial value. */
   readonly call: string;
@@ -29,7 +29,7 @@ interface Write {
   /** The time by which the write was certainly overwritten, as `goneBy` proves. */
   gone: number;
   goneBy: RecordId | null;
-  /** The compare-and-swap that replaced this write. No second one can. */
+  /** The compare-and-swap that replaced this write's value, if any. At most one can succeed against each write. */
   swappedBy: RecordId | null;
 }
 
@@ -58,7 +58,7 @@ export const newRegisters = () => ({
 });
 export type Registers = ReturnType<typeof newRegisters>;
 
-/** Registers are evicted in batches, because finding a Map's first key walks past all deleted entries. */
+/** Keys are evicted in batches, because finding a Map's first key is slow after many deletions. */
 export const REGISTERS_MAX = 11_000;
 const REGISTERS_KEPT = 10_000;
 const CALLS_MAX = 10_000;
@@ -66,7 +66,7 @@ const RANGES_MAX = 64;
 /** Per-key limits on overwritten writes and on all writes. */
 const GONE_MAX = 32;
 const WRITES_MAX = 256;
-/** A longer value is identified by its length and its two ends. A collision can only hide a violation. */
+/** Longer values are abbreviated to their length and both ends. A collision can hide a violation, but not cause a false one. */
 const VALUE_MAX = 64;
 
 function abbreviated(value: RegisterValue): RegisterValue {
@@ -139,7 +139,7 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   const call = `${id.node} ${message.id}`;
   const { request } = message;
   calls.set(call, { request, begun: n, by: id });
-  // The writes of an evicted call stay open, as they would for a call without a response.
+  // Evict the oldest call. Its writes remain pending, as if it had never received a response.
   if (calls.size > CALLS_MAX) calls.delete(calls.keys().next().value ?? '');
   if (request.type === 'raw-get') registerOf(registers, request.key, n);
   if (request.type === 'raw-batch-get')
@@ -180,7 +180,7 @@ export function noteFailure(registers: Registers, call: string): void {
     register.writes = register.writes.filter((write) => write.call !== call);
 }
 
-/** An unsafe recovery loses confirmed writes, so from here on each key of that range may hold anything. */
+/** Allows any value for the keys that an unsafe recovery affected, because it may have lost confirmed writes. */
 export function exemptLoss(registers: Registers, loss: DataLoss): void {
   for (const [key, register] of registers.keys) {
     if (!isLostKey(loss, 'raw', key)) continue;
@@ -229,7 +229,10 @@ export function checkAnswer(
   return null;
 }
 
-/** A scan says nothing here about the keys that it did not return, because it ends with its Region. */
+/**
+ * Returns the values that a response reveals. Keys missing from a scan are ignored, since it may have stopped at its
+ * Region's end.
+ */
 function readsOf(
   request: RawRequest,
   response: RawResponse,

@@ -18,7 +18,7 @@ export class LossClients {
   /** Each client's remaining requests in its transaction. */
   readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
   #values = 0;
-  /** While false, clients only finish the transactions that they have begun. */
+  /** Whether clients may begin new work. While false, they only finish their open transactions. */
   begins = true;
   /** While true, no client commits, so that transactions stay open with their pessimistic locks. */
   holdsCommits = false;
@@ -46,7 +46,7 @@ export class LossClients {
       this.#scripts.set(client, script);
       if (script.requests.length === 0 && this.begins && isIdle(client))
         script.requests = this.#transaction();
-      // A buffered write ends at once, so several requests may go in one round.
+      // Loop, because a buffered write completes immediately and leaves the client free for its next request.
       while (isIdle(client) && !(this.holdsCommits && script.requests[0]?.type === 'commit')) {
         const request = script.requests.shift();
         if (request === undefined) break;

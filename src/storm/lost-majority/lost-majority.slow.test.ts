@@ -1,4 +1,5 @@
-// A few storms that lose a majority, and proof that their oracle notices a wrong forecast.
+// Runs a few randomized tests in which a Region loses its majority, and checks that their oracle detects a wrong recovery
+// forecast.
 
 import { beforeAll, expect, test } from 'vitest';
 import type {
@@ -13,37 +14,37 @@ import { stormWithout } from '../storm-rules.ts';
 
 const SEEDS = [
   202, 211, 216, 227,
-  // A peer without data gets some after its leader was forced.
+  // An empty peer receives data after its leader was forced.
   1171,
   // A salvaged log has unapplied writes.
   1627,
-  // The survivor's log releases a lock, and lacks the one that followed.
+  // The survivor's log has the release of a lock, but not the lock that was taken next.
   5678,
   // A client has cached a split that PD never heard of.
   5996,
   // The lost history reused a Region's id for other keys.
   6173,
-  // An empty peer hides the tombstone that refuses a member of the recovered Region.
+  // An empty peer hides the tombstone that blocks a member of the recovered Region.
   101_236,
   // The survivor asks a newer peer on its own store whether it is still a member.
   101_242,
   // A reader's rollback is lost, and the client is then told that it has committed.
   102_057,
-  // A reader commits the primary while the client still sends a prewrite whose lock is lost.
+  // A reader commits the primary while the client is still retrying a prewrite whose lock was lost.
   102_502,
-  // A reader remembers a lost rollback, and tears the commit that follows.
+  // A reader has cached a lost rollback, and so partly rolls back the commit that follows.
   201_620,
   // A reader has rolled back a key that an async commit has yet to prewrite.
   300_061,
-  // A survivor is forced twice, and its keys had been merged away in the lost history.
+  // A survivor is made forced leader twice, and the lost history had merged its keys into another Region.
   301_667,
-  // A lost rollback had marked another transaction's commit record, which survives.
+  // A lost rollback had set the overlapped flag on another transaction's commit record, which survives.
   400_141,
-  // The survivor counts on a removed voter, whose store has an empty peer again.
+  // The survivor relies on a removed voter, whose store has since created an empty peer.
   502_376,
-  // A lost rollback of the primary was only a mark on another transaction's commit record.
+  // A lost rollback of the primary existed only as the overlapped flag on another transaction's commit record.
   600_811,
-  // A second outdated survivor applies the split whose half was salvaged.
+  // A second outdated survivor applies a split, one half of which was already salvaged.
   730_522,
 ];
 
@@ -74,7 +75,7 @@ test('a Region outlives an older survivor that is forced to finish a merge over 
   expect((await runLostMajority({ seed: 730_718 })).breaches).toEqual([]);
 });
 
-// A PD that has just restarted takes the command at once.
+// In these cases, PD has just restarted and accepts the recovery command immediately.
 test.each([
   ['a replica that was told of its removal waits for its disk', 710_342],
   ['a Region that PD never heard of needs an outdated replica to go', 710_476],
@@ -117,7 +118,7 @@ const inRegions =
     regions: forecast.regions.map((region) => ({ ...region, ...change(region) })),
   });
 
-/** Changes the transactions that have one status, and keeps the list of torn transactions in sync. */
+/** Corrupts the forecast for transactions with this status, and keeps its list of partly committed transactions in sync. */
 const inTxns =
   (standing: TxnForecast['standing'], change: (txn: TxnForecast) => TxnForecast[]): Change =>
   (forecast) => {

@@ -46,7 +46,7 @@ import { Storm, type StormViolation, type StormResult } from '../run/storm-run.t
 import type { ProtocolStep } from '../run/fault-scheduler.ts';
 import { joining } from '../mixed/actions.ts';
 
-/** The survivor falls behind at one of these steps, and the majority dies at a later one. */
+/** The protocol steps of each operation. The survivor falls behind at one step, and the majority fails at a later one. */
 const STEPS: Readonly<Record<LossMoment, readonly ProtocolStep[]>> = {
   merge: [
     'raftstore/admin-proposed',
@@ -69,23 +69,26 @@ const STEPS_IN: Readonly<Record<LossMoment, number>> = { merge: 9, move: 18, spl
 
 /** The interval between the clients' turns. */
 const ROUND: Micros = 40_000;
-/** Longer than a replica waits before it asks PD whether it is still a member, and than a client retries. */
+/**
+ * The time allowed to settle. It exceeds both the clients' retry period and the delay before a replica asks PD whether it
+ * is still a member.
+ */
 const AT_REST_WITHIN: Micros = 45_000_000;
 const RECORDS_MAX = 300_000;
-/** A replay doubles the cost of a storm, so only some have one. */
+/** Only one run in this many is checked by replaying it, because a replay doubles the cost. */
 const REPLAYED_ONE_IN = 20;
 
 export interface LossOptions {
   readonly seed: number;
   readonly stores?: number | undefined;
   readonly broken?: readonly string[];
-  /** Uses this staged loss instead of the moment and lag drawn from the seed. */
+  /** A scripted failure to use instead of the timing and lag drawn from the seed. */
   readonly twist?: StagedLoss | undefined;
   /** Replaces the plan that the seed draws. */
   readonly plan?: LossPlan;
   /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
-  /** Receives the oracle's input, if the storm gets that far. */
+  /** Called with the evidence used to check the recovery, if the test gets that far. */
   readonly onTrial?: (trial: RecoveryEvidence) => void;
 }
 
@@ -124,7 +127,7 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
 interface LostMajorityOptions {
   readonly seed: number;
   readonly plan: LossPlan;
-  /** How many of the moment's steps the nodes have taken. */
+  /** Counts the protocol steps taken so far for the kind of operation that the failure will interrupt. */
   readonly steps: { readonly taken: number };
 }
 
@@ -363,7 +366,7 @@ class LostMajority {
     return true;
   }
 
-  /** The stores that will fail run a little longer, but their messages to the others are held. */
+  /** Lets the stores that are about to fail run a little longer, while holding back their messages to the survivors. */
   async #delayMessages(failed: readonly StoreId[]): Promise<void> {
     const others = servingStores(this.#storm.world).filter((id) => !failed.includes(id));
     for (const from of failed.map(storeNode)) {
@@ -375,7 +378,7 @@ class LostMajority {
     await this.#pass(between(this.#rng, 300_000, 2_200_000));
   }
 
-  /** Like `strike`, but with a staged loss. */
+  /** Destroys a majority like `strike`, but follows a script instead of random timing. */
   async stage(staged: StagedLoss): Promise<StoreId[]> {
     const failed = await playStagedLoss(staged, {
       storm: this.#storm,
@@ -389,7 +392,7 @@ class LostMajority {
     return failed;
   }
 
-  /** Chooses a minority of the Region's voters, and often its learners. */
+  /** Chooses the survivors: a minority of the Region's voters, and often its learners. */
   #spare(): void {
     const rng = this.#rng;
     const { peers } = this.#region();
@@ -412,7 +415,7 @@ class LostMajority {
   #lag(): Command[] {
     const stores = storesOf(this.#storm.world);
     const leader = this.#leader() ?? 's1';
-    // The first one always falls behind. The others may differ from it.
+    // The first survivor always falls behind. Each of the others does so at random.
     const lagging = this.#spared.filter((_, i) => i === 0 || chance(this.#rng, 600_000));
     return lagging.map(storeNode).flatMap((node): Command[] => {
       const others = stores.filter((other) => other !== node);
@@ -434,7 +437,7 @@ class LostMajority {
     });
   }
 
-  /** A commit stays open, or its outcome unknown, if its client dies or is cut off from one store. */
+  /** Returns commands that kill a client or cut it off from a store, leaving its commit unfinished or undetermined. */
   #troubleForClients(): Command[] {
     const rng = this.#rng;
     return TXN_CLIENTS.flatMap((client): Command[] => {
@@ -448,18 +451,18 @@ class LostMajority {
     });
   }
 
-  /** Everything that began before the oldest open transaction is garbage. */
+  /** Runs GC with a safe point just before the oldest open transaction. */
   async #collectGarbage(): Promise<void> {
     await this.#pass(between(this.#rng, 0, 800_000));
     const { list } = this.#storm.world.transactions;
-    // Transactions are listed as their timestamps arrive, which is not always the order of those timestamps.
+    // The list is in order of arrival, not of timestamp, so take the minimum over all open transactions.
     const open = list.filter(({ endedAt }) => endedAt === null).map(({ startTs }) => startTs);
     const request = {
       type: 'gc',
       safePoint: Math.min(list.at(-1)?.startTs ?? 1, ...open) - 1,
     } as const;
     await this.#give({ type: 'request', client: RAW_CLIENT, request });
-    // A round waits for two seconds before it deletes anything.
+    // Allow time for GC, which waits two seconds before it deletes anything.
     await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
   }
 
@@ -518,12 +521,12 @@ class LostMajority {
 
   // ---- the recovery --------------------------------------------------------------------------------------------
 
-  /** Starts the single recovery attempt, and returns the first forecast that is certain. */
+  /** Starts the single recovery attempt, and returns the first definite prediction of which data will survive. */
   async recover(failed: readonly StoreId[]): Promise<ForecastSnapshot> {
     const storm = this.#storm;
     const forecast = takeForecast(storm, failed);
     await this.#ask({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
-    // A reader races with the open commits for their locks.
+    // Sometimes start a read, so that its lock resolution races with the unfinished commits.
     if (this.#space === 'txn' && chance(this.#rng, 500_000)) {
       const request = { type: 'read', keys: KEYS, at: null } as const;
       await this.#give({ type: 'request', client: RAW_CLIENT, request });
@@ -565,7 +568,7 @@ class LostMajority {
     onTrial?.(trial);
     const wrong = forecastProblems(trial);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
-    // A version of the lost history can come back only with a new split.
+    // Split once more, because only a new split could reuse a Region version from the lost history.
     await this.#ask(this.#split(1));
     await this.#pass(500_000);
     const unserved = await unservedKeys(storm, KEYS, txnKeys);

@@ -31,13 +31,13 @@ const FEATURES = {
   'healed-first': 35,
   // The survivor misses several whole changes, which leave tombstones and Regions that it has never heard of.
   'far-behind': 25,
-  // What the failed stores sent last arrives after the recovery.
+  // The failed stores' last messages arrive after the recovery.
   'late-messages': 20,
   // The survivor is a leader that applied ahead of its disk and then lost power.
   'applied-ahead': 6,
   // The stores die as soon as a survivor has stored a membership change.
   'change-in-tail': 25,
-  // PD forgets what it allowed, because it restarts before the recovery.
+  // PD restarts before the recovery, and so forgets which changes it had approved.
   'pd-restarts': 20,
   // A survivor that missed its removal receives nothing from the other stores until the recovery command, which is issued
   // as early as possible.
@@ -51,7 +51,7 @@ export interface LossPlan {
   readonly replicas: number;
   readonly moment: LossMoment;
   readonly lag: SurvivorLag;
-  /** Empty in a storm that has only raw keys. */
+  /** The transaction modes to use. Empty if the test uses only raw keys. */
   readonly modes: readonly TxnMode[];
   readonly refill: 'enough' | 'too-few' | 'none';
   readonly features: readonly LossFeature[];
@@ -97,7 +97,7 @@ export function drawLoss(seed: number, givenStores?: number): LossPlan {
     ]),
     modes: Array.from({ length: hasTxns ? between(rng, 1, 3) : 0 }, () => pick(rng, MODES)),
     refill: pick(rng, ['enough', 'enough', 'enough', 'too-few', 'none'] as const),
-    // Each feature has its own stream, so that a new one does not change what known seeds draw.
+    // Give each feature its own random stream, so that adding a feature does not change the plans of existing seeds.
     features: (Object.keys(FEATURES) as LossFeature[]).filter((name) =>
       chance(newRng(seed, `lost majority ${name}`), FEATURES[name] * 10_000),
     ),
@@ -108,7 +108,7 @@ export function settingsFor({ replicas, features }: LossPlan): SettingChanges {
   const has = (name: LossFeature) => features.includes(name);
   return {
     'replication.max-replicas': replicas,
-    // Heartbeats are most of the journal, and so most of a storm's cost.
+    // Send fewer heartbeats, because they account for most of the journal and most of the run time.
     'raftstore.raft-heartbeat-ticks': 4,
     'schedule.replica-schedule-limit': 8,
     ...(has('pd-group') && { 'pd.members': 3 }),

@@ -27,7 +27,7 @@ export type StagedLoss =
 /** Staged losses move replicas, so they need spare stores. */
 export const STAGED_LOSS_STORES = 5;
 
-/** The storm operations that a staged loss needs. */
+/** The parts of the running test that a scripted failure needs. */
 export interface LossContext {
   readonly storm: Storm;
   readonly rng: Rng;
@@ -59,7 +59,7 @@ const STAGED_LOSSES: Readonly<
     await runOperator(context, { type: 'remove-peer', region: context.region().id, store });
     return doomed;
   },
-  // The survivor misses its removal, and the administrator is so slow that it asks PD before the recovery begins.
+  // The survivor misses its own removal, and the recovery starts so late that the survivor checks with PD first.
   async 'missed-removal'(context, survivor) {
     const region = context.region();
     await kill(context, survivor);
@@ -112,7 +112,7 @@ const STAGED_LOSSES: Readonly<
   },
 };
 
-/** Overrides the parts of a random plan that a staged loss depends on. */
+/** Adjusts a random plan so that it meets the requirements of a scripted failure. */
 export function planWith(staged: StagedLoss, plan: LossPlan): LossPlan {
   const { features } = plan;
   if (staged === 'forgotten-split')
@@ -120,7 +120,7 @@ export function planWith(staged: StagedLoss, plan: LossPlan): LossPlan {
   return { ...plan, replicas: 3 };
 }
 
-/** Plays a staged loss, destroys the stores that die in it, and returns them. */
+/** Runs a failure script, then destroys and returns the stores that the script selects. */
 export async function playStagedLoss(staged: StagedLoss, context: LossContext): Promise<StoreId[]> {
   const { conductor, world, breaches } = context.storm;
   const region = context.region();
@@ -134,7 +134,7 @@ export async function playStagedLoss(staged: StagedLoss, context: LossContext): 
     await (staged === 'missed-removal'
       ? waitForPdCheck(context)
       : deliverRemovalLate(context, doomed));
-    // A forecast made afterward would be exact even if the last copy were gone.
+    // Check here that a replica survives, because the later data-loss forecast would simply accept its absence.
     if (!replicasOf(world, region.id).some(({ store }) => world.nodes[store]?.status === 'up'))
       breaches.push(
         `recovery:last-copy: S${survivor} deleted the last replica of Region ${region.id}`,
@@ -143,7 +143,7 @@ export async function playStagedLoss(staged: StagedLoss, context: LossContext): 
   return doomed.toSorted((a, b) => a - b);
 }
 
-/** Waits until the survivor has asked PD. */
+/** Waits long enough for the leaderless survivor to ask PD whether it is still a member. */
 async function waitForPdCheck(context: LossContext): Promise<void> {
   const { settings } = context.storm.world;
   const asksAfter =

@@ -1,5 +1,5 @@
-// Builds the commands for each fault and administrator action in a mixed storm (a randomized fault test). They share a
-// target, so that several hit the same node, Region or client at once.
+// Builds the commands for each fault and administrator action in a mixed storm (a randomized fault test). The actions
+// share their targets, so that several can hit the same node, Region or client at once.
 
 import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
 import { below, between, chance, pick, type Rng } from '../../base/rng.ts';
@@ -31,7 +31,7 @@ import { admin, faultOfKind, type Nemesis } from '../profiles/nemesis.ts';
 import type { MixAction, MixFeatureName } from './mix.ts';
 import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './pd-faults.ts';
 
-/** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
+/** Drops a response to the client and splits its Region, so that the retry has to regroup its keys. */
 export const forceRetry = ({ client, region }: FaultContext): readonly Command[] => [
   { type: 'drop-kind', kind: null, from: null, to: client },
   ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
@@ -42,7 +42,7 @@ export interface FaultContext {
   readonly world: World;
   readonly rng: Rng;
   readonly has: (name: MixFeatureName) => boolean;
-  /** The keys in use, in each key space in use. */
+  /** The keys that the workload uses. The same keys are used in each of `spaces`. */
   readonly keys: readonly string[];
   readonly spaces: readonly ('raw' | 'txn')[];
   /** Stores that stay down until the faults end. An action may add to this list. */
@@ -61,7 +61,7 @@ export type FaultSteps = readonly [
 
 const NOTHING: FaultSteps = [[]];
 
-/** Regions cost time, and a few are enough to have keys on both sides of a boundary. */
+/** Limits the number of Regions, since each slows the test and a few are enough to put keys on both sides of a boundary. */
 const REGIONS_MAX = 6;
 const STORES_MAX = 7;
 
@@ -162,7 +162,7 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
     return [[{ type: 'skew', node, offset, ppm: between(rng, -50, 50) }]];
   },
   'clock-jumps': jump,
-  // A lease relies on followers waiting out their election timeout.
+  // Never force an election when leases are in use, because leases rely on followers waiting out the election timeout.
   campaigns: (context) =>
     usesLeases(context.has)
       ? NOTHING
@@ -173,7 +173,7 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
     const request = { type: 'transfer-leader', to: pick(context.rng, others) } as const;
     return [[{ type: 'admin', node: leaderIn(context), region: context.region, request }]];
   },
-  // The leader aborts a transfer after one election timeout.
+  // Holds MsgTimeoutNow to stall a leader transfer, which the leader aborts after one election timeout.
   'stalled-transfers'(context) {
     const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
     return [
@@ -208,7 +208,7 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
   ],
   joins: ({ world, rng }) =>
     storesOf(world).length < STORES_MAX && chance(rng, 300_000) ? [[joining(world)]] : NOTHING,
-  // Half of the time the administrator has begun to replace the store's replica by hand.
+  // Deletes a store. Half of the time, a learner is added first, as if an administrator were replacing a replica by hand.
   'deleted-stores'(context) {
     const { world, rng, lost, region } = context;
     const store = world.nodes[pick(rng, [...lost, ...lost, context.store])]?.number ?? 0;
@@ -245,7 +245,7 @@ const RAFT_KINDS = [
 ];
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
-/** The profiles' faults draw from the mixed storm's stream. */
+/** Builds a fault generator for a single profile that shares the mixed test's random stream. */
 const nemesisOf = ({ rng, keys }: FaultContext, profile: StormProfile): Nemesis => ({
   rng,
   profile,
@@ -268,11 +268,11 @@ const membersOf = ({ world, region }: FaultContext): StoreId[] =>
 
 const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
-/** Usually only one store is down at a time, because a cluster without a majority tests very little. */
+/** Decides whether another store may go down. Usually only one may, because little is tested without a majority. */
 const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || chance(rng, 300_000);
 
-/** A leader serves a stale read above its safe-ts from its lease. */
+/** Stale reads also use leases, because a leader serves a read above its safe-ts as a lease read. */
 const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
 
 const crash = (node: NodeId): FaultSteps => [[{ type: 'kill', node }]];
@@ -295,7 +295,7 @@ const disk = (node: NodeId, fault: DiskFault): FaultSteps => [
   [{ type: 'disk', node, fault: { type: 'none' } }],
 ];
 
-/** A disk is slow or hung for long enough that PD evicts its store. */
+/** Slows or stalls a disk for long enough that PD evicts the store's leaders. */
 function evictedStore({ rng, store }: FaultContext): FaultSteps {
   const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
   const [begin, end = []] = disk(
@@ -305,7 +305,10 @@ function evictedStore({ rng, store }: FaultContext): FaultSteps {
   return [[...watch, ...begin], end, 12_000_000];
 }
 
-/** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
+/**
+ * Makes a node's clock jump. Backward jumps are small, because the clock then stands still until it catches up. Stores
+ * are exempt when leases are in use.
+ */
 function jump({ world, rng, has, store, client }: FaultContext): FaultSteps {
   const member = somePd({ world, rng });
   const node = pick(rng, [member, member, client, ...(usesLeases(has) ? [] : [store])]);
@@ -323,7 +326,7 @@ export const spreadOut = ({ clients }: World): Command[] => [
   ...Object.keys(clients).map((node, i): Command => ({ type: 'label', node, labels: zoneOf(i) })),
   ...['z1', 'z2', 'z3'].flatMap((a, i, zones) =>
     zones.slice(i).map((b): Command => {
-      // With `short-logs`, a round trip longer than the compaction tick would keep a leader compacting forever.
+      // Keep round trips shorter than the compaction tick, or a leader would compact forever under `short-logs`.
       const latency = a === b ? 2000 : b === 'z3' ? 32_000 : 10_000;
       return { type: 'distance', a, b, timing: { latency, jitter: latency / 4 } };
     }),
@@ -378,7 +381,7 @@ function operator(context: FaultContext): PdCommand {
   }
 }
 
-/** A longer list would change what the pinned seeds pick. */
+/** The schedulers that may be paused. Extending this list would change the runs of the pinned seeds. */
 const PAUSED = SCHEDULER_NAMES.slice(0, 5);
 
 function scheduler({ world, rng, store: node }: FaultContext): FaultSteps {
@@ -393,7 +396,7 @@ function scheduler({ world, rng, store: node }: FaultContext): FaultSteps {
   return pd({ type, name: pick(rng, STORE_SCHEDULERS), store });
 }
 
-/** Rules may overlap, and may ask for more than the stores can give. */
+/** Sets or removes random placement rules, which may overlap or be impossible to satisfy. */
 function placementRules({ rng, keys, spaces }: FaultContext): FaultSteps {
   const group = `g${between(rng, 1, 2)}`;
   if (chance(rng, 250_000)) return pd({ type: 'remove-rules', group });
@@ -411,7 +414,7 @@ function placementRules({ rng, keys, spaces }: FaultContext): FaultSteps {
     [rule('voter', 2), rule('learner', 1, zone('in'))],
     [rule('leader', 1, zone('in')), rule('follower', 2)],
   ]);
-  // Only two bounds, because each one makes a Region.
+  // Use only two boundary keys, because each one creates another Region.
   const low = keys[1] ?? '';
   const high = keys[3] ?? '';
   const [from, to] = pick(rng, [

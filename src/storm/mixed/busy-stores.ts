@@ -1,4 +1,5 @@
-// Keeps a storm's stores busy: the traffic and its cost change every few seconds. Afterward, light traffic must get through.
+// Keeps the stores busy during a storm (a randomized fault test) by changing the traffic and its CPU cost every few
+// seconds, then checks that light traffic gets through.
 // Untranslated file: its findings report bugs in Loom.
 
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -34,7 +35,7 @@ export class BusyStores {
       kind: 'traffic',
       rate: pick(rng, [25, 50, 100]),
       duration: null,
-      // A split by load needs ten seconds of reads in a row.
+      // Favor reads when load-based splitting is on, because a split needs ten consecutive seconds of reads.
       reads: pick(rng, [world.settings['split.qps-threshold'] > 0 ? 90 : 0, 50, 100]),
       keys: pick(rng, ['all', 'all', ...TRAFFIC_KEYS] as const),
       path: pick(rng, TRAFFIC_PATHS),

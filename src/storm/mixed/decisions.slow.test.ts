@@ -1,7 +1,6 @@
-// Checks every decision in the journals of storms: the code that the page shows, run on the values that it shows, must give
-// the recorded verdict. LOOM_DECISION_STORMS sets the number of storms, and LOOM_DECISION_SEED the first seed.
-//
-// Where Loom derives values from other events, the engine must have asked the rule with those values.
+// Checks every rule decision in randomized fault runs: the rule's code, evaluated on the values that the page shows, must
+// give the recorded verdict. Values that the page derives from other events must match those that the engine used.
+// LOOM_DECISION_STORMS sets the number of runs, and LOOM_DECISION_SEED the first seed.
 
 import { isDeepStrictEqual } from 'node:util';
 import { createContext, runInContext } from 'node:vm';
@@ -27,10 +26,10 @@ import { drawMix } from './mix.ts';
 
 const STORMS = Number(process.env['LOOM_DECISION_STORMS'] ?? sampled(6, 20));
 const FIRST_SEED = Number(process.env['LOOM_DECISION_SEED'] ?? 0);
-/** In this storm, a leader under M06 counts its own copy of an entry before the copy is on disk. */
+/** With this seed and the injected bug M06, a leader counts its own copy of an entry before it is on disk. */
 const EARLY_COUNT_SEED = 3053;
 const SEEDS = [...Array.from({ length: STORMS }, (_, i) => FIRST_SEED + i), EARLY_COUNT_SEED];
-/** A wrong rule can make stores exchange messages without end. */
+/** Cap the journal, because a wrong rule can make the stores exchange messages forever. */
 const RECORDS_MAX = 100_000;
 
 /** The first few profiles are enough to exercise all the main rules. */
@@ -67,7 +66,7 @@ const WRITTEN_BY_ID = {
   'pd/heartbeat-fresh': 'knownTerm == null || term > knownTerm',
 };
 
-/** A storm runs with switches, written rules, both or neither. */
+/** Returns the rule changes for a seed: built-in rules disabled, rules replaced by exercise answers, both or neither. */
 function changesOf(seed: number, on: boolean): Command[] {
   const turn = Math.floor(seed / 4);
   const switches = seed % 2 === 1 ? SWITCHES[turn % SWITCHES.length]! : [];
@@ -88,14 +87,17 @@ function changesOf(seed: number, on: boolean): Command[] {
   ];
 }
 
-/** The rules are changed only during the middle of the storm, so the final state does not show which rule decided. */
+/**
+ * Plays a randomized run. Rules are changed only in its middle, so that the page cannot rely on the final state to tell
+ * which rule applied.
+ */
 async function play(
   seed: number,
   watch: (batch: readonly JournalRecord[]) => void,
 ): Promise<Pick<Query, 'world' | 'edition'>> {
   const profile = ALL_PROFILES[seed % ALL_PROFILES.length]!;
   const stores = STORES_IN_TURN[seed % 3]!;
-  // Locks take a while to expire.
+  // Run the transactional profiles longer, so that their locks have time to expire.
   const seconds = profile === 'readers' || BANK_PROFILES.some((bank) => bank === profile) ? 60 : 20;
   const kind: StormKind =
     profile === 'swarm'
@@ -128,12 +130,16 @@ async function play(
 const CONTEXT = createContext({ TS_MAX: Infinity });
 const results = new Map<string, boolean | string>();
 
-/** Runs the code with each shown value in place of its name. It returns an error's text if it reaches a name without a value. */
+/**
+ * Evaluates the displayed code with the displayed values substituted for its variables. Returns an error message if one
+ * has no value.
+ */
 function evaluate(pieces: readonly CodePiece[], isWritten: boolean): boolean | string {
   const shown = pieces
     .map(({ text, value }) => (value === null ? text : `(${value.replace(/(?<=^\d+)½$/, '.5')})`))
     .join('');
-  // In a written rule, null is neither less nor greater than a number. JavaScript treats only undefined that way.
+  // In a student's rule, null is neither less nor greater than any number. In JavaScript, only undefined behaves that
+  // way.
   const code = isWritten ? shown.replaceAll('null', 'undefined') : shown;
   try {
     if (!results.has(code)) results.set(code, Boolean(runInContext(code, CONTEXT)));
@@ -143,7 +149,10 @@ function evaluate(pieces: readonly CodePiece[], isWritten: boolean): boolean | s
   return results.get(code)!;
 }
 
-/** Some values of these rules are derived from other events. Wrong ones could still give the right verdict. */
+/**
+ * The rules for which the page derives some values from other events. Wrong values could still give the right verdict, so
+ * they are checked too.
+ */
 const DERIVED = [
   'raft/election-timeout',
   'raft/vote-majority',
@@ -170,7 +179,7 @@ const DERIVED = [
 type Facts = Readonly<Record<string, unknown>>;
 type Question = readonly [rule: string, facts: Facts];
 
-/** Returns a list that collects the facts that the engine actually passes to those rules. */
+/** Spies on the `DERIVED` rules, and returns a list that collects the facts that the engine passes to them. */
 function listenToRules(): Question[] {
   const questions: Question[] = [];
   for (const id of DERIVED) {
@@ -186,7 +195,7 @@ function listenToRules(): Question[] {
   return questions;
 }
 
-/** The page names the highest timestamp, and shows the keys of a route without their encoding. */
+/** Converts a fact to its displayed form: the highest timestamp becomes `max`, and a route's keys are decoded. */
 function asShown(rule: string, fact: unknown): unknown {
   if (rule === 'client/cache-covers-key') return decodeBytes(fact as string)?.slice(1) ?? fact;
   return fact === Infinity ? 'max' : fact;
@@ -254,7 +263,8 @@ test('the shown code gives the recorded verdict on the shown values', async () =
         const { pieces, result } = shownCode(RULE_CODE[rule]!, decision, asked.world.transactions)!;
         const recorded = verdictsIn(record)[i]?.holds ?? holds;
         const found = evaluate(pieces, override?.type === 'written');
-        // A store reports a command's result only after its disk write. All other records follow their decision at once.
+        // Transaction events are emitted only after the disk write. All other events immediately follow their rule
+        // decision.
         const isLate = record.event.type.startsWith('txn/');
         const isReal =
           !DERIVED.includes(rule) ||

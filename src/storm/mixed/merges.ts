@@ -1,5 +1,5 @@
-// Splits and merges Regions continuously in a mixed storm that includes `merges`, because a fault can expose a merge bug
-// only in the fraction of a second that a merge takes.
+// Splits and merges Regions continuously during a randomized fault test that has the `merges` feature. A fault can expose
+// a merge bug only in the fraction of a second that a merge takes.
 
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -23,7 +23,7 @@ export const MERGE_STEPS: readonly ProtocolStep[] = [
 export class MergeDriver {
   readonly #rng: Rng;
   #nextAt: Micros = 0;
-  /** A merge that has just been proposed, and by which store. */
+  /** The target Region of the merge that was just proposed, and the store that proposed it. */
   #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
   /** The commands that end a stall, issued with the next split or merge. */
   #ending: Command[] = [];
@@ -46,7 +46,7 @@ export class MergeDriver {
     this.#begun = null;
     if (begun !== null && chance(rng, 250_000))
       return changeOf({ ...contextOf(), rng }, begun.target);
-    // The others finish the merge, while the source's leader cannot apply even its first step.
+    // Stall the source leader's disk, so that the other peers finish the merge before it applies PrepareMerge.
     if (begun !== null && contextOf().has('lease-reads')) {
       const { node } = begun;
       this.#nextAt = now + 1_000_000;

@@ -12,7 +12,7 @@ const FOCUSES = ['transactions', 'garbage', 'placement', 'raft'] as const;
 export type StormFocus = (typeof FOCUSES)[number];
 
 interface MixFeature {
-  /** Storms with one of these focuses draw the feature much more often. */
+  /** The focus areas in which a test is much more likely to include this feature. */
   readonly in: readonly StormFocus[];
   /** The percentage of storms that draw the feature, regardless of their focus. */
   readonly percent?: number;
@@ -40,13 +40,14 @@ const WORKLOADS = {
   '1pc': { in: [T] },
   pessimistic: { in: [T, G] },
   'follower-reads': { in: [T, R] },
-  // The other storms may force elections and move the stores' clocks, which a lease does not survive.
+  // Most runs with resolved-ts include stale reads. The rest are free to force elections and shift the stores' clocks,
+  // which would break the leases that stale reads use.
   'stale-reads': { ...OF_RESOLVED_TS, percent: 90 },
   'old-reads': { in: [G] },
   'long-transactions': { in: [G] },
   gc: { in: [G] },
   'unlocked-keys': { in: [], percent: 4 },
-  // Makes a storm several times longer, so it is included only on request.
+  // Enabled only on request, because traffic makes a test several times slower.
   traffic: {
     in: [],
     percent: 0,
@@ -92,7 +93,7 @@ const ACTIONS = {
   schedulers: { in: [P] },
   'placement-rules': { in: [P] },
   'replica-counts': { in: [] },
-  // A spare store hides most mistakes in a repair.
+  // New stores join only rarely, because a spare store hides most bugs in replica repair.
   joins: { in: [] },
   'deleted-stores': { in: [P] },
   'lost-stores': { in: [P] },
@@ -111,7 +112,7 @@ const TACTICS = {
   'hounded-retries': { in: [T] },
   'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
-  // Regions are then often leaderless, which leaves little time to test anything else.
+  // Kept rare, because it often leaves Regions leaderless, so little else gets tested.
   'shrinking-regions': { in: [], percent: 12 },
 } as const satisfies Record<string, MixFeature>;
 
@@ -134,9 +135,9 @@ const SETTINGS = {
   'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
   'batch-append': { in: [], late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
   'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
-  // Leases are then unsafe, so no storm draws this by chance.
+  // Never chosen at random, because leases are unsafe without CheckQuorum.
   'no-check-quorum': { in: [], percent: 0, settings: { 'raftstore.check-quorum': false } },
-  // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
+  // Makes timestamps consecutive numbers, so that one transaction's start_ts can equal another's commit_ts.
   'coarse-timestamps': {
     in: [T],
     settings: { 'pd.tso-update-physical-interval': 2000, 'pd.lease': 4000 },
@@ -144,7 +145,7 @@ const SETTINGS = {
   'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
   'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
   'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
-  // Its rounds would change the journal of every known seed, so it is included only on request.
+  // Enabled only on request, because resolved-ts rounds would change the journal of every existing seed.
   'resolved-ts': { in: [], percent: 0, settings: { 'resolved-ts.enable': true } },
   'quick-rounds': {
     ...OF_RESOLVED_TS,
@@ -152,7 +153,7 @@ const SETTINGS = {
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
   'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
-  // With these settings, only being hot keeps a Region that was split by load from being merged again.
+  // Merges so eagerly that a Region split by load stays split only while it is hot.
   'eager-merges': {
     ...OF_TRAFFIC,
     settings: {
@@ -161,7 +162,7 @@ const SETTINGS = {
       'schedule.split-merge-interval': 2000,
     },
   },
-  // A few requests in a queue are then enough to pass a deadline.
+  // Shortens the timeout so that a few queued requests are enough to miss a deadline.
   'tight-deadlines': { ...OF_TRAFFIC, settings: { 'client.rpc-timeout': 500 } },
   'no-balancing': {
     in: [T, G, P],
@@ -182,7 +183,7 @@ const MIX_FEATURES = { ...WORKLOADS, ...ACTIONS, ...TACTICS, ...SETTINGS } as Re
 >;
 export const MIX_FEATURE_NAMES = Object.keys(MIX_FEATURES) as readonly MixFeatureName[];
 
-/** The percentage of storms that draw a feature within their focus, and one outside it. */
+/** The percent chance of including a feature that belongs to the test's focus area, and one that does not. */
 const IN_FOCUS_PERCENT = 60;
 const OFF_FOCUS_PERCENT = 14;
 
@@ -190,7 +191,7 @@ export interface StormMix {
   readonly chapter: StormFocus;
   readonly stores: number;
   readonly clients: number;
-  /** Virtual seconds of faults. */
+  /** How long faults are injected, in virtual seconds. */
   readonly seconds: number;
   /** The mean time between fault injections, in microseconds. */
   readonly pace: number;
@@ -221,7 +222,7 @@ export function drawMix(
     chapter,
     stores: pick(rng, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
     clients: between(rng, chapter === P ? 2 : 3, 4),
-    // Versions must be 20 s old to be garbage collected.
+    // GC tests run longer, because a version must be 20 s old before it can be collected.
     seconds: chapter === G ? 36 : 12,
     pace: pick(rng, [300_000, 600_000, 1_200_000]),
     drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
@@ -233,7 +234,7 @@ export const actionsOf = ({ drawn }: StormMix): MixAction[] =>
 
 export const settingsOf = ({ drawn }: StormMix): SettingChanges =>
   Object.assign(
-    // Heartbeats are most of the journal, and so most of a storm's cost.
+    // Send fewer heartbeats, because they account for most of the journal and most of the run time.
     { 'replication.max-replicas': 3, 'raftstore.raft-heartbeat-ticks': 4 },
     ...drawn.map((name) => MIX_FEATURES[name].settings),
   ) as SettingChanges;
@@ -242,7 +243,10 @@ export const settingsOf = ({ drawn }: StormMix): SettingChanges =>
 export const mixText = ({ stores, clients, seconds, drawn }: StormMix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
 
-/** A random mix with resolved-ts and some kind of transaction. It omits the unlocked key, whose locks nobody would clear. */
+/**
+ * A random mix with resolved-ts and at least one commit mode. It omits `unlocked-keys`, which leaves locks that no client
+ * would resolve.
+ */
 export const staleReadMix = (seed: number): StormMix =>
   drawMix(seed, {
     'resolved-ts': true,
@@ -301,7 +305,10 @@ export const mergeMix = (seed: number): StormMix => ({
       : ['raw', 'lease-reads', 'merges', 'transfers', 'cut-links', 'no-balancing'],
 });
 
-/** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
+/**
+ * Delays commits across merges. Other faults are left out, because a new leader fetches a fresh timestamp, which would
+ * hide a stale one.
+ */
 export const mergeUnderCommitsMix = (): StormMix => ({
   chapter: T,
   stores: 3,
@@ -311,7 +318,7 @@ export const mergeUnderCommitsMix = (): StormMix => ({
   drawn: ['async', '1pc', 'merges', 'merges-under-commits', 'no-balancing'],
 });
 
-/** PD's deposed leaders come back, under a lease that outlasts an election. */
+/** Tests deposed PD leaders that rejoin the group, with a lease that outlasts an election. */
 export const pdRejoinMix = (): StormMix => ({
   chapter: T,
   stores: 3,
@@ -341,7 +348,7 @@ export const fullDiskMix = (): StormMix => ({
   drawn: ['raw', 'lost-stores', 'lasting-full-disk', 'no-balancing'],
 });
 
-/** Regions split and merge while a store is away and all others are replaced. */
+/** Splits and merges Regions while one store is down and all the others are replaced. */
 export const replacementMix = (): StormMix => ({
   chapter: P,
   stores: 3,

@@ -1,6 +1,6 @@
-// Runs mixed storms with known seeds. A change to the engine or the nemesis shifts their schedules.
-// `npm run storm -- --break corrections` then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows
-// what each seed draws and which known causes it hits.
+// Runs mixed storms (randomized tests with many kinds of fault) with known seeds. A change to the engine or the nemesis
+// shifts their schedules. `npm run storm -- --break corrections` then prints new seeds for the rules, and
+// `npm run storm -- --seeds 200` shows each seed's features and the known issues that it hits.
 
 import { expect, test } from 'vitest';
 import { lackedBy } from '../../tikv/node/all-rules.ts';
@@ -37,7 +37,7 @@ test.each<[seed: number, names: MixFeatureName[], cause: 'lateTimeoutNow' | 'mis
   // A Region that splits again after each merge, and a removed peer that a recovery brings back.
   [125, ['merge-checker', 'small-regions'], null],
   [192, ['lost-majority', 'members'], null],
-  // The primary of an async commit is lost, and a read then passes its other lock.
+  // The primary of an async commit is lost, and a read then bypasses its other lock.
   [633, ['lost-majority', 'async'], null],
   // A forced leader's log promotes a learner whose disk is almost full.
   [1099, ['lost-majority', 'lasting-full-disk'], null],
@@ -53,10 +53,10 @@ test.each<[seed: number, names: MixFeatureName[], cause: 'lateTimeoutNow' | 'mis
   async (seed, names, cause) => {
     const mix = drawMix(seed);
     expect(mix.drawn).toEqual(expect.arrayContaining(names));
-    // These seeds reach their situations in edition 4.
+    // Use the rules of engine version 4, under which these seeds reach their intended cases.
     const { breaches, counts } = await runSwarm(seed, mix, lackedBy(4));
     expect(breaches).toEqual([]);
-    // A stale lease ends its storm early.
+    // Skip this check after a stale lease read, which ends the run early.
     if (cause !== 'lateTimeoutNow') expect(counts.ok).toBeGreaterThan(10);
     if (cause !== null) expect(counts[cause]).toBeGreaterThan(0);
   },
@@ -73,7 +73,7 @@ test.each<[rule: string, judge: string, seed: number]>([
 ])(
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {
-    // The seeds were found in edition 5, and later corrections change their runs.
+    // Use the rules of engine version 5, where these seeds were found. Later fixes change their runs.
     expect(await swarmViolation(seed, [rule, ...lackedBy(5)])).toMatch(new RegExp(`^${judge}`));
   },
   120_000,

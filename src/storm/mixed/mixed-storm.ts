@@ -252,8 +252,8 @@ export class SwarmStorm implements StormKind {
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
     storm.breaches.push(...this.#misrouted.splice(0));
-    // An unsafe recovery may legitimately lose a payment, and so change the bank's total. Only the final state of the
-    // disks shows whether it did, so after a recovery, wrong totals are not reported until the storm ends.
+    // An unsafe recovery may legitimately lose a payment and change the bank's total. Only the final disk state shows
+    // whether that happened, so after a recovery, defer reporting wrong totals until the test ends.
     if (this.#disaster?.hasRecovered !== true)
       storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
   }

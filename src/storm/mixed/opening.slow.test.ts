@@ -1,4 +1,4 @@
-// A storm's setup must not be mistaken for a fault of the engine.
+// Tests that the setup phase of a randomized fault run is not reported as an engine bug.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// The faults that a mixed storm (a randomized fault test) injects into a PD with several members.
+// Builds the faults that a mixed storm (a randomized fault test) injects into a multi-member PD cluster.
 
 import { between, chance, newRng, pick } from '../../base/rng.ts';
 import { isPdGroup, pdMembers, pdNode } from '../../projections/topics/cluster/pd-group.ts';
@@ -16,13 +16,16 @@ interface PdFaultContext {
 
 type Fault = readonly [begin: readonly Command[], end?: readonly Command[]];
 
-/** Picks a PD member, usually the leader. With a single PD it draws no random number, so those storms are unchanged. */
+/** Picks a PD member, usually the leader. A single PD consumes no random number, so existing seeds are unaffected. */
 export function somePd({ world, rng }: PdFaultContext): NodeId {
   if (!isPdGroup(world)) return PD_NODE;
   return chance(rng, 700_000) ? pdNode(world) : pick(rng, pdMembers(world));
 }
 
-/** A slow disk prolongs the period in which the successor leads but has no timestamp bound yet. */
+/**
+ * Transfers PD's leadership. Sometimes it also slows the successor's disk, so that it leads for longer without a saved
+ * timestamp bound.
+ */
 export function handOver({ world, rng }: PdFaultContext): Fault {
   const others = pdMembers(world).filter((each) => each !== pdNode(world));
   const node = pick(rng, others);
@@ -33,7 +36,10 @@ export function handOver({ world, rng }: PdFaultContext): Fault {
   return [[{ type: 'disk', node, fault }, ask], [{ type: 'disk', node, fault: { type: 'none' } }]];
 }
 
-/** Cuts one member off from the others. Stores and clients may still reach it, which is when two leaders would do harm. */
+/**
+ * Cuts one PD member off from the others. It often stays reachable by stores and clients, since two leaders are dangerous
+ * only then.
+ */
 export function splitPd(context: PdFaultContext): Fault {
   const { world, rng } = context;
   const member = somePd(context);
@@ -53,7 +59,7 @@ export function stopPdLeader({ world, rng }: PdFaultContext): Fault {
     : [[{ type: 'pause', node }], [{ type: 'resume', node }]];
 }
 
-/** Sets a random clock offset, and up to the fastest or slowest drift that the lease allows for. */
+/** Gives a PD member a random clock offset, and either no drift or the largest drift that the lease tolerates. */
 export function skewPd({ world, rng }: PdFaultContext): Fault {
   const node = pick(rng, pdMembers(world));
   const offset = between(rng, -5, 5) * 1_000_000;
@@ -61,8 +67,8 @@ export function skewPd({ world, rng }: PdFaultContext): Fault {
 }
 
 /**
- * Cuts PD's leader off until another member has taken over. It then rejoins with stale knowledge, and at about that
- * moment the new leader is cut off in turn.
+ * Isolates PD's leader until another member takes over. The old leader then rejoins with stale state, at about the time
+ * that the new leader is isolated in turn.
  */
 export class PdRejoinDriver {
   readonly #rng: Rng;

@@ -30,7 +30,7 @@ export const ALMOST_FULL = { type: 'almost-full' } as const;
 /** PD's default store limit in replicas per minute, which lets every repair finish within the recovery phase. */
 const FAST_ENOUGH = 15;
 
-/** The faults that outlast the others. */
+/** The faults that remain in effect after fault injection has stopped. */
 export interface LastingFaults {
   /** The stores that stay down. */
   readonly lost: readonly NodeId[];
@@ -40,9 +40,9 @@ export interface LastingFaults {
 }
 
 /**
- * Destroys the lost stores, but restarts any that a Region needs for a majority, unless the storm tests unsafe recovery.
- * Freeing disk space, adding stores and relaxing rules could hide a bug, so the cluster must first do what it can without
- * them.
+ * Makes the minimum repairs that the cluster needs. Lost stores are destroyed, or restarted if a Region needs them for a
+ * majority and unsafe recovery is not under test. Freeing disk space, adding stores and relaxing rules come last, because
+ * they could hide a bug.
  */
 export async function makeProgressPossible(storm: Storm, lasting: LastingFaults): Promise<void> {
   const { conductor, world } = storm;
@@ -95,7 +95,7 @@ async function addStores({ conductor, world }: Storm, count: number): Promise<vo
   if (missing > 0) await conductor.advance(conductor.now + 1_000_000);
 }
 
-/** Removes the schedulers that keep leaders on or off a store, if they may leave some Region without a store to lead it. */
+/** Removes the schedulers that grant or evict a store's leaders, if they could leave a Region with no eligible leader. */
 async function freeLeaders(storm: Storm): Promise<void> {
   const { pd } = storm.world;
   const binding = pd.schedulers.filter(({ name }) => {
@@ -109,7 +109,7 @@ async function freeLeaders(storm: Storm): Promise<void> {
     await askPd(storm, { type: 'remove-scheduler', name, store: null });
 }
 
-/** A key with many versions can make a merged Region split at the same place, forever. PD's own interval makes that rare. */
+/** Breaks the endless split-merge cycle that a key with many versions can cause, by restoring PD's long split-merge interval. */
 async function stopSplitMergeLoop(
   { conductor, world }: Storm,
   faultsEndedAt: Micros,
@@ -122,11 +122,11 @@ async function stopSplitMergeLoop(
     await conductor.give({ type: 'config-set', name, value: AN_HOUR });
 }
 
-/** A leader that was cut off until a moment ago may be about to step down. */
+/** Checks that PD's leader has been in office for a while, since a recently isolated one may be about to step down. */
 const hasSteadyPd = (world: World): boolean =>
   pdLeader(world) !== null && world.at - world.pd.group.since > SETTLING;
 
-/** Whether any replica's view of the membership has no majority without this store. */
+/** Checks whether any replica, going by its own view of the membership, needs this store for a majority. */
 export function isNeeded(world: World, store: NodeId): boolean {
   return Object.values(world.regions).some(({ region }) => {
     const own = world.replicas[store]?.[region.id]?.peer;

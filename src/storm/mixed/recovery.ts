@@ -1,5 +1,5 @@
-// Simulates the permanent loss of a majority during a mixed storm. The administrator attempts an unsafe recovery either
-// while other faults continue or after they have ended. An attempt is repeated only if a fault disturbed it.
+// Simulates the permanent loss of a majority during a mixed storm (a randomized fault test). The administrator attempts
+// an unsafe recovery during or after the other faults, and retries only if a fault disturbed the attempt.
 
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { storesOf } from '../../projections/topics/cluster/selectors.ts';
@@ -14,12 +14,12 @@ import { forecastProblems, isDamaged, type ForecastSnapshot } from '../recovery/
 import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { joining } from './actions.ts';
 
-/** A fault still disturbs a recovery for this long after its end, because the survivors are catching up. */
+/** How long a fault can still disturb a recovery after it has ended, while the survivors catch up. */
 const AFTERMATH: Micros = 3_000_000;
 
 interface Attempt {
   readonly since: Micros;
-  /** Null if an earlier attempt has already rolled keys back, because the oracle can model only one loss. */
+  /** The predicted data loss. Null if an earlier attempt already rolled keys back, because the checker models only one loss. */
   readonly promised: ForecastSnapshot | null;
 }
 
@@ -30,7 +30,7 @@ const isFault = (command: Command): boolean =>
 
 export class MajorityLoss {
   readonly #rng: Rng;
-  /** The storm's list of stores that stay down. */
+  /** The stores that stay down. The array is shared with the test driver. */
   readonly #lost: NodeId[];
   readonly #isPatient: boolean;
   readonly #ledger = new RecoveryLedger();
@@ -39,7 +39,7 @@ export class MajorityLoss {
   #faultAt: Micros = 0;
   /** The attempt that is under way. */
   #open: Attempt | null = null;
-  /** The undisturbed attempt, which is the last one. */
+  /** The final recovery attempt, which no fault disturbed. */
   #last: Attempt | null = null;
   hasStruck = false;
 
@@ -78,7 +78,7 @@ export class MajorityLoss {
     const voters = region.peers
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => storeNode(storeId));
-    // The replica that is furthest behind has most to lose.
+    // Spare the replicas that are furthest behind, so that the recovery loses as much as possible.
     const applied = (node: NodeId) => world.replicas[node]?.[region.id]?.applied ?? 0;
     const spared = chance(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
     const doomed = voters.toSorted((a, b) => applied(a) - applied(b)).slice(spared);
@@ -89,7 +89,7 @@ export class MajorityLoss {
   }
 
   #failed({ nodes, pd }: World): StoreId[] {
-    // PD refuses the whole command for one store that it does not list.
+    // Leave out stores that PD does not know, because a single one makes it reject the whole command.
     return this.#lost.map((node) => nodes[node]?.number ?? 0).filter((id) => id in pd.stores);
   }
 
@@ -114,7 +114,7 @@ export class MajorityLoss {
     );
   }
 
-  /** Closes a finished attempt. If PD accepted it and no fault disturbed it, it is the last one and must have succeeded. */
+  /** Checks a finished recovery attempt. If PD accepted it and no fault disturbed it, it is final and must have succeeded. */
   async #conclude(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
     const attempt = this.#open;
@@ -130,7 +130,7 @@ export class MajorityLoss {
     const { world } = storm;
     if (this.#last !== null) return null;
     const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
-    // A newly started PD initially assumes that every store is connected.
+    // Wait a moment, because a newly started PD assumes that every store is connected.
     await storm.conductor.advance(storm.conductor.now + 500_000);
     await storm.settle(
       '',

@@ -1,5 +1,5 @@
-// Replaces every store in a mixed storm while one of them is down. When that one returns, none of the stores it knew is
-// left to tell it what happened to its Regions.
+// Replaces all the other stores while one store is down, during a randomized fault test. When that store returns, none of
+// its former peers is left to tell it what happened to its Regions.
 
 import { newRng, pick } from '../../base/rng.ts';
 import { storesOf } from '../../projections/topics/cluster/selectors.ts';
@@ -10,7 +10,7 @@ import type { FaultScheduler } from '../run/fault-scheduler.ts';
 import { joining } from './actions.ts';
 import { isNeeded } from './recovery-phase.ts';
 
-/** By this time, the first actions have created a few Regions. */
+/** When the replacement starts. By then, earlier actions have created a few Regions. */
 const BEGINS_AT = 5_000_000;
 const NEW_STORES = 3;
 

@@ -1,5 +1,5 @@
-// Checks that a read which names a replica goes there first, if the client knows of a replica on that store. No safety
-// invariant covers this, because the leader's response would be just as correct.
+// Checks that a follower read for a specific store is sent there first, if the client knows of a replica on that store.
+// No safety invariant covers this, because the leader's response would be just as correct.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { JournalRecord } from '../../sim/record.ts';
@@ -7,9 +7,9 @@ import { storeNode, type StoreId } from '../../tikv/ids.ts';
 import { peerOn, type Region } from '../../tikv/raftstore/region.ts';
 
 export class ReplicaReads {
-  /** The store that each unsent read names, by client and operation. */
+  /** The store requested by each read that has not been sent yet, keyed by client and operation. */
   readonly #wanted = new Map<string, StoreId>();
-  /** By client and Region. */
+  /** The Regions that clients have cached, keyed by client and Region id. */
   readonly #cached = new Map<string, Region>();
 
   /** Returns what is wrong with this record, or null. */

@@ -1,5 +1,5 @@
-// Removes voters until a Region has only one, killing leaders in the middle of these changes. A storm's other membership
-// changes keep at least two voters, and PD repairs a Region long before random faults would shrink it that far.
+// Removes voters until a Region has only one, killing leaders in the middle of these changes. Randomized fault tests
+// would not otherwise get there: their other membership changes keep two voters, and PD repairs Regions quickly.
 
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -7,10 +7,13 @@ import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/** How far the leader gets with a change before losing power. Between the last two, other peers may know more than its disk. */
+/**
+ * How far a change gets before the leader loses power. Between commit and apply, other peers may know more than the
+ * leader has persisted.
+ */
 const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 
-/** The longest time between two changes. They have to come faster than PD's repairs. */
+/** The longest pause between two membership changes, which must outpace PD's repairs. */
 const PAUSE_MAX: Micros = 500_000;
 
 interface KillTarget {
@@ -30,7 +33,7 @@ export class RegionShrinker {
     this.#rng = newRng(seed, 'swarm shrinks');
   }
 
-  /** Whether the leader has just reached the stage at which it is to lose power. Time has to stop there. */
+  /** Checks whether the leader has reached the stage at which it should lose power, so the simulation can pause there. */
   isDue(world: World): boolean {
     if (this.#aim === null) return false;
     const { node, region, stage, after } = this.#aim;
@@ -39,7 +42,7 @@ export class RegionShrinker {
     return (stage === 'appended' ? replica.log.lastIndex : replica[stage]) > after;
   }
 
-  /** Kills the leader if that is due, or else begins the next change. The storm restarts the store as it does any other. */
+  /** Kills the leader if it is time, or else starts the next change. The test driver restarts the store later. */
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
     if (this.#aim !== null && this.isDue(world)) {
@@ -51,7 +54,10 @@ export class RegionShrinker {
     }
   }
 
-  /** Removes or demotes a follower of the Region that has the fewest left. Returns null if the leader is spared. */
+  /**
+   * Removes or demotes a follower of the Region with the fewest followers. Returns when to kill the leader, or null to
+   * spare it.
+   */
   async #shrink({ conductor, world }: Storm): Promise<KillTarget | null> {
     const rng = this.#rng;
     const [smallest] = Object.values(world.regions)
@@ -73,7 +79,7 @@ export class RegionShrinker {
     } as const;
     const request = { type: 'change-peer', changes: [change] } as const;
     await conductor.give({ type: 'admin', node, region, request });
-    // An election takes seconds, so a Region whose leader died at every step would seldom get small.
+    // Rarely kill the leader before the last step, because elections take seconds and the Region would seldom get small.
     const shouldKill = chance(rng, followers.length === 1 ? 800_000 : 150_000);
     return shouldKill ? { node, region, stage: pick(rng, STAGES), after } : null;
   }

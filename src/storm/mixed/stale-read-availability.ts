@@ -19,14 +19,14 @@ import { isRoutineCall } from '../../tikv/pd/message.ts';
 import { peerById, regionHolds, type Peer, type Region } from '../../tikv/raftstore/region.ts';
 import type { StormViolation } from '../run/storm-run.ts';
 
-/** A replica that could have answered for a key at every moment so far. */
+/** A replica that has been able to serve a key for the whole duration of the read so far. */
 interface CapableReplica {
   readonly key: Bytes;
   readonly region: Region;
   readonly peer: Peer;
   /** Whether the client had this replica in its cache when it sent a request for the Region. */
   isKnown: boolean;
-  /** Whether PD could have told the client about it at every moment so far. */
+  /** Whether the client could have learned of this replica from PD throughout the read. */
   isListed: boolean;
 }
 
@@ -42,10 +42,10 @@ interface OpenRead {
 export class StaleReadAvailability {
   readonly breaches: StormViolation[] = [];
   readonly counts = { staleOwed: 0 };
-  /** A separate world, because the storm's own advances a whole batch at a time and skips intermediate states. */
+  /** A private copy of the cluster state, because the test driver's copy advances in batches and skips intermediate states. */
   readonly #world = newWorld();
   readonly #open = new Map<number, OpenRead>();
-  /** The arrival times of the requests in each store's queue, as of its last arrival. */
+  /** The arrival times of the requests in each store's queue, updated whenever a request arrives. */
   readonly #arrivals = new Map<NodeId, Micros[]>();
 
   note(record: JournalRecord): void {
@@ -137,7 +137,7 @@ function isListed(world: World, { client }: OpenRead, server: CapableReplica): b
   );
 }
 
-/** A replica that missed a split or merge refuses the current epoch, and a forced leader refuses everything. */
+/** Checks whether a replica can serve the read now. It cannot if it missed a split or merge, or is a forced leader. */
 function canServe(world: World, { client, ts }: OpenRead, server: CapableReplica): boolean {
   const store = storeNode(server.peer.storeId);
   const replica = world.replicas[store]?.[server.region.id];

@@ -1,5 +1,5 @@
-// Compares what each stale read returned to its caller with the final history at its timestamp. The judges see only
-// what stores read, so they would miss a client that mixes timestamps or overlooks a garbage collection.
+// Compares each stale read's result with the final committed data at its timestamp. The invariant checkers see only what
+// stores read, so they would miss a client that mixes timestamps or overlooks a garbage collection.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
@@ -15,7 +15,7 @@ interface Version {
   readonly key: Bytes;
   readonly ts: Ts;
   readonly value: Bytes | null;
-  /** The record at which a replica first wrote it, or at which a read returned it. */
+  /** The number of the journal record in which a replica first wrote this version, or a read returned it. */
   readonly n: number;
 }
 
@@ -28,18 +28,18 @@ interface PendingRead {
   readonly keys: readonly Bytes[];
   readonly at: Ts | null;
   readonly began: number;
-  /** The least direct path by which a store has served any part of the read. */
+  /** How the read was served. If its parts differ, a fallback outranks the leader, which outranks a follower. */
   way: keyof StaleReadOracle['counts'];
 }
 
 export class StaleReadOracle {
   readonly counts = { staleAtFollowers: 0, staleAtLeader: 0, staleFellBack: 0 };
-  /** By key and commit timestamp. */
+  /** The committed versions, keyed by user key and commit timestamp. */
   readonly #commits = new Map<string, Version>();
   readonly #open = new Map<number, PendingRead>();
-  /** By client and call. */
+  /** The stale read that each RPC belongs to, keyed by client and RPC id. */
   readonly #calls = new Map<string, PendingRead | undefined>();
-  /** The stale read whose call is sent next. */
+  /** The stale read that was just routed, and so owns the next RPC sent. */
   #routed: PendingRead | undefined;
   readonly #reads: Read[] = [];
   readonly #past = new RaftPast();
@@ -96,7 +96,10 @@ export class StaleReadOracle {
       if (isAfter(commit, loss)) this.#commits.delete(place);
   }
 
-  /** Call this once no locks are left. A read is skipped if it may have seen entries that a recovery then lost. */
+  /**
+   * Reports reads that disagree with the final data, except those that may have seen entries lost in a recovery. Call it
+   * once no locks are left.
+   */
   wrongReads(): StormViolation[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {

@@ -16,7 +16,7 @@ import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { requireProgress } from './recovery-phase.ts';
 
 const OPEN_READS_MAX = 6;
-/** Read ages range from too recent for any replica to old enough that garbage collection may have passed them. */
+/** How far in the past to read, from too recent for any replica to old enough for GC to have removed the data. */
 const AGES_MS = [0, 500, 2000, 3000, 5000, 8000, 30_000];
 
 export class StaleReads {
@@ -50,7 +50,7 @@ export class StaleReads {
     const share = pick(rng, [0, 300_000, 1_000_000]);
     const keys = this.#keys.filter((key) => key === first || chance(rng, share));
     const store = between(rng, 1, storesOf(world).length);
-    // Bugs show up first right at a replica's safe-ts.
+    // Read at or just above a replica's safe-ts, where bugs are most likely.
     const edges = Object.values(world.replicas[storeNode(store)] ?? {}).map(
       ({ safeTs }) => safeTs + between(rng, 0, 1),
     );
@@ -64,7 +64,10 @@ export class StaleReads {
     return { type: 'read', keys, at, read };
   }
 
-  /** The locks must be gone by now, because a lock holds its Region's safe-ts back indefinitely. */
+  /**
+   * Checks that every safe-ts catches up, and reports wrong reads. Call it once no locks are left, since a lock holds
+   * safe-ts back.
+   */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));

@@ -1,5 +1,5 @@
-// One client's workload in a bank storm (a randomized transaction test). It moves money with every kind of transaction,
-// sums the accounts now and in the past, occasionally collects garbage, and sometimes idles with a transaction open.
+// One client's workload in a randomized test of bank transfers. It moves money with every kind of transaction, sums the
+// accounts at current and past timestamps, occasionally runs GC, and sometimes idles with a transaction open.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, chance, pick, type Rng } from '../../base/rng.ts';
@@ -27,7 +27,7 @@ const MODES: readonly TxnMode[] = [
   { pessimistic: true, asyncCommit: true, onePc: true },
 ];
 
-/** The workload's percentages: the shares of actions other than payments, and of special kinds of payment. */
+/** Configures the workload. Most numbers are percentages of the client's actions or payments. */
 export interface BankClientOptions {
   readonly collects: number;
   readonly adds: number;
@@ -51,12 +51,12 @@ export interface BankContext {
   readonly habits: BankClientOptions;
   readonly accounts: readonly string[];
   readonly rng: Rng;
-  /** A timestamp at which the bank was open. */
+  /** Returns a past timestamp at which the accounts already existed. */
   readonly past: () => number;
   readonly tell: (breach: StormViolation) => void;
 }
 
-/** The client is idle for this long. */
+/** A pause in which the client sends nothing. */
 interface Thinking {
   readonly type: 'think';
   readonly ms: number;
@@ -89,7 +89,7 @@ export function* bankClientScript(bank: BankContext): BankClientScript {
   }
 }
 
-/** A sum is right at either level, because a single statement reads a single snapshot. */
+/** Picks the isolation level. A sum is correct at either level, because a single statement reads a single snapshot. */
 const drawLevel = ({ rng, habits }: BankContext): TxnMode =>
   habits.byHand && chance(rng, 500_000) ? { pessimistic: true, readCommitted: true } : {};
 
@@ -108,7 +108,7 @@ function report({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
   if (wrong !== null) tell(wrong);
 }
 
-/** Returns the problem with a read of all accounts, or null. */
+/** Checks that a read of all accounts adds up to the initial total. Returns the problem, or null. */
 export function totalProblem(
   accounts: readonly string[],
   outcome: ClientOutcome | null,
@@ -129,7 +129,7 @@ function* pay(bank: BankContext, mode: TxnMode): Script<void> {
   if ((yield { ...mode, ...level, type: 'begin', name: null }).status !== 'ok') return;
   const keys = twoOf(bank);
   let held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
-  // A plain read of a locked key is safe only under read committed. If it got an old value, the total would change.
+  // Reread the locked keys under read committed, which must return their latest values or the total would change.
   if (held !== null && level.readCommitted) held = yield* readAll(bank, keys);
   if (held === null) {
     yield ROLLBACK;
@@ -148,7 +148,7 @@ function* pay(bank: BankContext, mode: TxnMode): Script<void> {
 
 type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
 
-/** A read of the open transaction, at the leader or at a replica. */
+/** Reads within the open transaction, from either the leader or a random replica. */
 function* read({ rng, habits: { replicas } }: BankContext, request: Read): Script<ClientOutcome> {
   if (replicas !== undefined && chance(rng, 500_000)) {
     const path: ReadPath = { type: 'replica', store: between(rng, 1, replicas) };
@@ -168,7 +168,7 @@ function twoOf({ accounts, rng, habits }: BankContext): Two<string> {
   return [accounts[first] ?? '', accounts[second] ?? ''];
 }
 
-/** Occasionally idles, sometimes for longer than a lock lives without heartbeats. */
+/** Occasionally idles, sometimes for longer than the lock TTL. */
 function* think({ rng, habits }: BankContext): Script<void> {
   if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
 }

@@ -42,7 +42,7 @@ test.each([
 ] as const)(
   '$rule draws an objection of $judge',
   async ({ rule, judge, profile, seed }) => {
-    // Versions become garbage only after 20 s.
+    // Run the `garbage` profile longer, because versions become collectable only after 20 s.
     const seconds = profile === 'garbage' ? 60 : 30;
     for (let tried = seed; tried < seed + 10; tried++) {
       const stores = STORES_IN_TURN[tried % STORES_IN_TURN.length] ?? 3;

@@ -1,5 +1,5 @@
-// Bank storms: clients move money between accounts in Regions that split and move, while clients, stores and PD lose
-// power at every step.
+// Runs a bank storm, a randomized fault test in which clients move money between accounts while Regions split and move,
+// and clients, stores and PD lose power at any protocol step.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { must } from '../../base/assert.ts';
@@ -17,7 +17,7 @@ import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
 import { FaultScheduler } from '../run/fault-scheduler.ts';
 import { fault, newNemesis, type Nemesis } from './nemesis.ts';
 
-/** The steps of a transaction, and of what it depends on, at which a fault may be injected. */
+/** The protocol steps at which a fault may be injected: those of transactions, plus GC and splits. */
 export const TXN_STEPS = [
   'client/txn-begun',
   'mvcc/key-read',
@@ -42,7 +42,7 @@ export const TXN_STEPS = [
   'raftstore/region-split',
 ] as const;
 
-/** When commits are held, faults target the holds and whatever other clients do meanwhile. */
+/** The steps that faults target when clients pause mid-commit: the pauses themselves and other clients' work meanwhile. */
 const HELD_STEPS = [
   'client/commit-held',
   'client/commit-continued',
@@ -53,7 +53,7 @@ const HELD_STEPS = [
   'raftstore/region-split',
 ] as const;
 
-/** Calls that may come too late when they are held. */
+/** The RPCs that may be held back, so that they arrive too late. */
 export const HELD_CALLS = [
   'kv-prewrite',
   'kv-commit',
@@ -77,7 +77,7 @@ export class BankStorm implements StormKind {
   readonly #held: HeldCommits;
   readonly #strikes = new FaultScheduler();
 
-  /** Only every fourth seed is replayed. */
+  /** Whether to skip the replay check, which runs for only every fourth seed. */
   readonly isRunOnce: boolean;
 
   constructor(of: Plan, cluster: ClusterConfig) {
@@ -114,7 +114,7 @@ export class BankStorm implements StormKind {
     await this.#held.continueDue(storm, false);
     const reached = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
-    // The target step changes often, because some steps do not occur for a long time.
+    // Pick a new target step often, because some steps do not occur for a long time.
     if (chance(rng, 60_000))
       faults.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
     if (below(rng, 100) < profileConfigOf(this.#of.profile).faults)
@@ -136,8 +136,8 @@ export class BankStorm implements StormKind {
   }
 
   /**
-   * Kills or pauses the node that took the step, or one that it needs. A client, or its calls, may be stopped for longer
-   * than a lock lives. At least half of the stores stay up.
+   * Kills or pauses the node that reached the target step, or a store or PD. A client or its RPCs may be paused for
+   * longer than the lock TTL. At least half of the stores stay up.
    */
   async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
     const rng = this.#rng;
@@ -184,7 +184,7 @@ export class BankStorm implements StormKind {
   }
 }
 
-/** The commands that start and end a fault. Without the second, the node is restarted automatically. */
+/** The commands that start and end a fault. If the second is null, the node is restarted automatically. */
 type FaultPair = readonly [Command, Command | null];
 
 const isClient = (node: NodeId): boolean => node.startsWith('c');

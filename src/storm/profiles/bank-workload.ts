@@ -1,5 +1,5 @@
-// Drives the bank's clients during a storm (a randomized fault test) and audits the result. The total must never change,
-// no acknowledged payment may be lost, and an expired lock must go once a client runs into it.
+// Drives the bank-transfer clients of a storm (a randomized fault test) and audits the result. The total must never
+// change, no acknowledged payment may be lost, and an expired lock must be resolved once a client runs into it.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
@@ -42,20 +42,20 @@ interface Plan {
 export class BankWorkload {
   readonly #of: Plan;
   readonly #counters = new Map<NodeId, BankClientScript>();
-  /** Each client's next request, and when it is due. A client that is missing here is waiting for an answer. */
+  /** Each client's next request and when it is due. A client with no entry is waiting for a response. */
   readonly #asks = new Map<NodeId, { readonly request: ClientRequest; readonly from: Micros }>();
   readonly #waiting = new Map<NodeId, number>();
-  /** Each client's newest answer. A buffered write ends before its operation number is known here. */
+  /** Each client's latest outcome. It is stored because a buffered write completes before `work` learns its operation number. */
   readonly #ended = new Map<NodeId, { readonly op: number; readonly outcome: ClientOutcome }>();
-  /** Acknowledged payments and existing commit records, both by `key startTs`. */
+  /** The acknowledged payments and the commit records actually written, both keyed by `key startTs`. */
   readonly #acknowledged = new Map<string, string>();
   readonly #written = new Map<string, CommittedBalance>();
   readonly #buffers = new Map<number, Set<string>>();
-  /** Clients that may still die at a step of a commit. */
+  /** The clients that are set to be killed when they reach a certain commit step. */
   readonly trapped = new Set<NodeId>();
-  /** Wrong reads that the storm has not collected yet. */
+  /** Incorrect reads that the test driver has not collected yet. */
   readonly wrong: StormViolation[] = [];
-  /** When the bank opened and when the newest transaction began, in milliseconds as in timestamps. */
+  /** When the accounts were funded and when the newest transaction began, as physical timestamps in milliseconds. */
   #openedMs = 0;
   #newestMs = 0;
   #isExcused = false;
@@ -64,7 +64,7 @@ export class BankWorkload {
     this.#of = of;
   }
 
-  /** Empty until the bank has opened. */
+  /** The participating clients. Empty until the accounts are funded. */
   get clients(): readonly NodeId[] {
     return [...this.#counters.keys()];
   }
@@ -75,7 +75,7 @@ export class BankWorkload {
     this.wrong.length = 0;
   }
 
-  /** An idle client rolls its open transaction back, because others may be waiting for its locks. */
+  /** Cancels pending kills and rolls back idle clients' transactions, because others may be waiting for their locks. */
   readonly finish = async ({ conductor, world }: Storm): Promise<void> => {
     for (const node of this.trapped) {
       if (world.nodes[node]?.status === 'down') await conductor.give({ type: 'restart', node });
@@ -88,8 +88,8 @@ export class BankWorkload {
   };
 
   /**
-   * Waits until every lock has expired. A read then resolves the lock on its key, except a pessimistic lock, which only
-   * writers run into.
+   * Runs the final audit once every lock has expired. Reads must resolve ordinary locks, and a writer must resolve
+   * pessimistic ones.
    */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const { conductor, world } = storm;
@@ -139,14 +139,14 @@ export class BankWorkload {
     return [];
   }
 
-  /** Every account is funded before the faults begin. */
+  /** Funds every account before the faults begin, and starts the clients. */
   async open(storm: Storm): Promise<void> {
     const paid = this.#of.accounts.map(
       (key) => ({ type: 'txn-put', key, value: `${OPENING_BALANCE}` }) as const,
     );
     const fund = (): ReturnType<Storm['ask']> => storm.ask('c1', [BEGIN, ...paid, COMMIT]);
     let outcome = await fund();
-    // If the first election is tied, a client with a short backoff gives up before there is a leader.
+    // Retry once, because after a split vote a client with a short backoff gives up before there is a leader.
     if (outcome?.status === 'failed' && outcome.why.type === 'gave-up') {
       const { last } = outcome.why;
       if (last.type === 'refused' && last.error === 'NotLeader') outcome = await fund();
@@ -218,7 +218,7 @@ export class BankWorkload {
       this.#plan(client, work.next(IDLE_OUTCOME).value, at + ask.ms * 1000);
   }
 
-  /** Every idle client sends its next request. */
+  /** Sends each idle client's next request. */
   async work({ conductor, world }: Storm): Promise<void> {
     for (const [client, { request, from }] of this.#asks) {
       if (from > conductor.now || world.nodes[client]?.status !== 'up') continue;

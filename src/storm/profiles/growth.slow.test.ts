@@ -64,7 +64,7 @@ class Growth {
     return Object.values(this.lab.world.pd.regions).map(({ region }) => region);
   }
 
-  /** Checks that PD has no replica move or leader transfer left to make. */
+  /** Checks that the stores are balanced, so that PD has no replica move or leader transfer left to make. */
   expectEven(stores: readonly number[]): void {
     expect(evennessProblems(regionWeights(this.lab.world), stores)).toEqual([]);
   }
@@ -80,7 +80,7 @@ class Growth {
   }
 }
 
-/** These tests run minutes of virtual time with every judge watching. */
+/** A long timeout, because these tests simulate minutes with all invariant checkers running. */
 const LONG = { timeout: 240_000 };
 
 test(

@@ -1,4 +1,5 @@
-// Continues a storm's held commits: most of them soon, and some only after their locks could have expired.
+// Resumes the commits that clients pause between steps during a randomized fault test. Most resume quickly, but some wait
+// long enough for their locks to expire.
 
 import { between, chance, newRng, type Rng } from '../../base/rng.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -7,7 +8,7 @@ import type { Storm } from '../run/storm-run.ts';
 
 export class HeldCommits {
   readonly #rng: Rng;
-  /** When each client that holds a commit will continue it. */
+  /** The time at which each client will resume its paused commit. */
   readonly #due = new Map<NodeId, Micros>();
 
   constructor(seed: number) {
@@ -22,7 +23,7 @@ export class HeldCommits {
     this.#due.set(id.node, at + between(this.#rng, 0, longest));
   }
 
-  /** Continues the commits that are due, or finishes all of them once the storm is over. */
+  /** Resumes the paused commits that are due, or finishes all of them once the test is over. */
   async continueDue({ conductor }: Storm, isOver: boolean): Promise<void> {
     for (const [client, at] of this.#due) {
       if (at > conductor.now && !isOver) continue;

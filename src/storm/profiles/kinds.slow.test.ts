@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runStorm } from './kinds.ts';
 
-// A few of the sixty-four settings; `npm run storm -- --profile generic` tries them all.
+// Samples two of the 64 configurations. `npm run storm -- --profile generic` tries them all.
 test.each([0, 63])('clients read what they were told is written: seed %d', async (seed) => {
   const { breaches, counts } = await runStorm({ seed, profile: 'generic', seconds: 8 });
   expect(breaches).toEqual([]);
@@ -14,7 +14,7 @@ test('a store that forgets what it acknowledged is found out', async () => {
 });
 
 test('a cluster that splits under faults ends even, with all that was acknowledged', async () => {
-  // `npm run storm -- --profile splits` goes on to fifty splits, seed after seed.
+  // A short run. `npm run storm -- --profile splits` continues to fifty splits, with one seed after another.
   const { breaches, counts } = await runStorm({ seed: 5, profile: 'splits', seconds: 15 });
   expect(breaches).toEqual([]);
   expect(counts).toMatchObject({ undecided: 0 });

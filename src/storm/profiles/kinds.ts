@@ -1,9 +1,9 @@
-// Defines the kinds of storm (randomized fault test), and what must hold after each. Most are nemesis profiles, in which
-// clients compete for a few keys and every key must be readable at the end. In `splits`, a cluster grows under faults
-// until it has split fifty times while PD spreads the Regions; they must then tile the key space in PD and on the stores,
-// and be as balanced as the schedulers guarantee. `generic` checks the property of TinyKV's GenericTest
-// (kv/test_raftstore/test_test.go), that a scan reads exactly the acknowledged writes. Bits of the seed enable a second
-// writer, lost and reordered messages, partitions, crashes, membership changes and splits.
+// Defines the kinds of storm (randomized fault test) and their final checks. Most kinds follow a fault profile: clients
+// compete for a few keys, and every key must be readable at the end. In `splits`, a cluster grows under faults until it
+// has split fifty times. Its Regions must then tile the key space, in PD and on the stores, and be as balanced as the
+// schedulers guarantee. `generic` follows TinyKV's GenericTest (kv/test_raftstore/test_test.go): a scan must return
+// exactly the acknowledged writes. There, bits of the seed enable a second writer, lost and reordered messages,
+// partitions, crashes, membership changes and splits.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -36,7 +36,7 @@ export interface StormPlan {
   readonly seconds: number;
   readonly stores?: number;
   readonly clients?: number;
-  /** Rules broken on purpose. */
+  /** The protocol rules to disable on purpose. */
   readonly broken?: readonly string[];
 }
 
@@ -163,7 +163,7 @@ function splits(plan: StormPlan): StormKind {
     'client.lease-reads': plan.seed % 3 === 0,
   };
   const writing = writerStorm(plan, settings, (world) => [fault(drawn, world)]);
-  // No Region is ever removed, so every Region but the first comes from a split.
+  // Checks whether enough splits have happened. Regions are never removed, so all but the first come from a split.
   const isSplit = ({ world }: Storm) => Object.keys(world.regions).length > SPLITS;
   return {
     ...writing,
@@ -210,7 +210,7 @@ function generic(plan: StormPlan): StormKind {
   const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
-    // Only explicit commands change the membership. Without them, every store has a replica.
+    // Leave spare stores if the test changes membership. Otherwise, give every store a replica.
     'replication.max-replicas': on.includes('change-peer') ? 3 : 5,
     ...(on.includes('split')
       ? { 'coprocessor.region-split-keys': 20, 'coprocessor.region-max-keys': 30 }

@@ -39,17 +39,17 @@ export const newNemesis = (seed: number, profile: StormProfile): Nemesis => ({
 export const pauseBetween = ({ rng, profile }: Nemesis): number =>
   between(rng, 1, profile === 'leases' ? 60_000 : 250_000);
 
-/** The maximum number of open operations across all clients. With more, the history has too many orders to check. */
+/** The maximum number of concurrent operations. Any more would give the linearizability check too many orderings to try. */
 export const OPEN_MAX = 12;
 
-/** Draws the next fault or request, or null for none. If the cluster refuses it, nothing happens. */
+/** Draws the next fault or request, or null for none. The command may be invalid, in which case the cluster rejects it. */
 export function nextAction(nemesis: Nemesis, world: World): Command | null {
   const { rng, profile } = nemesis;
   if (below(rng, 100) < profileConfigOf(profile).faults) return fault(nemesis, world);
   return openOperations(world).length < OPEN_MAX ? request(nemesis, world) : null;
 }
 
-/** A raw request by one of these clients. */
+/** Draws a random RawKV request from one of the given clients. */
 export function request(
   nemesis: Nemesis,
   world: World,
@@ -58,7 +58,7 @@ export function request(
   const { rng, keys } = nemesis;
   const client = pick(rng, clients);
   const key = pick(rng, keys);
-  // Reads renew a lease and leave the logs equal, so that another store can win.
+  // Mostly read, which renews the lease but keeps the logs equal, so that another store can win an election.
   if (nemesis.profile === 'leases' && chance(rng, 950_000))
     return { type: 'request', client, request: { type: 'get', key } };
   nemesis.writes += 1;
@@ -88,8 +88,8 @@ export function request(
 }
 
 /**
- * Reads each key after the faults have ended. These reads are part of the operation history, so they must find what was
- * acknowledged.
+ * Reads each key after the faults have ended, and reports failures. The reads join the checked history, so they must also
+ * see all acknowledged writes.
  */
 export async function unreadable(storm: Storm, keys: readonly string[]): Promise<StormViolation[]> {
   const wrong: StormViolation[] = [];
@@ -166,7 +166,7 @@ export function faultOfKind(kind: StormFaultKind, nemesis: Nemesis, world: World
   }
 }
 
-/** Restarts are more likely than kills, because a cluster that is always down tests nothing. */
+/** Kills or restarts a node. Restarts are more likely, because a cluster that is always down tests nothing. */
 function power({ rng, profile }: Nemesis, world: World): Command {
   const all = Object.values(world.nodes);
   // The splits profile spares clients, because they must remember which writes were acknowledged.
@@ -193,7 +193,7 @@ function followersOf(world: World, leader: NodeId | undefined): NodeId[] {
     .toSorted((a, b) => Number(isCut(a)) - Number(isCut(b)));
 }
 
-/** Kills a follower that the leader can reach, and restarts it before a lease ends. */
+/** Alternately kills and restarts a follower that the leader can reach, so that it is back before the lease expires. */
 function restartFollower(world: World): Command {
   const down = storesOf(world).find((id) => world.nodes[id]?.status === 'down');
   if (down !== undefined) return { type: 'restart', node: down };
@@ -271,7 +271,7 @@ function link({ rng, profile }: Nemesis, world: World): Command {
   };
 }
 
-/** A lying disk violates invariants by itself, so no other profile uses it. */
+/** Draws a disk fault. Only the `liars` profile has disks that fake fsync, because that alone violates invariants. */
 function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
   const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;
@@ -282,7 +282,7 @@ function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   };
 }
 
-/** Gives one store at a time a disk that takes seconds. That store occasionally campaigns or is cut off, alone or with others. */
+/** Slows one store's disk by up to four seconds, and occasionally makes that store campaign or partitions it away. */
 function fallBehind({ rng }: Nemesis, world: World): Command {
   const stores = storesOf(world);
   const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');

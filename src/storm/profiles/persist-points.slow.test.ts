@@ -1,5 +1,6 @@
-// Cuts the power at every persistence point. A storm runs once to find when each disk write began and became durable, and
-// then once for each of those instants, with that node's power cut there. All judges (invariant checkers) watch each run.
+// Tests a power cut at every persistence point. A randomized run is played once to find when each disk write began and
+// became durable, and then again for each of those instants, with that node's power cut there. All invariant checkers
+// watch each run.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -16,7 +17,7 @@ const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_,
 
 interface PersistPoint {
   readonly node: NodeId;
-  /** The power is cut after all inputs of this instant. */
+  /** The power is cut after all events at this instant have run. */
   readonly at: number;
 }
 
@@ -71,7 +72,8 @@ test.each(SEEDS)('a power cut at a persist point breaks nothing: seed %d', async
     profile: 'raft',
     seconds: 6,
   });
-  // A peer that waits for a snapshot that nobody can make stalls until it restarts (differences.md#stores-and-regions).
+  // Remove snapshot requests. A peer that waits for a snapshot that nobody can make stalls until it restarts
+  // (differences.md#stores-and-regions).
   const commands = recording.commands.filter(
     ({ command }) => !(command.type === 'admin' && command.request.type === 'request-snapshot'),
   );

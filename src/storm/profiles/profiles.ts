@@ -34,7 +34,7 @@ interface ProfileConfig {
   readonly habits?: BankClientOptions;
 }
 
-/** A follower that lags a few entries gets a snapshot. */
+/** Compacts logs so aggressively that a follower only a few entries behind needs a snapshot. */
 export const SHORT_LOGS = {
   'raftstore.raft-log-gc-tick-interval': 100,
   'raftstore.raft-log-gc-threshold': 1,
@@ -44,14 +44,14 @@ export const SHORT_LOGS = {
 /** Leaves spare stores for membership changes, and serves reads from leases. */
 const MEMBERS_MOVE = { 'replication.max-replicas': 3, 'client.lease-reads': true } as const;
 
-/** A few keys fill a Region. */
+/** Makes Regions so small that a few keys trigger a split. */
 const REGIONS_SPLIT = {
   ...MEMBERS_MOVE,
   'coprocessor.region-split-keys': 4,
   'coprocessor.region-max-keys': 6,
 } as const;
 
-/** Bank Regions are idle most of the time, so these settings keep them quiet. */
+/** Settings for the bank-transfer workload. Its Regions are mostly idle, so hibernation and rarer heartbeats save work. */
 const BANK = {
   'replication.max-replicas': 3,
   'coprocessor.region-split-keys': 8,
@@ -96,7 +96,7 @@ const PROFILE_CONFIGS = {
     kinds: { power: 1, cut: 1, heal: 2, behind: 16, campaign: 1, drift: 1, admin: 24 },
     settings: { ...QUIET_PD, ...SHORT_LOGS, 'replication.max-replicas': 5 },
   },
-  // A store that is several membership changes behind runs for leader among those it still counts.
+  // A store that is several membership changes behind campaigns among the voters of its outdated configuration.
   stragglers: {
     faults: 70,
     kinds: { straggle: 1 },
@@ -159,7 +159,7 @@ const PROFILE_CONFIGS = {
       timer: 1,
     },
   },
-  // `bank-storm.ts` decides which nodes fail in the middle of a transaction, and how.
+  // `bank-storm.ts` adds further faults in the middle of transactions.
   bank: {
     faults: 4,
     kinds: {
@@ -211,7 +211,7 @@ export const BANK_PROFILES = ['bank', 'late', 'garbage', 'held'] as const;
 export const isBank = (profile: StormProfile): boolean =>
   BANK_PROFILES.some((bank) => bank === profile);
 
-/** The profiles that cause no violation on a correct engine and need no workload of their own. */
+/** The profiles that use the default workload and must cause no violation on a correct engine. */
 export const PROFILES = (Object.keys(PROFILE_CONFIGS) as StormProfile[]).filter(
   (profile) => !['liars', 'splits', ...BANK_PROFILES].includes(profile),
 );

@@ -1,6 +1,6 @@
-// A storm (randomized fault test) with long-running readers. Transactions stay open through outages that outlast both
-// PD's record of them and their client's timeout. Garbage is collected as soon as their reports can have reached PD
-// again, and each must still be able to read.
+// A storm (randomized fault test) of GC with long-running readers. Transactions stay open through outages so long that PD
+// forgets them and the client times out. GC runs as soon as the client has had time to report them to PD again, and they
+// must still be able to read.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -11,10 +11,10 @@ import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
 
 const READER = 'c1';
 const COLLECTOR = 'c2';
-/** A report that was lost has timed out and been repeated by then. */
+/** The time that a client needs to time out and resend a lost report of its open transactions to PD. */
 const REPORTED_WITHIN: Micros = 3 * SECOND;
 
-/** An outage, and how long after its end PD may still lack the reader's report. */
+/** Picks an outage. Also returns how long afterward PD may still be unaware of the reader's open transaction. */
 function outageOf(rng: Rng, pd: NodeId): readonly [Command, Micros] {
   const offset = between(rng, -60, 600) * SECOND;
   return pick<readonly [Command, Micros]>(rng, [
@@ -42,7 +42,7 @@ export function readerStorm(
   let startTs: number | null = null;
   let reads = 0;
 
-  /** Some transactions take over their predecessor's timestamp while its report is still due to be withdrawn. */
+  /** Begins a new transaction, often just above the previous start_ts, before the client has withdrawn that one from PD. */
   async function begin(storm: Storm): Promise<void> {
     const at = startTs !== null && chance(rng, 600_000) && { at: startTs + 1 };
     const ending: ClientRequest[] = startTs === null ? [] : [{ type: 'rollback', name: null }];

@@ -1,6 +1,5 @@
-// Draws faults for one store whose disk is so slow that its view of the voters is several changes old. As soon as a
-// majority of those voters is only a minority of the current ones, the network is partitioned along that line and the
-// store is made to campaign.
+// Draws faults for a store whose disk is so slow that its voter list is several changes out of date. Once a majority of
+// its old voters is a minority of the current ones, that group is partitioned off and the store is made to campaign.
 
 import { between, chance, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
@@ -47,7 +46,7 @@ export function straggle(rng: Rng, world: World): Command {
 
 const majorityOf = (voters: readonly NodeId[]): number => Math.floor(voters.length / 2) + 1;
 
-/** The voters of Region 1, as far as this store has applied their changes. */
+/** Returns the voters of Region 1 according to the membership changes that this store has applied. */
 const votersOn = (world: World, store: NodeId): NodeId[] =>
   (world.replicas[store]?.[1]?.described?.peers ?? [])
     .filter(({ role }) => role === 'Voter')

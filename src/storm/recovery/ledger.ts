@@ -1,5 +1,5 @@
-// Collects from the journal what the unsafe recovery oracle needs: what clients were told, what any replica applied, and
-// which store each key was recovered from. All times are journal record numbers.
+// Collects from the journal what is needed to check an unsafe recovery: what clients were told, what any replica applied,
+// and which store each key was recovered from. All times are journal record numbers.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -50,7 +50,7 @@ export interface LedgerTxn {
 /** A key range that a recovery restored. */
 export interface RestoredRange {
   readonly region: Region;
-  /** Null for an empty Region. */
+  /** The store that the range was recovered from, or null if it was recreated empty. */
   readonly from: NodeId | null;
 }
 
@@ -66,7 +66,7 @@ export class RecoveryLedger {
   readonly collected = new Set<string>();
   /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
   readonly #entries = new Map<string, { writes: readonly RawWrite[]; readonly logged: number }>();
-  /** Which entry each replica has at each index. */
+  /** The entry that each replica has at each log index, keyed by `store region index`. */
   readonly #inLogs = new Map<string, string>();
   readonly #started = new Map<number, number>();
   /** The transaction whose lock each store last wrote on each key. */
@@ -81,7 +81,7 @@ export class RecoveryLedger {
           this.#apply(`${event.region} ${event.index} ${event.digest}`, n);
         return;
       case 'raftstore/region-salvaged': {
-        // The writes in the outdated replica's log go straight into the data.
+        // Salvaging an outdated replica applies the rest of its log directly, so count those writes as applied.
         const { from, applied, tail, described: region } = event;
         for (let index = applied + 1; index <= applied + tail.length; index++)
           this.#apply(this.#inLogs.get(`${id.node} ${from.id} ${index}`) ?? '', n, region);

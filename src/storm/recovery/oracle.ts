@@ -1,5 +1,5 @@
-// Verifies the forecast of an unsafe recovery. It compares the disks afterward with what clients were told, and requires
-// the difference to be exactly what the forecast predicted. It imports only types from the forecast, so that the two
+// Verifies Loom's forecast of which data an unsafe recovery will lose. The difference between what clients were told and
+// what the disks hold afterward must be exactly as predicted. Only types are imported from the forecast, so that the two
 // cannot share a bug.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
@@ -15,7 +15,7 @@ import type { AppliedWrite, LedgerTxn, RawWrite, RecoveryLedger } from './ledger
 import { rawPairsOn, tracesInLogs, tracesOn, type MvccTrace } from './store-data.ts';
 import type { StormViolation } from '../run/storm-run.ts';
 
-/** A forecast, and the moment at which it was made. */
+/** A prediction of a recovery's data loss, with the state from which it was made. */
 export interface ForecastSnapshot {
   readonly forecast: RecoveryForecast;
   /** The journal's length when the forecast was made. */
@@ -115,7 +115,7 @@ function rawProblem(
   const after = all.filter(({ applied }) => applied >= place);
   const now = finalState.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
-  // In a Region that keeps its majority, an in-flight write has nothing to do with the recovery.
+  // Ignore in-flight writes in Regions that kept their majority, because the recovery did not affect them.
   const isAffected = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
     regionHolds(region, boundOf('raw', key)),
   );
@@ -125,7 +125,7 @@ function rawProblem(
   if (text(appeared) !== text(appearing))
     return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;
   const newest = after.at(-1);
-  // A later write hides which of the earlier ones had survived.
+  // If the key was written after the forecast, check only that write, because it hides which earlier ones survived.
   if (newest !== undefined)
     return now === newest.value ? null : `${key} is ${now}, although ${newest.value} came last`;
   const isConfirmed = ({ value, applied }: AppliedWrite): boolean =>
@@ -145,7 +145,7 @@ function rawProblem(
     unconfirmed: valuesIn(forecast.regions.flatMap((region) => region.unconfirmed)),
     reverts: valuesIn(forecast.regions.flatMap((region) => region.reverts)),
   };
-  // A forecast remembers only the last operations. It may leave out an older write if it says that there are more.
+  // The forecast knows only recent operations, so it may omit an older write provided that it sets `hasMore`.
   const mustBeListed = ({ value, logged }: AppliedWrite): boolean =>
     [...predicted.lost, ...predicted.unconfirmed].includes(value) ||
     !forecast.regions.some(
@@ -164,7 +164,8 @@ function rawProblem(
   const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
     `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
   const named = wordsOf(predicted);
-  // Values are unique, but a key without one may have gone back to any of its deletes, or to before its first write.
+  // Values are unique, but a missing key may have reverted to any of its deletes or to before its first write, so try
+  // each.
   const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
     value === now ? [wordsOf(costOf(before.slice(kept)))] : [],
   );
@@ -183,7 +184,7 @@ function effectOf(
   const commitsOn = (key: Bytes) =>
     finalState.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
   const stays = [...written].filter((key) => commitsOn(key).some((c) => c.startTs === startTs));
-  // A version that was garbage collected under a newer one is correctly absent.
+  // Do not count a version as missing if GC removed it because a newer one exists.
   const isCollected = (key: Bytes): boolean =>
     traces.some(
       (own) =>
@@ -207,7 +208,7 @@ export function isDamaged(
   return wasCommitted && effectOf(txn, ledger, finalState).missing.length > 0;
 }
 
-/** What the surviving stores held when the forecast was made. */
+/** The locks and write records that the surviving stores held when the data loss was forecast. */
 interface SurvivorTraces {
   readonly applied: ReadonlyMap<NodeId, readonly MvccTrace[]>;
   /** Everything that any survivor had, applied or in a log. */
@@ -243,7 +244,7 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
   });
 }
 
-/** The lists of lost writes and of torn transactions must say the same as the transaction's own entry. */
+/** Checks that the forecast's lists of lost writes and partly lost transactions agree with its entry for this transaction. */
 function listsProblem(
   { forecast, place }: ForecastSnapshot,
   txn: LedgerTxn,
@@ -267,7 +268,10 @@ function listsProblem(
   return isListedTorn === (kept.length > 0 && lost.length > 0) ? null : 'is wrong in `torn`';
 }
 
-/** A lock that the forecast lists must be gone. An open transaction's pessimistic lock that no survivor has must be listed. */
+/**
+ * Checks that the locks forecast as lost are really gone, and that the forecast lists every open transaction's
+ * pessimistic lock that no survivor has.
+ */
 function lockProblem(
   { ledger, promised: { place } }: RecoveryEvidence,
   held: SurvivorTraces,
@@ -278,7 +282,8 @@ function lockProblem(
   const isKept = (key: Bytes): boolean => {
     const lock = locks.findLast((each) => each.key === key);
     if (lock === undefined) return true;
-    // If the key was unlocked and locked again, the survivor's lock may be the first one, which its log goes on to release.
+    // If the key was locked twice, match `forUpdateTs` too, because the survivor may hold only the first lock, which its
+    // log later releases.
     const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
     return has(
       appliedOnSurvivor(ledger, held, key).filter(
@@ -300,7 +305,10 @@ function lockProblem(
   return unnamed === undefined ? null : `lost its lock on ${unnamed.key} without being named`;
 }
 
-/** Returns what the store that a key was recovered from had applied, or what any survivor had if it needed no recovery. */
+/**
+ * Returns the locks and records applied by the store that the key was recovered from, or by any survivor if it needed no
+ * recovery.
+ */
 function appliedOnSurvivor(
   ledger: RecoveryLedger,
   held: SurvivorTraces,
@@ -311,7 +319,10 @@ function appliedOnSurvivor(
   return held.applied.get(restart.from ?? '') ?? [];
 }
 
-/** The forecast may leave a key open only if the transaction lost something, and the disks do not decide the key. */
+/**
+ * Checks that the forecast calls a key undecided only if the transaction lost something and the disks do not settle the
+ * outcome.
+ */
 function undecidedProblem(
   { ledger, promised: { place } }: RecoveryEvidence,
   held: SurvivorTraces,

@@ -20,12 +20,12 @@ import { finalStateOn, type ForecastSnapshot, type FinalDiskState } from './orac
 import { replicasOn } from './store-data.ts';
 import { tilingProblem, type StormViolation, type Storm } from '../run/storm-run.ts';
 
-/** A write that is not synced reaches the disk within this time. */
+/** The longest that an unsynced write takes to reach the disk. */
 const FLUSHED: Micros = 600_000;
-/** Locks expire within a few seconds, unless a client that is still committing keeps them alive. */
+/** How long to wait for locks to clear. They expire within seconds, unless a committing client keeps extending the TTL. */
 const LOCKS_GONE_WITHIN: Micros = 30_000_000;
 
-/** Captures the forecast that the operator would see now. */
+/** Captures the data-loss forecast that an administrator would see now. */
 export function takeForecast(storm: Storm, failed: readonly StoreId[]): ForecastSnapshot {
   const { world, conductor } = storm;
   const left = servingStores(world)
@@ -45,8 +45,9 @@ export function takeForecast(storm: Storm, failed: readonly StoreId[]): Forecast
 }
 
 /**
- * A forecast that names a risk guarantees nothing, so it is taken again once the survivors have reported. Right after the
- * loss, clients and surviving leaders are still working, so only its claims about confirmed writes must stay the same.
+ * Returns a data-loss forecast that can be checked. If `first` is uncertain or was taken right after the failure, a new
+ * one is taken once the survivors have reported. If `first` was certain, both must agree on which acknowledged writes are
+ * lost.
  */
 export async function certainForecast(
   storm: Storm,
@@ -107,7 +108,7 @@ export async function resolvedFinalState(
   const { conductor, world } = storm;
   const limit = conductor.now + LOCKS_GONE_WITHIN;
   for (let keys = txnKeys; ;) {
-    // A read of one key passes a primary's lock without resolving it, so there is always a second one.
+    // Always add a dummy key, because a single-key read skips a primary's lock without resolving it.
     const request = { type: 'read', keys: [...keys, 'nothing'], at: null } as const;
     const read = keys.length === 0 ? null : await unserved(storm, request);
     if (read !== null) return read;
@@ -131,7 +132,7 @@ export async function unservedKeys(
   txnKeys: readonly Bytes[],
 ): Promise<StormViolation[]> {
   const scan = { type: 'scan', from: '', to: '', limit: 1000 } as const;
-  // The scan starts in the half that keeps its id in a split, before a refusal can correct the client's cache.
+  // Start the scan in the half of a split that keeps the Region id, before a Region error can refresh the client's cache.
   const isBackward = storm.world.settings['raftstore.right-derive-when-split'];
   const found = [
     await unserved(storm, isBackward ? { ...scan, reverse: true } : scan),
@@ -145,7 +146,7 @@ export async function unservedKeys(
   return found.filter((violation) => violation !== null);
 }
 
-/** Null if c1's request succeeds. */
+/** Sends a request from client c1, and returns a violation if it fails. */
 async function unserved(storm: Storm, request: ClientRequest): Promise<StormViolation | null> {
   const outcome = await storm.ask('c1', [request]);
   if (outcome?.status === 'ok') return null;
@@ -193,7 +194,7 @@ export function placementProblems(
 const isMember = (led: readonly Region[], store: StoreId, id: number, peer?: number): boolean =>
   led.some((region) => region.id === id && peerOn(region, store)?.id === (peer ?? 0));
 
-/** Replicas that only a disk still has, and that a restart would bring back. */
+/** Reports replicas that remain only on disk, which a restart would bring back. */
 export function leftoversOnDisks(storm: Storm): StormViolation[] {
   const { world } = storm;
   const disks = storm.disks();
@@ -204,7 +205,10 @@ export function leftoversOnDisks(storm: Storm): StormViolation[] {
   );
 }
 
-/** The page, and the forecast of the next recovery, read the Regions and their raw keys from a projection. */
+/**
+ * Checks that the Regions and raw keys derived from the journal match what the leaders have, because the UI and later
+ * data-loss forecasts rely on them.
+ */
 export function projectionProblems(world: World, { raw }: FinalDiskState): StormViolation[] {
   const projected = Object.values(world.regions);
   const rangesOf = (regions: readonly { readonly region: Region }[]): string[] =>

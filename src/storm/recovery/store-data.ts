@@ -11,12 +11,12 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { decodeRawKey, decodeRawValue } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 
-/** A lock or a record that a transaction left on a key. */
+/** A lock or a write record that a transaction left on a key. */
 export interface MvccTrace {
   readonly key: Bytes;
   readonly startTs: number;
   readonly kind: 'pessimistic' | 'prewrite' | 'rollback' | 'commit';
-  /** 0 for a lock. */
+  /** The commit timestamp, or 0 for a lock. */
   readonly commitTs: number;
   /** Whether this is a lock that readers run into and therefore resolve. */
   readonly blocksReads?: boolean;
@@ -24,7 +24,7 @@ export interface MvccTrace {
   readonly forUpdateTs?: number;
 }
 
-/** A commit record can also hold the rollback of the transaction that began at its commit_ts. */
+/** Returns the locks and write records that an event wrote. A commit record with an overlapped rollback counts as two. */
 export function tracesIn(event: MvccEvent): MvccTrace[] {
   if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') return [];
   const { key } = event;

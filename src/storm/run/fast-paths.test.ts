@@ -8,7 +8,10 @@ import { fastPathProblem } from './fast-paths.ts';
 
 type Sent = Extract<LoomEvent, { type: 'network/sent' }>;
 
-/** One copy of `usual` for each optional field. A new optional field needs an example here. */
+/**
+ * Returns a copy of `usual` for each optional field, with that field set. The types require an example for every new
+ * optional field.
+ */
 const variants = <T extends object>(usual: T, optional: Required<Omit<T, RequiredField<T>>>): T[] =>
   Object.entries(optional).map(([name, value]) => ({ ...usual, [name]: value }));
 

@@ -1,5 +1,5 @@
-// Checks the two fast paths that list the fields of frequent events by hand, journal hashing and record packing, against
-// the generic code that discovers fields itself.
+// Checks two hand-optimized paths for frequent events, journal hashing and record packing, against the generic code that
+// walks every field.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { equalPlain } from '../../base/plain.ts';

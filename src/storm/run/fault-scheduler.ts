@@ -1,5 +1,5 @@
-// Lets a storm inject faults right after a chosen protocol step, and ends them automatically a little later. Random
-// timing rarely hits the few milliseconds between two steps.
+// Lets a randomized fault test inject faults right after a chosen protocol step, and ends them a little later. Random
+// timing alone would rarely hit the few milliseconds between two steps.
 
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';

@@ -16,7 +16,7 @@ import {
 } from '../../tikv/pd/placement-rules.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
-/** Without faults, one step of an operator takes about a second, even if it sends a snapshot. */
+/** How long a PD operator's step may take. Without faults, it takes about a second, even with a snapshot. */
 const STEP_WITHIN: Micros = 12_000_000;
 
 export const operationsLeft = (world: World): string[] =>
@@ -36,7 +36,7 @@ export const unfinished = (world: World): string[] => [
     .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
 ];
 
-/** Replicas on running stores that are still frozen, or that no Region lists, even if they are empty. */
+/** Reports replicas on running stores that are stuck in a merge or belong to no Region, including uninitialized ones. */
 const replicasLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
   Object.values(replicas)
     .flatMap((held) => Object.values(held))
@@ -51,8 +51,8 @@ const replicasLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
     });
 
 /**
- * Regions that cannot commit while the disk of `full` is almost full. If that store has missed the split that made a Region, it
- * cannot help that Region, because only the old Region's entries would give it a replica.
+ * Reports Regions that cannot commit while the store `full` is almost out of space. A Region is exempt if that store
+ * missed the split that created it, because only the parent's log entries could give the store a replica.
  */
 export const uncommitted = (world: World, full: NodeId): string[] =>
   Object.values(world.regions).flatMap(({ region }) => {
@@ -68,7 +68,10 @@ export const uncommitted = (world: World, full: NodeId): string[] =>
       : `progress:commits: Region ${region.id} cannot commit while ${full.toUpperCase()} is almost full`;
   });
 
-/** Repairs that need no new store: a replica on a tombstone store can go, and a learner can vote if stores are too few. */
+/**
+ * Reports pending repairs that need no new store: removing a replica on a tombstone store, or promoting a learner when
+ * stores are too few.
+ */
 export function undoneRepairs(world: World): string[] {
   const { rules, maxReplicas } = world.pd;
   const serving = servingStores(world);
@@ -84,7 +87,7 @@ export function undoneRepairs(world: World): string[] {
   );
 }
 
-/** Operators that have made no progress since the faults ended. A timeout would remove them, but far too late. */
+/** Reports PD operators that have stalled since the faults ended, without waiting for PD's much longer timeout. */
 export const stalledOperators = (world: World, faultsEndedAt: Micros): string[] =>
   Object.values(world.pd.operators)
     .filter(
@@ -129,7 +132,7 @@ function regionProblem(world: World, region: Region): string | null {
 const seatName = ({ role, constraints }: PlacementRule): string =>
   [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
 
-/** PD does not let such a store start again, so what its disk holds stays as it is. */
+/** Checks whether PD has marked the store as a tombstone. Such a store cannot start again, so its disk never changes. */
 export const isTombstone = ({ nodes, pd }: Pick<World, 'nodes' | 'pd'>, store: NodeId): boolean =>
   pd.stores[nodes[store]?.number ?? 0]?.state === 'Tombstone';
 

@@ -1,4 +1,5 @@
-// Runs one storm: injects random faults into a cluster, lets it recover, checks the result, and replays the recording.
+// Runs one storm (randomized fault test): injects faults into a cluster, lets it recover, checks the result, and replays
+// the recording.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
@@ -36,7 +37,8 @@ export type KnownCause = (typeof KNOWN_CAUSES)[number];
 
 export function knownCauseOf({ judge, facts }: Violation): KnownCause | null {
   if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
-  // With equal commit timestamps, the lost update also overwrites the other version.
+  // A missing lock can trip either invariant, because a lost update with an equal commit_ts also overwrites the other
+  // version.
   return (judge === 'inv:M7' || judge === 'inv:M8') && facts.missingLock === true
     ? 'missingLock'
     : null;
@@ -110,7 +112,7 @@ const RECOVERY_LIMIT = 120_000_000;
  */
 const BATCHES_PER_SAMPLE = 11;
 
-/** Plays a storm to its end and judges it. */
+/** Runs a randomized fault test to its end, lets the cluster recover, and checks the result. */
 export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   storm.recordsMax = kind.recordsMax ?? Infinity;
@@ -135,7 +137,7 @@ export async function playToViolation(seed: number, kind: StormKind): Promise<St
 /** A cluster under random faults, together with the invariant checkers that read its journal. */
 export class Storm {
   readonly counts = new StormCounts();
-  /** The violations that the judges have found, and other signs of a bug in Loom, such as a panic. */
+  /** The invariant violations found so far, and other signs of a bug in Loom, such as a panic. */
   readonly breaches: StormViolation[] = [];
   readonly #bench = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
@@ -155,7 +157,7 @@ export class Storm {
   #lab!: ClusterLab;
   #batches = 0;
 
-  /** Starts a cluster in memory. `watch` gets each batch of records after the judges have seen it. */
+  /** Starts a cluster in memory. `watch` receives each batch of journal records after the invariant checkers. */
   static async start(
     seed: number,
     cluster: ClusterConfig,
@@ -185,7 +187,7 @@ export class Storm {
     return this.#lab.world;
   }
 
-  /** What each node's disk holds now. A write that is not synced gets there half a second later. */
+  /** Returns what each node's disk holds now. Unsynced writes reach the disk after half a second. */
   disks(): ReadonlyMap<NodeId, DiskImage> {
     return new Map(this.#hosts.images());
   }

@@ -1,4 +1,4 @@
-// The edits that the shrinker tries on a failing recording. Each returns candidates, which may or may not still fail.
+// The edits that the shrinker tries in order to simplify a failing recording. Each returns candidates to be rerun.
 
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -55,7 +55,7 @@ export const replaced = (recording: Recording, index: number, command: Command):
 export const changesRule = ({ type }: Command): boolean =>
   type === 'mutate' || type === 'write-rule';
 
-/** The same recording with every rule on. */
+/** Returns the recording with no protocol rule disabled or replaced. */
 export function withAllRules(recording: Recording): Recording {
   const { broken: _broken, ...cluster } = recording.cluster;
   return without({ ...recording, cluster }, ({ command }) => changesRule(command));
@@ -73,7 +73,7 @@ export function groupsOf(command: Command): string[] {
   return groups;
 }
 
-/** Simpler commands that may have the same effect. None of them simplifies back to this one. */
+/** Returns simpler commands that may have the same effect. None simplifies back to the original, so shrinking terminates. */
 export function simplerCommands(command: Command): Command[] {
   if (command.type === 'link') {
     const shares = ['lossPerMillion', 'duplicatePerMillion', 'reorderPerMillion'] as const;
@@ -113,7 +113,7 @@ export function simplerCommands(command: Command): Command[] {
 
 const ONE_WRITE = { type: 'put', key: 'a', value: '1' } as const;
 
-/** Other commands that name the node are left to the cluster, which refuses them once the node is gone. */
+/** Removes a node from a partition command. Other commands need no change, since the cluster rejects unknown nodes. */
 function withoutNode(command: Command, node: NodeId): Command {
   if (command.type !== 'partition') return command;
   return { ...command, groups: command.groups.map((group) => group.filter((id) => id !== node)) };
@@ -126,7 +126,7 @@ function handedOver(command: Command, from: NodeId, to: NodeId): Command {
   return withoutNode(command, from);
 }
 
-/** Clusters with fewer stores, clients, settings or rules switched off. */
+/** Returns variants of the recording with fewer stores, clients, settings or disabled rules. */
 export function smallerClusters(recording: Recording): Recording[] {
   const { cluster, base } = recording;
   const { stores, clients, settings, broken = [] } = cluster;
@@ -136,9 +136,9 @@ export function smallerClusters(recording: Recording): Recording[] {
     commands: recording.commands.map((timed) => ({ ...timed, command: change(timed.command) })),
   });
   const found: Recording[] = [];
-  // Disks from an earlier history belong to its nodes.
+  // Keep all nodes if the recording starts from saved disks, because each disk belongs to one of them.
   if (base === undefined) {
-    // Fewer than three stores cannot survive any failure, which would cause a different harm.
+    // Keep at least three stores. Fewer cannot tolerate any fault, so the run would fail for a different reason.
     for (let count = 3; count < stores; count++) {
       const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
       found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));

@@ -1,5 +1,6 @@
-// Finds a short reproduction of the harm caused by switching off one rule. It runs storms (randomized fault tests) until
-// one fails, then shrinks it. If the result is still long, it tries other storms until its budget is used up.
+// Finds a short run that shows what goes wrong when one protocol rule is disabled. It runs storms (randomized fault
+// tests) until one fails, then shrinks it. If the result is still long, it tries other storms until its budget is used
+// up.
 
 import { firstHarm, type Reproduction } from './harm.ts';
 import { SHORT_LENGTH, shrink } from './shrink.ts';
@@ -32,18 +33,21 @@ export interface StormSearchResult {
   readonly reproduction: Reproduction | null;
 }
 
-/** These storms target no particular rule, so they get at least `BROAD_SEEDS` seeds. */
+/** The kinds of fault test that target no particular rule, and so get at least `BROAD_SEEDS` seeds. */
 const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The total number of records that storms and shrinker runs may produce after the first failure. */
 const RECORDS_BUDGET = 5_000_000;
-/** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
+/**
+ * The journal records to spend looking for a run that fails early, which pays off because shrinking reruns it hundreds of
+ * times.
+ */
 const SEARCH_BUDGET = 200_000;
 const SHRINK_BUDGET = 2_500_000;
 
 type Listener = (progress: SearchProgress) => void | 'stop' | Promise<void | 'stop'>;
 
-/** The first storm that fails with the rule off. */
+/** Runs randomized fault tests with the rule disabled, and returns the first that fails. */
 export async function findFailure(
   rule: string,
   { from, seeds, seconds }: ReproductionSearch,
@@ -65,7 +69,10 @@ export async function findFailure(
 const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
   recording.commands.length;
 
-/** `onProgress` may yield the thread. Returning `stop` ends the search with the best result so far. */
+/**
+ * Searches for a short run that fails without the rule. `onProgress` may yield, or return `stop` to take the best result
+ * so far.
+ */
 export async function findReproduction(
   rule: string,
   search: ReproductionSearch,

@@ -15,24 +15,24 @@ import type { Micros } from '../../tikv/ids.ts';
 import { knownCauseOf, type KnownCause } from '../run/storm-run.ts';
 
 export interface ReproducedHarm {
-  /** A judge's id such as `inv:R1`, or `history`, `bug` or `condition`. */
+  /** An invariant's id such as `inv:R1`, or one of `history` (not linearizable), `bug` (a panic) and `condition`. */
   readonly id: string;
   readonly name: string;
   readonly text: string;
   readonly knownCause: KnownCause | null;
 }
 
-/** A recording that ends where its harm appears. It replays to `hash`. */
+/** A recording that ends where its failure appears. Replaying it produces `hash`. */
 export interface Reproduction {
   readonly recording: Recording;
   readonly hash: string;
   readonly harm: ReproducedHarm;
 }
 
-/** Watches one run. */
+/** Watches a single run for the failure. */
 interface HarmWatcher {
   take(records: readonly JournalRecord[]): void;
-  /** Called after every window. An expensive check may be skipped, except at the end. */
+  /** Checks for the failure after each window of virtual time. An expensive check may be skipped unless `isEnd` is set. */
   look(conductor: Conductor, isEnd: boolean): ReproducedHarm | null;
 }
 
@@ -105,7 +105,7 @@ export const notLinearizable: HarmDetector = ({ base }) => {
 
 const CONDITION_EVERY: Micros = 50_000;
 
-/** Detects when all of these conditions are true. One that cannot be evaluated, such as for a removed store, is false. */
+/** Detects when all the conditions are true. A condition that cannot be evaluated, say for a removed store, counts as false. */
 export const conditions =
   (expressions: readonly string[]): HarmDetector =>
   ({ base }) => {
@@ -130,7 +130,10 @@ export const conditions =
     };
   };
 
-/** Requires the same invariant and known cause, so that a flaw shared with TiKV cannot replace a different one. */
+/**
+ * Detects the same failure again. Both the invariant and the known cause must match, so that shrinking cannot drift to a
+ * flaw that real TiKV also has.
+ */
 export const sameHarm = ({ id, knownCause }: ReproducedHarm): HarmDetector =>
   id === 'history'
     ? notLinearizable
@@ -142,13 +145,13 @@ class Stopped extends Error {
 }
 
 export interface ShrinkAttempt {
-  /** Null if the run did not show the harm. */
+  /** Null if the failure did not occur. */
   readonly reproduction: Reproduction | null;
   /** The number of records that the run produced. */
   readonly records: number;
 }
 
-/** Issues the recording's commands at their times, until the harm appears or the journal has `recordsMax` records. */
+/** Issues the recording's commands at their times, until the failure appears or the journal has `recordsMax` records. */
 export async function tryRecording(
   recording: Recording,
   target: HarmDetector,
@@ -179,7 +182,10 @@ export async function tryRecording(
   return trial;
 }
 
-/** Returns the recording up to its first harm, or null if it has none. A known cause counts only if there is no other harm. */
+/**
+ * Returns the recording up to its first failure, or null. Violations with an unknown cause take priority over known TiKV
+ * flaws.
+ */
 export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
   const unknown = violationDetector(({ knownCause }) => knownCause === null);
   for (const target of [unknown, violationDetector(() => true), notLinearizable]) {

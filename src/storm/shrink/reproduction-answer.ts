@@ -14,7 +14,7 @@ import {
 
 export type ReproductionAnswer =
   | { readonly type: 'harmless'; readonly why: string }
-  /** `failure`: what a storm found that no recording's judges can see. */
+  /** No reproduction was found. `failure` describes a test failure that the invariant checkers cannot detect in a replay. */
   | { readonly type: 'none'; readonly storms: number; readonly failure: string | null }
   | {
       readonly type: 'reproduction';

@@ -29,7 +29,7 @@ export function clusterWords({ seed, cluster }: Recording): string {
   ]);
 }
 
-/** The harm in a few words, for people who do not know the invariant's name. */
+/** Summarizes the failure in a few words, for people who do not know the invariant's name. */
 export function harmHeadline({ id, name }: ReproducedHarm): string {
   if (id === 'history') return t('Clients got answers that contradict each other');
   return id === 'bug'
@@ -75,7 +75,10 @@ function stepWords(command: Command, world: World): string {
   );
 }
 
-/** Runs the reproduction, because the words for a command depend on the cluster at its moment. */
+/**
+ * Describes each step by running the reproduction, because a command's description depends on the cluster's state at the
+ * time.
+ */
 export async function reproductionSteps({
   recording,
 }: Pick<Reproduction, 'recording'>): Promise<ReproductionStep[]> {

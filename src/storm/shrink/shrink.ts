@@ -29,7 +29,7 @@ export interface ShrinkCost {
 }
 
 export interface ShrinkOptions {
-  /** The harm to preserve. Defaults to the reproduction's own. */
+  /** Detects the failure to preserve. Defaults to the one in the original reproduction. */
   readonly target?: HarmDetector;
   readonly limit?: Partial<ShrinkCost>;
   /** Called after each run, and may yield the thread. Returning `stop` ends shrinking with the best result so far. */
@@ -49,16 +49,16 @@ export const SHRINK_LIMIT: ShrinkCost = { runs: 2000, records: 20_000_000 };
 /** A reproduction of at most this many commands is short enough to follow. */
 export const SHORT_LENGTH = 12;
 
-/** After a change the harm may come later, for example by one more election. */
+/** The extra time given to an edited run, because the failure may now appear later, for example after another election. */
 const SLACK: Micros = 3_000_000;
-/** Every pair is tried only in a reproduction of at most this many commands. */
+/** Removing every pair of commands is tried only in reproductions of at most this many commands. */
 const PAIRS_MAX = 16;
 /** The number of unsuccessful random perturbations before the shrinker gives up, and how far they move commands. */
 const SHAKES = 200;
 const NUDGE: Micros = 300_000;
-/** Times are rounded to the first of these that works. */
+/** The units to which command times are rounded. The coarsest one that preserves the failure is used. */
 const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
-/** A pause that few reproductions need in full. */
+/** Pauses longer than this are shortened first, because few failures depend on them. */
 const LONG_PAUSE: Micros = 30_000_000;
 const IDLE_MIN: Micros = 200_000;
 
@@ -74,7 +74,7 @@ class Shrinker {
   readonly #onProgress: ShrinkOptions['onProgress'];
   readonly #done = { runs: 0, records: 0 };
   #isStopped = false;
-  /** Whether the harm is caused by a disabled rule. If so, that must remain the cause. */
+  /** Whether a disabled rule causes the failure. If so, every shrunken version must also pass with that rule enabled. */
   #blamesRule = false;
   /** The number of records in the best reproduction's run. */
   #cost = Infinity;
@@ -139,7 +139,7 @@ class Shrinker {
     return (await this.#play(control)).reproduction === null;
   }
 
-  /** Keeps the candidate if its harm appears before `until`. */
+  /** Runs the candidate, and adopts it if it still fails before `until`. */
   async #try(candidate: Recording, until = recordingEnd(candidate) + SLACK): Promise<boolean> {
     if (this.#isSpent) return false;
     const last = candidate.commands.at(-1)?.at ?? 0;
@@ -151,7 +151,7 @@ class Shrinker {
     return true;
   }
 
-  /** Runs first, because every later run would have to simulate these pauses. */
+  /** Shortens very long pauses. This pass comes first, so that later runs need not simulate them. */
   async #cutLongPauses(): Promise<void> {
     let shortened = this.#now;
     for (let index = 0; index < this.#size; index++) {
@@ -176,7 +176,7 @@ class Shrinker {
   /** Tries removing halves, then quarters, down to single commands. Each chunk is first removed along with its duration. */
   async #dropChunks(): Promise<void> {
     for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
-      // Going backward leaves the history before each change as it was.
+      // Work backward, so that each removal leaves the earlier part of the run unchanged.
       for (let to = this.#size; to > 0 && !this.#isSpent; to = Math.min(to - size, this.#size)) {
         const from = Math.max(0, to - size);
         const rest = without(this.#now, (_, index) => index >= from && index < to);
@@ -194,7 +194,7 @@ class Shrinker {
         if (await this.#try(without(this.#now, (_, i) => i === first || i === first + gap))) return;
   }
 
-  /** Many commands are needed only for their effect on timing. Nudging other commands may achieve the same. */
+  /** Removes a random command and shifts others in time, because many commands matter only for their effect on timing. */
   async #shake(): Promise<void> {
     const rng = newRng(this.#done.runs, 'shake');
     for (let left = SHAKES; left > 0 && this.#size > SHORT_LENGTH && !this.#isSpent; left--) {
@@ -228,7 +228,7 @@ class Shrinker {
     }
   }
 
-  /** Shortens the pause before each command, by most of it if that works. */
+  /** Shortens the pause before each command, trying the largest cut first. */
   async #shortenIdleTime(): Promise<void> {
     for (let index = 0; index < this.#size && !this.#isSpent; index++) {
       const pause = timeOf(this.#now, index) - timeOf(this.#now, index - 1);
@@ -247,7 +247,7 @@ class Shrinker {
     }
   }
 
-  /** `2.500` is easier to read and to type than `2.473`. */
+  /** Rounds the command times where possible, because `2.500` is easier to read and type than `2.473`. */
   async #roundTimes(): Promise<void> {
     for (let index = 0; index < this.#size && !this.#isSpent; index++) {
       const at = timeOf(this.#now, index);

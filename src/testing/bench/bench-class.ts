@@ -14,7 +14,10 @@ const LESSONS =
   `elect who-can-win write-done power-cut split-vote two-stores lose-the-leader disruptive
   first-split case-lost-write`.split(/\s+/);
 
-/** A run is replayed for each student, a rule is judged for each text, and a lesson is played once. */
+/**
+ * The tasks differ in grading cost: a challenge is replayed per student, a rule is checked per distinct answer, and each
+ * lesson is played once.
+ */
 const TASKS = [
   { challenge: 'two-leaders' },
   { rule: 'vote' },

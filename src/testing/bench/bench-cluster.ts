@@ -150,8 +150,8 @@ async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor>
 const SEEKS = 200;
 
 /**
- * Runs three stores for ten virtual minutes with puts and kills, and folds the records as the page does. Then it drags
- * back and forth over the whole timeline and jumps around. It measures only building the past world, not drawing it.
+ * Measures seeking in the timeline. Runs three stores for ten virtual minutes with puts and kills, then scrubs back and
+ * forth and jumps at random. Only rebuilding the past state is timed, not drawing it.
  */
 export async function measurePast(): Promise<Measurement[]> {
   const records: JournalRecord[] = [];

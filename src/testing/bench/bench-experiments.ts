@@ -12,7 +12,7 @@ import { measurePlots } from './bench-plots.ts';
 import { medians, type Measurement } from './measurements.ts';
 import type { BenchTurn, TurnCost } from './short-runs.ts';
 
-/** Node needs about this many runs to compile the engine. */
+/** The number of warm-up runs that V8 needs to optimize the engine. */
 const FIRST_RUNS = 2000;
 const RUNS_PER_ROUND = 600;
 const RUNS_PER_TURN = 200;
@@ -55,7 +55,7 @@ async function measureShortRuns(rounds: number): Promise<Measurement[]> {
   }
 }
 
-/** Each checkout is built by its own scripts. */
+/** Bundles an entry with that checkout's own build script. */
 async function bundle(checkout: string, entry: string, parent: string): Promise<URL> {
   const script = pathToFileURL(resolve(checkout, 'src/scripts/bundle.mjs')).href;
   const { bundleForNode } = (await import(/* @vite-ignore */ script)) as {
@@ -109,7 +109,10 @@ function rateFigures(
   });
 }
 
-/** Ten small experiments surround the large one, so that both sizes see the same noise and garbage collection. */
+/**
+ * Runs five small experiments before and five after a large one, so that both sizes see the same noise and garbage
+ * collection.
+ */
 async function tenTimesTheSeeds(runner: Contender): Promise<Measurement[]> {
   const fiveSmall = async (): Promise<number> => {
     let seconds = 0;

@@ -1,5 +1,5 @@
-// Benchmarks how quickly a figure follows a dragged handle in Chromium, for every built-in “Try it” that replays in a
-// figure.
+// Benchmarks how quickly a lesson's diagram follows a dragged control in Chromium, for every built-in “Try it” step that
+// has one.
 
 import type { Page } from 'playwright';
 import { SCRIPTED } from '../../lessons/catalogue.ts';
@@ -11,17 +11,17 @@ import { percentile, type Measurement } from './measurements.ts';
 /** The pixels that the pointer moves per frame, which makes a brisk drag. */
 const STRIDE = 8;
 const FRAME_MS = 16;
-/** A user reads “Try it” before reaching for the handle. */
+/** Simulates the time that a user spends reading the “Try it” prompt before dragging. */
 const READING_MS = 1500;
 const REACHING_MS = 500;
 
-/** The view of all keys has handles too, but it is not a figure. */
+/** The draggable controls of the key map view, which this benchmark skips because that view is not a figure. */
 const HANDLES_OF_KEYS: readonly string[] = VIEWS.map.handles;
 
 function isDragged(tried: TrySource | undefined): boolean {
   const handle = tried?.handles[0];
   if (tried?.from === undefined || handle === undefined) return false;
-  // A handle with two positions is a switch, and nobody drags it far.
+  // Skip controls with only two positions, which are toggled rather than dragged.
   return handle.values.length > 2 && !HANDLES_OF_KEYS.some((place) => place === handle.on);
 }
 
@@ -90,7 +90,10 @@ async function drag(page: Page): Promise<number[]> {
   return delays.jsonValue();
 }
 
-/** Runs in the page. A move that the figure skips counts until the figure has caught up with a later one. */
+/**
+ * Runs in the page, and records the delay from each pointer move to its paint. A skipped move is timed until a later one
+ * is painted.
+ */
 function watchDelays(): number[] {
   const delays: number[] = [];
   let pointerAt = 0;

@@ -1,5 +1,5 @@
-// Benchmarks acting in the past after ten busy minutes: the time until the new history is shown, and the memory used by
-// ten histories. Node runs the page's session and conductor in memory, and Chromium runs the real page on IndexedDB.
+// Benchmarks forking the history after ten busy minutes: the time until the new branch is shown, and the memory used by
+// ten branches. It runs both in Node, in memory, and in Chromium, on IndexedDB.
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -16,13 +16,16 @@ const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
 const MINUTE = ['wait 30s', 'kill s1', 'wait 10s', 'restart s1', 'wait 20s'];
 const BUSY = ['load hot 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
 const ACT = { line: 'pause s2' };
-/** The page prepares the moment that the user is viewing. `back to` and scripts act without that head start. */
+/**
+ * Measure with and without viewing the fork point first. Viewing it lets the page prepare the fork, unlike `back to` and
+ * scripts.
+ */
 const WAYS = [
   ['without a look', false],
   ['after looking at the moment', true],
 ] as const;
 
-/** Sorted latest first, so that each moment falls within the original ten minutes of the previously forked history. */
+/** Returns random fork times, latest first, so that each one still exists in the history created by the previous fork. */
 function moments(count: number): Micros[] {
   const rng = newRng(5, 'forks');
   return Array.from({ length: count }, () => below(rng, 600 * SECOND)).toSorted((a, b) => b - a);
@@ -43,14 +46,14 @@ async function act({ session }: FakePage, at: Micros): Promise<void> {
 }
 
 export async function measureHistories(rounds: number): Promise<Measurement[]> {
-  // Node 20 has no `navigator`, which the conductor checks for locks.
+  // Stub `navigator`, which Node 20 lacks, because the simulation checks it for the Web Locks API.
   if (!('navigator' in globalThis)) Object.assign(globalThis, { navigator: {} });
   const empty = heapMiB();
   const page = await fakePage({ memory: 'A benchmark.', first: CLUSTER });
   for (const line of BUSY) await page.call.run(line);
   const { records } = await page.call.state();
   const one = heapMiB() - empty;
-  // Each of the other nine branches off in the last minute, and also runs to the end of the tenth.
+  // Create nine more histories, each forking in the last minute and running up to the ten-minute mark.
   for (let i = 1; i < 10; i++) {
     await act(page, (600 - 6 * i) * SECOND);
     for (const line of ['resume s2', `wait ${6 * i}s`]) await page.call.run(line);
@@ -95,7 +98,7 @@ async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof 
     const began = performance.now();
     const { switched } = await lab.histories.actAt({ at, records: null }, plan.act);
     if (switched === null) throw new Error('No history began.');
-    // The second frame begins once the first has been drawn.
+    // Wait two frames, because the second begins only after the first has been painted.
     await new Promise(requestAnimationFrame);
     await new Promise(requestAnimationFrame);
     shown.push(performance.now() - began);

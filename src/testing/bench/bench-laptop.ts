@@ -8,7 +8,7 @@ import type { Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const WATCHED_MS = 8000;
-/** Virtual time runs so slowly on the first screen that one log entry would dominate a short measurement. */
+/** Measure the first screen for longer. Virtual time runs so slowly there that one log entry would skew a short sample. */
 const FIRST_SCREEN_MS = 30_000;
 const SETTLING_MS = 4000;
 

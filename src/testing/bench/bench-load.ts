@@ -29,7 +29,7 @@ async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
   return page;
 }
 
-/** The cluster grows under the load, so every build is timed over the same virtual seconds. */
+/** Measures a build's speed. All builds are timed over the same span of virtual time, because the cluster grows under load. */
 async function speedOf(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
   const page = await loadedPage(browser, site);
   const session = await browser.newBrowserCDPSession();
@@ -56,7 +56,7 @@ async function memoryOf(browser: Browser, build: string, site: SlowSite): Promis
   return figures;
 }
 
-/** This runs in the page, and returns the time at which it stopped. */
+/** Runs in the page. Plays at top speed until virtual time reaches `ms`, and returns the actual time at which it stopped. */
 async function playTo(ms: number): Promise<number> {
   const { lab } = globalThis as WithLab;
   await lab.play('max');
@@ -65,14 +65,17 @@ async function playTo(ms: number): Promise<number> {
   return lab.now();
 }
 
-/** The heaps of all threads of these kinds, in MiB. */
+/** Returns the total heap size, in MiB, of all DevTools targets of these types. */
 export async function heapsOf(session: CDPSession, kinds: readonly string[]): Promise<number> {
   const { targetInfos } = await session.send('Target.getTargets');
   const threads = targetInfos.filter(({ type }) => kinds.includes(type));
   return sum(await Promise.all(threads.map(({ targetId }) => heapOf(session, targetId)))) / 2 ** 20;
 }
 
-/** The bytes of a thread's objects and buffers that survive a garbage collection. Playwright has no sessions for workers. */
+/**
+ * Returns the bytes that a thread retains after garbage collection. It attaches manually, because Playwright has no CDP
+ * sessions for workers.
+ */
 async function heapOf(session: CDPSession, targetId: string): Promise<number> {
   const { sessionId } = await session.send('Target.attachToTarget', { targetId });
   const call = (method: string): Promise<Record<string, number>> =>

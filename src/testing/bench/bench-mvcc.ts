@@ -65,7 +65,7 @@ async function measure(keys: number, versions: number): Promise<Measurement[]> {
       value: rate(() => store.execute(getRequest(someKey(), someTs()))),
       unit: '/s',
     },
-    // Convert scans to keys, using the average number of keys that a scan from a random key finds.
+    // Report keys per second, by multiplying scans per second by the average number of keys per scan.
     { name: `${name}: scanned keys`, value: rate(scan) * meanScan(keys), unit: '/s' },
     { name: `${name}: snapshots`, value: rate(() => store.engine.snapshot()), unit: '/s' },
     { name: `${name}: prewrites with their commits`, value: rate(commit), unit: '/s' },
@@ -79,7 +79,7 @@ function meanScan(keys: number): number {
   return (sum + Math.max(0, keys - SCAN_KEYS) * SCAN_KEYS) / keys;
 }
 
-/** Committed versions at 10, 20, … for every key, written in order. */
+/** Creates an engine in which every key has versions committed at timestamps 10, 20, and so on. */
 function filled(keys: number, versions: number): KvEngine {
   const engine = new KvEngine();
   const records = Array.from({ length: versions }, (_, i) =>

@@ -1,4 +1,5 @@
-// Benchmarks a playground at its limits: under a huge transaction, after its process was suspended, and when it is full.
+// Benchmarks the playground (Loom's server for real TiKV clients) under a huge transaction, after a process suspension,
+// and when full.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -11,7 +12,7 @@ import { buildWorkloads, MeasuredPlayground, WORKLOADS } from './measured-playgr
 
 const KEYS = 100_000;
 const SUSPENDED_MS = 25_000;
-/** PD advances its timestamps every 50 ms, and a response takes a moment to arrive. */
+/** The lag that still counts as on time. It allows for PD's 50 ms timestamp updates and for the response's transit. */
 const ON_TIME_MS = 100;
 
 /** All fields are in milliseconds. */
@@ -21,7 +22,7 @@ interface Timestamp {
   readonly lag: number;
 }
 
-/** The timestamps that a second program gets during `work`. */
+/** Collects the timestamps that a separate client program receives while `work` runs. */
 async function timestampsDuring(
   { address }: MeasuredPlayground,
   work: () => Promise<unknown>,

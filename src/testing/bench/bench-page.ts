@@ -70,7 +70,7 @@ async function measureInPage() {
   await lab.stop();
   await lab.until("leader('r1')");
   const idle = await rate(120, () => lab.run('wait 2m'));
-  // This load only writes.
+  // The `hot` load consists only of writes.
   await lab.run('load hot 50/s');
   const loaded = await rate(20, () => lab.run('wait 20s'));
   const database = await new Promise<IDBDatabase>((settle, refuse) => {
@@ -143,10 +143,10 @@ const SPEED = 20_000;
 const WATCHED_MS = 10_000;
 
 /**
- * Measures a frame of the cluster picture at 1440 × 900, with 300 Regions on five stores and 2,000 messages always in
- * flight, folded and drawn as they arrive. It runs with and without a selected replica, and with and without 50 active
- * transactions. A frame's script time covers its animation callbacks and their microtasks, in which React re-renders.
- * Both wall-clock and CPU time come from Chromium's trace, which adds a little overhead.
+ * Measures the frame time of the cluster picture at 1440 × 900, with 300 Regions on five stores and 2,000 messages always
+ * in flight. It runs with and without a selected replica, and with and without 50 active transactions. A frame's script
+ * time covers its animation callbacks and their microtasks, in which React re-renders. Wall-clock and CPU times both come
+ * from Chromium's trace, which adds a little overhead.
  */
 export const measureFrames = (): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
@@ -161,7 +161,7 @@ export const measureFrames = (): Promise<Measurement[]> =>
     );
     for (const [chosen, still, pays] of cases) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      // Unlock the workbench, which a new user does not have.
+      // Unlock the workbench, which is hidden from first-time users.
       await page.addInitScript(() => localStorage.setItem('loom.tools', '{"all":true}'));
       await page.goto(`http://127.0.0.1:${PORT}/?still`);
       await page.waitForFunction(() => 'loomStill' in window);

@@ -7,11 +7,11 @@ import { SEGMENT_BYTES_MAX } from '../../cli/playground/limits.ts';
 import { mediansOfColdRounds, type Measurement } from './measurements.ts';
 import { buildWorkloads, MeasuredPlayground } from './measured-playground.ts';
 
-/** Enough 256 KiB values to fill a segment. */
+/** The number of 256 KiB writes that fill one segment of the playground's recording. */
 const OVERWRITES = SEGMENT_BYTES_MAX / (256 * 1024) + 1;
 const IDLE_MS = 3000;
 
-/** Processor seconds to write the keys, roll over, scan them and quit. */
+/** Returns the CPU seconds needed to write the keys, start a new recording segment, scan the keys and quit. */
 const costOf = (workload: string, keys: number): Promise<number> =>
   MeasuredPlayground.runFor(async (playground) => {
     const before = await playground.used();
@@ -23,7 +23,10 @@ const costOf = (workload: string, keys: number): Promise<number> =>
     return after - before;
   });
 
-/** `fixed` is the cost with no keys, which would make the ratio look better than it is. */
+/**
+ * Compares the cost of 2,000 and 20,000 keys. `fixed` is the cost with no keys, which is subtracted so as not to flatter
+ * the ratio.
+ */
 async function growthOf(workload: string, how: string, fixed: number): Promise<Measurement[]> {
   const few = await costOf(workload, 2000);
   const many = await costOf(workload, 20_000);

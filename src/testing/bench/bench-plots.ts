@@ -1,4 +1,4 @@
-// Benchmarks how long a user waits in Chromium for each built-in experiment, and for the odds of a split vote.
+// Benchmarks how long a user waits in Chromium for each built-in experiment, and for the Odds screen's split vote plot.
 
 import type { Browser } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -78,8 +78,8 @@ async function processorSeconds(browser: Browser): Promise<number> {
 }
 
 /**
- * This runs in the page. Seed 1 starts as soon as the plot's screen exists, even behind the guess, so the clock starts
- * then, and the guess is skipped at once.
+ * Runs in the page. Timing starts when the plot's screen mounts, because the first run already starts behind the prompt
+ * for a guess. That prompt is skipped immediately.
  */
 function watchInPage(signs: PlotSelectors): void {
   const timeOf = (selector: string): Promise<number> =>
@@ -104,7 +104,7 @@ function watchInPage(signs: PlotSelectors): void {
     const buttons = [...document.querySelectorAll('button')];
     buttons.find(({ textContent }) => textContent === 'Skip the guess')?.click();
     const [first, end] = await times;
-    // The task that draws the result is reported only after it has ended.
+    // Wait briefly, because the browser reports the long task that draws the result only after it ends.
     await new Promise((settle) => setTimeout(settle, 200));
     return { first: first - began, end: end - began, longestTask };
   };

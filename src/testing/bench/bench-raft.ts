@@ -78,7 +78,7 @@ async function measure<M>(
   ];
 }
 
-/** Skips empty batches. */
+/** Appends the batch to `out` unless it is empty. */
 function put<M>(out: (readonly M[])[], batch: readonly M[]): void {
   if (batch.length > 0) out.push(batch);
 }

@@ -7,7 +7,7 @@ import { judgeRule } from '../../exercises/referee.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 import { percentile, processorMs, type Measurement } from './measurements.ts';
 
-/** Processor time until the first report of a case that differs, and until the verdict. */
+/** Measures the CPU time until the first mismatching test case is reported, and until the final verdict. */
 async function judge(name: string, text: string) {
   const began = processorMs();
   let first = Infinity;

@@ -1,5 +1,5 @@
-// Benchmarks transaction schedules: the cost of a warm run in Node, and how long a user waits for the grid of orders and
-// after moving a step.
+// Benchmarks transaction schedules (interleavings of steps): a warm run in Node, and how long a user waits for the grid
+// of all interleavings and after moving a step.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -13,7 +13,7 @@ import { medians, percentile, timed, type Measurement } from './measurements.ts'
 const MOVES = 60;
 const LOADED_MS = 10_000;
 const MANY = 'r1(x) r2(y) r3(z) w1(y=x+1) w2(z=y+1) w3(x=z+1)';
-/** V8 needs about this many rounds of the examples to compile the engine. */
+/** The number of warm-up rounds that V8 needs to optimize the engine. */
 const WARM_UP_ROUNDS = 3;
 
 async function warmRun(): Promise<Measurement[]> {
@@ -33,7 +33,7 @@ async function warmRun(): Promise<Measurement[]> {
 
 type WatchedWindow = typeof window & { rowsAt: number[]; longestTask: number };
 
-/** Runs in the page. It notes when each row of squares is complete, counted from the navigation's start. */
+/** Runs in the page, and records when each row of the results grid is complete, relative to the start of navigation. */
 function watchInPage(): void {
   const watched = Object.assign(window, { rowsAt: [] as number[], longestTask: 0 });
   new MutationObserver(() => {
@@ -66,7 +66,7 @@ async function openPage(browser: Browser, query: string): Promise<Page> {
   return page;
 }
 
-/** The page has finished loading, but the example's workers start cold. */
+/** Clicks an example on a fully loaded page and measures the wait, which includes starting its workers. */
 async function clickExample(
   browser: Browser,
   { id, title }: ScheduleExample,

@@ -1,4 +1,4 @@
-// A soak test that checks whether a playground can be left running.
+// A soak test that checks whether the playground (Loom's server for real TiKV clients) stays healthy over a long run.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,7 +13,7 @@ import { percentile, type Measurement } from './measurements.ts';
 
 const ACCOUNTS = Array.from({ length: 60 }, (_, i) => `account${i}`);
 
-/** Moves one unit between two accounts, in two phases. Each key is sent by itself, because Regions split. */
+/** Transfers one unit between two accounts with two-phase commit. Each key gets its own request, because Regions may split. */
 async function transfer(client: GrpcTestClient, n: number): Promise<void> {
   const keys = [n, 7 * n + 1].map((i) => ACCOUNTS[i % ACCOUNTS.length]!);
   type Answer = {

@@ -11,7 +11,7 @@ const WATCHED_MS = 8000;
 
 async function openTab(browser: Browser, seed: number): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 660 } });
-  // Only the first screen writes the sample keys, which the first press then has to convert.
+  // Enter through the first screen, because only it writes the sample keys that the first click has to convert.
   await page.goto(`${PAGE_ADDRESS}?seed=${seed}`);
   await page.getByRole('button', { name: /^Kill the leader/ }).waitFor();
   for (const name of ['Workbench', 'Transactions'])
@@ -26,7 +26,7 @@ async function openTab(browser: Browser, seed: number): Promise<Page> {
  * full result.
  */
 async function timeClick(button: HTMLElement): Promise<{ press: number; result: number }> {
-  // One step of a held commit changes only the headline.
+  // Watch the headline too, because advancing a paused commit by one step changes nothing else.
   const text = (): string =>
     Array.from(
       document.querySelectorAll('.steps-body, .story-panel :is(h1, h2)'),
@@ -60,7 +60,7 @@ async function measurePresses(browser: Browser, rounds: number): Promise<Measure
     const page = await openTab(browser, round);
     const foot = page.getByRole('group', { name: 'Next step of c1' });
     const button = (name: string) => foot.getByRole('button', { name, exact: true });
-    // Only the last of these buttons issues the step.
+    // Clicks the buttons in order, but times only the last, which is the one that issues the transaction step.
     const press = async (kind: string, ...names: string[]): Promise<void> => {
       for (const name of names.slice(0, -1)) await button(name).click();
       const timed = await button(names.at(-1) ?? '').evaluate(timeClick);
@@ -91,7 +91,7 @@ async function measurePresses(browser: Browser, rounds: number): Promise<Measure
   );
 }
 
-/** A waiting tab draws nothing, so the frames are measured while more transfers run. */
+/** Measures frame times while transfers are running, because an idle tab draws no frames. */
 async function measureTable(browser: Browser): Promise<Measurement[]> {
   const page = await openTab(browser, 1);
   const run = (...lines: string[]): Promise<void> =>

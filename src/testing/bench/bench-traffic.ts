@@ -1,5 +1,5 @@
-// Benchmarks the Traffic page with six stores: speed and responsiveness at the highest rate, then memory, reloading and
-// going back after minutes of traffic.
+// Benchmarks the Traffic view with six stores: speed and responsiveness at the highest rate, then memory, reloading and
+// rewinding after minutes of traffic.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -52,7 +52,7 @@ async function scaledOut(browser: Browser, load: string): Promise<Page> {
   return page;
 }
 
-/** Lets this many virtual seconds pass. */
+/** Measures speed and CPU cost while this many virtual seconds pass. */
 async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
   const before = await processorSeconds(session);
@@ -61,7 +61,7 @@ async function watch(browser: Browser, page: Page, seconds: number): Promise<Mea
   const { wall } = await timed(async () => {
     for (let round = 1; passed < seconds * 1000; round++) {
       await page.waitForTimeout(1000);
-      // Traffic stops by itself if there is no user input.
+      // Press a key now and then, because the traffic stops when the user is inactive.
       if (round % 60 === 0) await page.keyboard.press('Shift');
       assert(await page.evaluate(() => window.lab.status().playing), 'the traffic runs unbroken');
       passed = (await now(page)) - from;
@@ -97,7 +97,7 @@ async function atTopRate(browser: Browser): Promise<Measurement[]> {
   return named('200 a second', figures);
 }
 
-/** This runs in the page. A button looks pressed at once, but the controls are busy until the picture has the new load. */
+/** Runs in the page. Times the next click until the picture shows the new load, rather than until the button looks pressed. */
 function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
   const time = async (): Promise<number> => {
     const { timeStamp } = await new Promise<Event>((clicked) =>
@@ -111,7 +111,7 @@ function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
       });
       observer.observe(controls, { attributeFilter: ['aria-busy'] });
     });
-    // The picture changes within a frame, so the next task comes after that frame's layout and paint.
+    // Wait for the next task, which runs after the layout and paint of the frame that changed the picture.
     await new Promise((painted) => setTimeout(painted));
     return performance.now() - timeStamp;
   };
@@ -134,7 +134,7 @@ async function afterMinutes(browser: Browser, keys: string): Promise<Measurement
   };
   await untilTimeRuns('a reload', async () => {
     await page.reload();
-    // By this point a locator polls only twice a second, which would inflate the time.
+    // Use `waitForFunction`, because a locator backs off to polling twice a second, which would inflate the time.
     await page.waitForFunction((controls) => document.querySelector(controls), CONTROLS);
   });
   await run(page, 'wait 20s');

@@ -12,7 +12,7 @@ import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
 interface Way {
   readonly name: string;
-  /** The words after `move 1 ann bob`. */
+  /** The arguments that select the commit protocol, appended to `move 1 ann bob`. */
   readonly mode: string;
   /** Whether both accounts are in the same Region. */
   readonly isNear: boolean;

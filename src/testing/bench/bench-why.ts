@@ -1,5 +1,5 @@
-// Benchmarks the CPU time of an answer from Why, for every subject in random runs and for recent subjects after ten busy
-// minutes.
+// Benchmarks the CPU time of “Why?” explanations: for every possible subject in random runs, and for recent ones after
+// ten busy minutes.
 
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
@@ -23,7 +23,7 @@ const minute = (victim: string): string[] =>
 
 type Times = Record<'console' | 'page', number[]>;
 
-/** For each question, the page groups its stored records by type, so that time is included. */
+/** Times one “Why?” question, with and without grouping the stored records by type, which the page does for each question. */
 function ask(
   lab: ClusterLab,
   kept: readonly JournalRecord[],

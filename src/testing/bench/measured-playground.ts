@@ -19,7 +19,7 @@ const root = process.cwd();
 const FOLDER = join(root, 'node_modules/.cache/loom/go-workloads');
 export const WORKLOADS = join(FOLDER, 'workloads');
 
-/** Compiles workloads.go with the client that the manual names. */
+/** Compiles workloads.go against the TiKV client version given in the manual. */
 export function buildWorkloads(): void {
   const go = (...args: string[]): unknown =>
     execFileSync('go', args, { cwd: FOLDER, stdio: 'pipe' });
@@ -65,7 +65,7 @@ export class MeasuredPlayground {
     checkout = root,
   ): Promise<T> {
     const loom = [resolve(checkout, 'src/scripts/run-entry.mjs'), 'src/cli/loom.ts'];
-    // The first run may bundle the sources, which must not happen in the measured process.
+    // Run Loom once beforehand, so that any bundling of the sources happens outside the measured process.
     execFileSync(process.execPath, [...loom, '--help']);
     const playground = new MeasuredPlayground(loom);
     try {

@@ -46,7 +46,7 @@ export async function timed(
   return { wall: performance.now() - began, thread: (user + system) / 1000 };
 }
 
-/** The processor time of this process so far, which a busy machine disturbs less than the wall clock. */
+/** Returns the CPU time that this process has used. Other load on the machine affects it less than wall-clock time. */
 export function processorMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -1,5 +1,5 @@
-// A process that plays short runs on request: three stores, two elections and a write. Each contender of the benchmark
-// gets its own, so that none pays for another's garbage or compilation.
+// A child process that performs short benchmark runs on request: three stores, two elections and a write. Each
+// implementation being compared gets its own process, so that none pays for another's GC or JIT compilation.
 
 import { assert } from '../../base/assert.ts';
 import { readExperiment } from '../../experiments/experiment-file.ts';
@@ -12,7 +12,7 @@ export interface BenchTurn {
   /** The URL of a library bundle, or null to play the runs as an experiment. */
   readonly library: string | null;
   readonly seeds: number;
-  /** Whether to measure memory. That forces garbage collection, so turns whose times are compared skip it. */
+  /** Whether to measure memory. That forces garbage collection, so leave it off for runs whose times are compared. */
   readonly isWeighed?: boolean;
 }
 
@@ -78,7 +78,7 @@ async function play({ library, seeds, isWeighed = false }: BenchTurn): Promise<T
   const seconds = thread / 1000;
   if (!isWeighed) return { seconds, bytes: null };
   const after = liveBytes();
-  // A single copy would be barely larger than what the compiler allocates in the meantime.
+  // Measure 20 copies, because one would be lost in the noise of the JIT compiler's own allocations.
   const copies = Array.from({ length: 20 }, () => structuredClone(results));
   const row = (liveBytes() - after) / (copies.length * results.length);
   return { seconds, bytes: { kept: (after - before) / results.length, row } };

@@ -21,7 +21,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-/** The open responses take turns, one packet each. */
+/** A bandwidth-limited link. Pending responses share it round-robin, one packet at a time. */
 class Link {
   readonly #queue: { readonly response: ServerResponse; readonly body: Buffer }[] = [];
   readonly #sent: { readonly at: number; readonly bytes: number }[] = [];

@@ -17,12 +17,12 @@ import { ANSWERS } from './written-answers.ts';
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
 type Case = any;
 
-/** Durations in milliseconds. `MOMENT` is shorter than any timeout, and `EXPIRY` is longer than a lock's TTL. */
+/** Durations in milliseconds. `MOMENT` is shorter than any timeout, and `EXPIRY` is longer than the lock TTL. */
 const MOMENT = 100;
 const EXPIRY = 4500;
 const HOUR = 3_600_000;
 
-/** Only the cases change the cluster, and messages are fast. */
+/** Use a fast network and disable automatic splits and balancing, so that only the test cases change the cluster. */
 const SETTINGS = {
   'network.latency': 1,
   'network.jitter': 0,
@@ -72,7 +72,7 @@ export class TxnCluster {
   readonly #down = new Set<NodeId>();
   readonly #answers = new Map<number, TxnKvResponse['result']>();
   #disturbances: Disturbance[] = [];
-  /** Calls whose answers are lost. */
+  /** The calls whose responses are dropped. */
   readonly #muted = new Set<string>();
   #nextAsk = 900_000_000_000;
 
@@ -186,7 +186,7 @@ export class TxnCluster {
     const leader = must(this.#leads(this.#regionOf(key)), `the leader of ${key}`);
     await cluster.kill(leader);
     this.#down.add(leader);
-    // After a restart, the store leads nothing until it is elected again.
+    // Forget the killed store's leaderships, because it must be elected again after a restart.
     for (const [id, { node }] of this.#leaders) if (node === leader) this.#leaders.delete(id);
     const { peers } = this.#regionOf(key);
     const alive = peers.filter(({ storeId }) => !this.#down.has(storeNode(storeId)));

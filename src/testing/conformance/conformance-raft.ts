@@ -150,7 +150,7 @@ function configText(c: ConfState): string {
   return c.autoLeave ? `${text} autoleave` : text;
 }
 
-/** The changer starts with no members. */
+/** Creates a membership changer with an empty configuration. */
 export function createChanger() {
   const tracker = new Tracker(1);
   return {

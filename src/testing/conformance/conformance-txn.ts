@@ -143,7 +143,7 @@ export class TxnStore {
   }
 }
 
-/** 2^64 − 1 arrives rounded to the nearest JavaScript number. */
+/** Encodes a key with a timestamp. The cases pass 2^64 − 1 as a rounded JavaScript number, so it is mapped to `TS_MAX`. */
 export function encodeKeyHex(keyHex: string, ts: number): string {
   const at = ts >= 2 ** 64 ? TS_MAX : ts;
   return hexOf(appendTs(encodeBytes(bytesOfHex(keyHex) ?? ''), at));

@@ -16,5 +16,5 @@ export const ANSWERS: readonly (readonly [rule: string, text: string])[] =
         return [rule, must(rights[Number(which) - 1], `right answer ${which}`).text];
       });
 
-/** The answers as overrides of rules. A node takes all overrides, even correct ones, in its `broken` list. */
+/** The exercise answers, as rule overrides. They go in a node's `broken` list, which holds all overrides, even correct ones. */
 export const WRITTEN: readonly string[] = ANSWERS.map(([rule, text]) => writtenEntry(rule, text));

@@ -1,6 +1,5 @@
-// Finds the page's elements by their accessible names, and reads their text.
-//
-// Testing Library's queries compute styles for every element. Here there are no style sheets, so that is only slow.
+// Finds the page's elements by accessible name, and reads their text. It replaces Testing Library's queries, which waste
+// time computing styles when these tests have no style sheets.
 
 import { computeAccessibleName, getRole } from 'dom-accessibility-api';
 
@@ -22,7 +21,7 @@ function rawText(node: Node): string {
   return ` ${Array.from(node.childNodes, rawText).join('')} `;
 }
 
-/** Elements are separated by spaces, except before punctuation, and all white space becomes a plain space. */
+/** Returns an element's text, with whitespace normalized and a space between child elements, except before punctuation. */
 export const textOf = (element: Element): string =>
   spaced(rawText(element)).replaceAll(/ (?=[.,:;?)’])/g, '');
 
@@ -31,7 +30,7 @@ const shownIn = (scope: Element, selector: string): HTMLElement[] =>
     (element) => element.closest('[hidden], [inert]') === null,
   );
 
-/** A string must be the whole name. Without a role, controls take precedence over anything else of that name. */
+/** Finds elements by accessible name. A string must match exactly. If no role is given, controls are preferred. */
 export function allNamed(scope: Element, name: Name, role?: string): HTMLElement[] {
   const found = shownIn(scope, NAMED)
     .filter((element) => role === undefined || getRole(element) === role)

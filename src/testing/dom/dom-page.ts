@@ -19,7 +19,7 @@ export interface FindOptions {
 }
 
 const PATIENCE_MS = 50_000;
-/** The page treats a much longer frame as a pause, and does not advance time for it. */
+/** The simulated frame length. The page would treat a much longer frame as a suspension, and not advance virtual time. */
 const FRAME_MS = 100;
 
 const filesOf = (contents: Record<string, BlobPart>): File[] =>
@@ -61,7 +61,7 @@ export class DomPage {
     return this.all(name, where).length > 0;
   }
 
-  /** Fails unless exactly one element has this name. */
+  /** Returns the element with this accessible name, and throws unless there is exactly one. */
   find(target: ElementRef, where: FindOptions = {}): HTMLElement {
     if (typeof target !== 'string' && !(target instanceof RegExp)) return target as HTMLElement;
     const found = this.all(target, where);
@@ -110,7 +110,7 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Presses at the first point, moves through the others, and releases. Every element's top left corner is at 0, 0. */
+  /** Drags the pointer through these points. There is no layout, so every element's top left corner is at (0, 0). */
   async drag(element: ElementRef, ...points: [x: number, y: number][]): Promise<void> {
     const target = this.find(element);
     for (const [index, [clientX, clientY]] of points.entries()) {
@@ -122,7 +122,7 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Takes keys in user-event's notation, such as `{Control>}z{/Control}`. */
+  /** Presses keys, given in user-event's notation, such as `{Control>}z{/Control}`. */
   async press(keys: string): Promise<void> {
     await this.user.keyboard(keys);
     await this.settle();
@@ -134,14 +134,14 @@ export class DomPage {
     if (field.localName === 'select') await this.user.selectOptions(field, value);
     else {
       field.focus();
-      // React ignores a value that is set through the element's own property.
+      // Use the prototype's setter, because React ignores a value that is set directly on the element.
       Reflect.set(Object.getPrototypeOf(field) as object, 'value', value, field);
       this.#send(field, 'input');
     }
     await this.settle();
   }
 
-  /** Answers the file chooser that the page opened last. `contents` maps file names to their contents. */
+  /** Selects files in the most recently opened file chooser. `contents` maps file names to their contents. */
   async chooseFiles(contents: Record<string, BlobPart>): Promise<void> {
     const input = this.#fake.choosers.pop();
     if (input === undefined) throw new Error('The page has not asked for a file.');
@@ -150,7 +150,7 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Fails if the page leaves the files to the browser, which would show them in place of Loom. */
+  /** Drops files on the page. Fails unless the page handles the drop, because a browser would otherwise navigate to the file. */
   async dropFiles(
     contents: Record<string, BlobPart>,
     on: ElementRef = this.document.body,

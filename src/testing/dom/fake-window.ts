@@ -1,4 +1,4 @@
-// A window for the DOM tests: happy-dom, and stand-ins for the parts of a browser that it lacks.
+// Creates a window for the DOM tests: happy-dom, plus fakes for the browser APIs that it lacks.
 
 import { resolveObjectURL } from 'node:buffer';
 import * as databases from 'fake-indexeddb';
@@ -19,14 +19,14 @@ export interface FakeWindow {
   readonly window: Window & typeof globalThis;
   /** The files that the page has saved, oldest first. */
   readonly downloads: File[];
-  /** The file inputs that have asked for a file, oldest first. */
+  /** The file inputs whose chooser has been opened, oldest first. */
   readonly choosers: HTMLInputElement[];
   /** The page's uncaught errors. */
   readonly errors: unknown[];
   close(): Promise<void>;
 }
 
-/** Node's own classes can be streamed and sent to a port, and those of happy-dom cannot. */
+/** Use Node's versions of these classes, because happy-dom's cannot be streamed or posted to a message port. */
 const FROM_NODE = { Blob, File, Response, URL, MessagePort, DOMException, structuredClone };
 
 export function fakeWindow(url: string, size: Size, profile: BrowserProfile): FakeWindow {
@@ -82,7 +82,10 @@ export function fakeWindow(url: string, size: Size, profile: BrowserProfile): Fa
   return fake;
 }
 
-/** The page saves and chooses files by clicking elements that may never join the document. */
+/**
+ * Intercepts downloads and file choosers. It hooks `createElement`, because the page clicks elements that may never be
+ * attached.
+ */
 function catchFileDialogs({ window: { document }, downloads, choosers }: FakeWindow): void {
   const createElement = document.createElement.bind(document);
   const onClick = (event: Event): void => {

@@ -1,4 +1,4 @@
-// Replaces start-worker.ts in the DOM tests' bundle. It runs the real conductor, but on the test's own thread.
+// Replaces start-worker.ts in the DOM tests' bundle. It runs the real simulation, but on the test's own thread.
 
 import { serveConductor } from '../../browser/worker/conductor-service.ts';
 import type { ConductorGreeting } from '../../browser/worker/conductor-thread.ts';
@@ -17,7 +17,7 @@ export function startConductorWorker(): FakeWorker {
     engine: __ENGINE_ID__,
     spawn: null,
   });
-  // The page treats a bare port as a sign that the browser has no workers.
+  // Wrap the port to look like a worker, because the page takes a bare port to mean that workers are unsupported.
   return {
     postMessage: (message: unknown) => port2.postMessage(message),
     addEventListener: port2.addEventListener.bind(port2),

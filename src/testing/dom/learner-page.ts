@@ -8,7 +8,7 @@ export const queryOf = (page: DomPage): string =>
 
 export const headlineOf = (page: DomPage): string => page.text(page.css('.lesson-head'));
 
-/** Going back in a lesson restarts its journal, so `newCommands` would lose its position. */
+/** Returns the latest commands. Use it after going back in a lesson, which restarts the journal and so confuses `newCommands`. */
 export async function lastCommands(page: DomPage, count = 1): Promise<string[]> {
   const { records } = await page.lab.events(0);
   return commandsIn(records).slice(-count);

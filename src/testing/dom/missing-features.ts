@@ -26,7 +26,7 @@ Object.defineProperty(HTMLTableSectionElement.prototype, 'rows', {
 
 const cancel = Reflect.get(Animation.prototype, 'cancel');
 Animation.prototype.cancel = function (this: Animation): void {
-  // In a browser, a canceled animation's promise counts as handled.
+  // Suppress the unhandled rejection, as a browser does for a canceled animation.
   this.finished.catch(() => undefined);
   cancel.call(this);
 };
@@ -39,6 +39,6 @@ export function addMissingFeatures(window: Window & typeof globalThis): void {
     elementsFromPoint: () => [],
     execCommand: () => false,
   });
-  // Unlike a browser, happy-dom sends this event while the text editor is still setting the selection.
+  // Block `selectionchange`. Unlike a browser, happy-dom fires it synchronously, while the editor is still updating.
   window.addEventListener('selectionchange', (event) => event.stopPropagation(), true);
 }

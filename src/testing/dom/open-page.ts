@@ -79,8 +79,8 @@ async function load(
 let rng: Rng | undefined;
 
 /**
- * A cluster without `seed` gets a random one, so make that deterministic. A test's pages share one random stream, so that
- * their ids differ.
+ * Seeds `crypto`, so that randomly chosen cluster seeds are reproducible. A test's pages share one stream, so their ids
+ * differ.
  */
 function seedCrypto(window: FakeWindow['window']): void {
   const stream = (rng ??= newRng(1, 'page'));
@@ -92,7 +92,7 @@ function seedCrypto(window: FakeWindow['window']): void {
 
 let script: { names: string[]; run: ReturnType<typeof compileFunction> } | undefined;
 
-/** The window's globals are passed as arguments, so the page shares Node's built-in classes with its test. */
+/** Runs the page's bundle. The window's globals are passed as arguments, so that the page and the test share built-in classes. */
 function runScript(window: FakeWindow['window']): PageEntry {
   if (script === undefined) {
     const names = Object.getOwnPropertyNames(window).filter(

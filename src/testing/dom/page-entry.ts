@@ -9,7 +9,7 @@ import { WorldSource } from '../../ui/state/cluster/world-source.ts';
 import { useViewer } from '../../ui/state/selection/viewer-store.ts';
 import { settled as pageSettled } from '../../ui/state/settled.ts';
 
-/** Frames here follow one another without a pause, so each has to wait for React, or React would never be idle. */
+/** Requests a frame once React is idle. Frames run back to back in these tests, and would otherwise starve React. */
 function nextFrame(draw: (now: number) => void): Cancel {
   let isWanted = true;
   unstable_scheduleCallback(unstable_IdlePriority, () => {
@@ -24,8 +24,8 @@ export const clock: ManualClock = manualClock({ ...wallClock, nextFrame });
 export const failure = (): string | null => useViewer.getState().failure;
 
 /**
- * The page does not count time that a frame has requested as pending work, so wait for it here, except at top speed,
- * where the wait would never end.
+ * Waits for the page to settle, and also for the virtual time that frames have requested. The latter is skipped at top
+ * speed, where it never ends.
  */
 export async function settled(signal: AbortSignal): Promise<void> {
   await pageSettled(signal);
@@ -40,7 +40,7 @@ export async function settled(signal: AbortSignal): Promise<void> {
 
 export async function boot(): Promise<void> {
   replaceClock(clock);
-  // While time runs, the panels throttle their redraws by the clock. This clock is frozen, so turn that off.
+  // Disable the panels' redraw throttling, because it depends on the clock, which is frozen in these tests.
   WorldSource.prototype.announceSome = function (this: WorldSource): void {
     this.announce();
   };

@@ -21,7 +21,7 @@ const options = [
   { id: 'no', text: 'No' },
 ];
 
-/** The right answers are No and then Yes. */
+/** A lesson with two questions, whose correct answers are No and Yes. */
 export const QUIZ = {
   ...SCENE,
   id: 'quiz',
@@ -58,7 +58,7 @@ export const OUTAGE = {
     task: 'Stop S1 and S2.',
     solved: 'Both are down.',
     because: 'Nothing restarts them.',
-    // A goal would otherwise be met before its store has started.
+    // Require `now > 50`, because otherwise each goal would already be met before its store has started.
     goals: [
       { text: 'S1 is down', when: "now > 50 && !store('s1').up" },
       { text: 'S2 is down', when: "now > 50 && !store('s2').up" },
@@ -82,7 +82,7 @@ export const outageWork = async (...lines: string[]) => ({
   'challenge:outage': await playedRun(WEEK, WEEK.tasks[1] as ChallengeTask, '', lines),
 });
 
-/** Ann earns 9 of the 10 points, and Bo earns 1. */
+/** Two students' submissions. Ann earns 9 of the 10 points, and Bo earns 1. */
 export const handIns = async () => ({
   'a.json': handInFile(WEEK, 'Ann Lee', {
     ...quizWork({ kill: 'no', restart: 'yes' }),
@@ -96,7 +96,10 @@ export const handIns = async () => ({
   }),
 });
 
-/** The options for `openPage` in a browser that has both scenes, these assignments and this roster. */
+/**
+ * Returns `openPage` options that preload local storage with the custom lesson and challenge, these assignments and this
+ * roster.
+ */
 export const teacherOptions = (assignments: readonly Assignment[] = [], roster?: string) => ({
   localStorage: {
     'loom.scene.1': JSON.stringify(OUTAGE),
@@ -123,7 +126,7 @@ export async function addFiles(
   await page.chooseFiles(files);
 }
 
-/** Presses a button that must save one file. */
+/** Clicks a button and returns the file that it downloads. Throws if there is none. */
 export async function savedBy(
   page: DomPage,
   button: ElementRef,
@@ -135,7 +138,7 @@ export async function savedBy(
   return { name: file.name, text: await file.text() };
 }
 
-/** Like `savedBy`, but for a file that contains all of Loom. There is no build here, so an empty page stands in for it. */
+/** Like `savedBy`, but for a file that contains all of Loom. There is no build here, so an empty page is used instead. */
 export async function packedBy(page: DomPage, button: ElementRef): ReturnType<typeof savedBy> {
   const read = (path: string) =>
     strToU8(path === 'files.json' ? '["assets/single-file-0.html"]' : '<head></head>');

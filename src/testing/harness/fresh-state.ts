@@ -1,7 +1,6 @@
-// Resets whatever tests share. Most test files run in one process, so that they import the engine only once.
-//
-// The page's stores, its clock and the language are reset after each test, and mocks and databases for each file.
-// Vite's configuration lists the files that need a process of their own.
+// Resets shared state between tests. Most test files run in one process, so that the engine is imported only once. The
+// page's stores, clock and language are reset after each test, and mocks and databases after each file. vite.config.ts
+// lists the files that need their own process.
 
 import { IDBFactory } from 'fake-indexeddb';
 import { afterAll, afterEach, vi } from 'vitest';
@@ -23,7 +22,7 @@ afterEach(() => {
   limitAdvice(null);
 });
 
-// A file may set these up once for all its tests.
+// Restore mocks only after the whole file, because a file may set them up once for all its tests.
 afterAll(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();

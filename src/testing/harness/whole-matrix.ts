@@ -4,6 +4,6 @@ export const isWholeMatrix: boolean = process.env['LOOM_MATRIX'] === 'all';
 
 export const sampled = <T>(few: T, all: T): T => (isWholeMatrix ? all : few);
 
-/** The sample is the first item and every nth after it. */
+/** Returns every nth item, starting with the first, or all items if LOOM_MATRIX=all. */
 export const everyNth = <T>(n: number, all: readonly T[]): T[] =>
   all.filter((_, i) => isWholeMatrix || i % n === 0);

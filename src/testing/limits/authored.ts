@@ -21,7 +21,7 @@ import { cutTo, keys, refusalOf, times, type Trial, type Trials } from './trial.
 
 const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
 
-/** The parser decides whether an experiment may start. */
+/** Creates a trial that only parses the experiment, because the parser enforces the limits. */
 const read =
   (fields: (size: number) => object): Trial =>
   (size) =>

@@ -23,7 +23,7 @@ const typed =
 
 const ALL_OK = 'wait until {ops().every(o => o.ok)}';
 
-/** The request also has to succeed. */
+/** Creates a trial in which the request must be accepted by the console and must also succeed. */
 const asked = (line: (size: number) => string, ...before: string[]): Trial =>
   typed((size) => [...before, line(size), ALL_OK]);
 
@@ -34,7 +34,7 @@ const atStart = (word: string, options: (size: number) => StartOptions): Record<
 
 const client = async () => clientOf(await clusterAfter());
 
-/** Time costs nothing while no node runs. */
+/** Kill every node, so that long spans of virtual time pass instantly. */
 const ALL_DOWN = ['kill s1', 'kill pd', 'kill c1'];
 const DAY_MS = 86_400_000;
 
@@ -42,7 +42,10 @@ const key = (bytes: number): string => 'k'.repeat(bytes);
 const words = (count: number): string => keys(count).join(' ');
 const zeros = (count: number): string => times(count, () => 0).join();
 
-/** Each node of an expression is a step, and `map` visits its arrow's nodes once for each item. */
+/**
+ * Builds an expression that takes `steps` evaluation steps. Each AST node costs one, and `map` evaluates its body once
+ * per item.
+ */
 function takingSteps(steps: number): string {
   const each = Math.floor(steps / 100) - 3;
   const around = 104;

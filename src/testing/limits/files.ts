@@ -149,7 +149,7 @@ export const FILES: Trials = {
       refusalOf(writeAssignmentLink(await fitted(n, assignmentAbout, assignmentFragment))),
   },
   'A link that Loom opens, after its `#m=` or other mark': {
-    // Base64 skips some lengths, so punctuation after the link makes up the rest.
+    // Pad the link with trailing punctuation, because Base64 cannot produce every length.
     moment: async (n) =>
       refusalOf(
         readLink(anyLink(await fitted(n, momentWith, anyLink)).padEnd('#m='.length + n, ')')),

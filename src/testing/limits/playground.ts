@@ -1,4 +1,4 @@
-// Tests a playground's limits over gRPC.
+// Tests the limits of the playground (Loom's server for real TiKV clients) over gRPC.
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
@@ -13,7 +13,7 @@ import { keys, rejectionOf, times, type Trial, type Trials } from './trial.ts';
 
 type Running = TestPlayground & { readonly route: StoreRoute };
 
-/** A playground prints each refusal in its terminal. */
+/** Creates a trial against a playground. It reads rejection messages from the playground's terminal output. */
 const served =
   (
     work: (size: number, running: Running) => Promise<unknown>,
@@ -28,7 +28,7 @@ const served =
     return running.said[0] ?? failure;
   };
 
-/** A read of exactly this many bytes. It names its key twice, and in protobuf the last one counts. */
+/** Builds a get request of exactly `size` bytes. The padding is a duplicate key field, since protobuf keeps only the last. */
 function getOf({ client, route }: Running, size?: number): Buffer {
   const get = client.codec.encode('RawGetRequest', { context: route.context, key: 'k' });
   if (size === undefined) return get;
@@ -43,7 +43,7 @@ const inBatch = ({ client, route }: Running, gets: readonly Buffer[]): Promise<u
     gets.map((get) => asOnlyField(13, get)),
   );
 
-/** Time stands still until each read has either arrived or been refused. */
+/** Sends the reads concurrently, with virtual time paused until each has been accepted or rejected. */
 async function atOnce(running: Running, gets: readonly Buffer[]): Promise<void> {
   const { playground, said } = running;
   const arrived = vi.spyOn(playground.live, 'ask').mock.calls;
@@ -62,7 +62,7 @@ async function openConnections(count: number, { route }: Running): Promise<void>
     sockets.push(socket);
     await once(socket, 'connect');
   }
-  // The port accepts connections in order, so the last one is served or closed after all the others.
+  // Check only the last socket. Connections are accepted in order, so it is served or closed after all the others.
   const last = sockets.at(-1)!;
   last.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
   const isServed = await new Promise((end) =>
@@ -72,10 +72,10 @@ async function openConnections(count: number, { route }: Running): Promise<void>
   if (!isServed) throw new Error('The connection was closed.');
 }
 
-/** What a Raft entry adds to one large raw pair: the epoch, the lengths, the operation and the key's encoding. */
+/** The bytes that a Raft entry adds to one large raw pair: the epoch, the lengths, the operation and the key's encoding. */
 const ENTRY_OVERHEAD = 19;
 
-/** A segment has room for byte number `size` if the preceding bytes have not already ended it. */
+/** Fills a recording segment to one byte short of `size`, and throws if that has already ended the segment. */
 async function fillSegment(
   size: number,
   { playground, client, route, segments }: Running,
@@ -168,7 +168,7 @@ export const PLAYGROUND: Trials = {
   'How far a timestamp may be ahead of PD': {
     Get: served(async (ms, { client, route, playground }) => {
       const { now } = playground.live;
-      // The limit would move on while the request is on its way.
+      // Freeze the clock, because the limit would otherwise advance while the request is in flight.
       vi.spyOn(playground.live, 'now', 'get').mockReturnValueOnce(now);
       await client.store(route, 'Get', {
         key: 'k',

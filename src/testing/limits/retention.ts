@@ -7,7 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import { testPlayground } from '../playground/test-playground.ts';
 import { clusterAfter, cutTo, keys, times, type Trial, type Trials } from './trial.ts';
 
-/** Each line is given time to finish. */
+/** Creates a trial that runs the lines, waiting 300 ms after each, and then counts the items that Loom kept. */
 const after =
   (
     lines: (size: number) => string[],

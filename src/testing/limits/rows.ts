@@ -1,4 +1,4 @@
-// Pairs each row of limits.md with its trials. The numbers come from the page, not from the code.
+// Pairs each row of limits.md with the trials that test it. The limits are read from that manual page, not from the code.
 
 import { readFileSync } from 'node:fs';
 import { must } from '../../base/assert.ts';
@@ -21,7 +21,7 @@ const withoutCommas = (text: string): string => text.replaceAll(/(?<=\d),(?=\d)/
 
 export const ROW_NAMES = ROWS.map(([, what = '']) => what);
 
-/** The trials of these rows take too long to run for each change. */
+/** The limits whose tests are too slow to run on every change. */
 const COSTLY = new Set([
   'All recorded commands of a cluster, as JSON',
   'Histories of a cluster, including undone ones',
@@ -44,7 +44,7 @@ interface LimitCase {
   readonly isCostly: boolean;
   /** Returns the user-facing message at the limit, and at one past the limit. */
   readonly tryBoth: () => Promise<(string | null)[]>;
-  /** A refusal has to name the limit. */
+  /** Matches the limit's value, which the error message must mention. */
   readonly named: RegExp;
 }
 

@@ -5,7 +5,7 @@ import { startInMemory, type Lab } from '../../package/library.ts';
 /** Attempts an action of this size. Returns null on success, or else the message that the user sees. */
 export type Trial = (size: number) => Promise<string | null> | string | null;
 
-/** For each row of the manual: the ways to reach its limit, or the reason why none is quick. */
+/** Maps each limit in the manual to the trials that reach it, or to the reason why it cannot be tested quickly. */
 export type Trials = Readonly<Record<string, Readonly<Record<string, Trial>> | string>>;
 
 type Outcome =
@@ -24,7 +24,7 @@ export const rejectionOf = (work: Promise<unknown>): Promise<string | null> =>
     (error: Error) => error.message,
   );
 
-/** For a limit that truncates instead of refusing. */
+/** Returns the trial result for a limit that truncates instead of rejecting: null if everything was kept. */
 export const cutTo = (kept: number | undefined, size: number): string | null =>
   kept === size ? null : `Loom kept ${kept}.`;
 
@@ -33,7 +33,7 @@ export const times = <T>(length: number, make: (i: number) => T): T[] =>
 
 export const keys = (count: number): string[] => times(count, (i) => `k${i}`);
 
-/** Stops at the first line that is refused. */
+/** Runs the console lines, and returns the reason for the first rejection, or null if there is none. */
 export async function runLines(lab: Lab, lines: readonly string[]): Promise<string | null> {
   for (const line of lines) {
     const answer = await lab.run(line);
@@ -42,7 +42,7 @@ export async function runLines(lab: Lab, lines: readonly string[]): Promise<stri
   return null;
 }
 
-/** A cluster with one store, which leads. It throws if a line is refused. */
+/** Starts a one-store cluster, waits for its leader, and runs these lines. Throws if one is rejected. */
 export async function clusterAfter(...lines: string[]): Promise<Lab> {
   const lab = await startInMemory({ cluster: { stores: 1 } });
   const refusal = await runLines(lab, ['wait 3s', ...lines]);

@@ -96,7 +96,8 @@ function breachOfStep(
       const isTold = writes.some(
         (one) =>
           one.write.startTs === startTs ||
-          // Another transaction's commit can replace an unprotected rollback.
+          // A commit at this timestamp counts too, because it may have overwritten the lock's unprotected rollback
+          // record.
           one.commitTs === startTs,
       );
       if (old.lock.type !== 'Pessimistic' && !isTold) {

@@ -33,7 +33,7 @@ export class LocalStore {
     });
   }
 
-  /** Executes the request to completion and applies its writes. Returns the last of its results. */
+  /** Executes the request to completion and applies its writes. If it takes several passes, returns the result of the last. */
   execute(request: TxnRequest): CommandResult {
     for (let step: TxnRequest = request; ;) {
       const result = this.dryRun(step);

@@ -1,7 +1,7 @@
 // A reference model of Percolator as the paper describes it (Peng and Dabek, OSDI 2010, figure 6), written independently
-// of the engine. Each key has one lock, and writes by commit timestamp. It adds only what the paper leaves to a careful
-// client: a cleaned-up transaction's late requests are rejected, and a younger transaction's cleanup counts as a newer
-// write.
+// of the engine. Each key has one lock, and a list of writes by commit timestamp. It adds two things that the paper
+// leaves to the client: late requests from a rolled-back transaction are rejected, and a younger transaction's rollback
+// counts as a newer write.
 
 import { lettersOf } from './plan.ts';
 
@@ -41,7 +41,8 @@ export function naivePrewrite(
   if (cell.lock !== null) {
     return cell.lock.startTs === txn.startTs ? 'ok' : `locked by ${cell.lock.startTs}`;
   }
-  // The paper's client never retries after its commit, but here a late request may find its own commit.
+  // Accept a delayed prewrite that finds its own commit. The paper omits this case, because its client never retries
+  // after committing.
   if (cell.writes.some(({ startTs }) => startTs === txn.startTs)) return 'ok';
   const isNewer = cell.writes.some(({ commitTs }) => commitTs > txn.startTs);
   if (isNewer || cell.closed.some((ts) => ts >= txn.startTs)) return 'conflict';
@@ -60,7 +61,7 @@ export function naiveCommit(naive: Naive, key: string, startTs: number, commitTs
   return cell.writes.some((write) => write.startTs === startTs) ? 'ok' : 'no lock';
 }
 
-/** Rolls back one cell by removing the lock and closing the cell to the transaction. */
+/** Rolls back one key: removes the lock, and rejects any later request from the transaction. */
 export function naiveRollback(naive: Naive, key: string, startTs: number): string {
   const cell = cellOf(naive, key);
   if (cell.writes.some((write) => write.startTs === startTs)) return 'committed';

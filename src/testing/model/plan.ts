@@ -10,7 +10,7 @@ export interface TxnPlan {
   readonly kind: TxnPlanKind;
   /** The keys to read at start_ts, in order. */
   readonly reads: string;
-  /** The keys to write, one letter each, with the primary first. Each value is what the client read, followed by its name. */
+  /** The keys to write, one letter each, with the primary first. Each new value is the value read plus the client's number. */
   readonly writes: string;
 }
 
@@ -19,13 +19,13 @@ export interface ModelProfile {
   readonly plans: readonly TxnPlan[];
   /** Locks carry a min_commit_ts that readers may push. */
   readonly pushable?: boolean;
-  /** Versions are collected once, at a safe point chosen at any moment. */
+  /** Whether garbage collection runs once, with a safe point chosen at an arbitrary moment. */
   readonly gc?: boolean;
-  /** A client may stop forever. */
+  /** Whether clients may crash. */
   readonly deaths?: boolean;
   /** Prewrites of an aborted transaction may still arrive. */
   readonly late?: boolean;
-  /** Compare each answer with the model of the Percolator paper. */
+  /** Whether to compare each response with the model of the Percolator paper. */
   readonly naive?: boolean;
   readonly broken?: readonly string[];
   /** The maximum number of steps to explore. By default, every run is explored to its end. */
@@ -45,7 +45,7 @@ const smallRun = (
   more: Partial<ModelProfile> = {},
 ): ModelProfile => ({ name, plans, ...more });
 
-/** The model of the Percolator paper must give the same answers, even if prewrites arrive late. */
+/** Options that compare every response with the Percolator paper's model, and allow late prewrites. */
 const PAPER = { naive: true, late: true } as const;
 const COLLECTED = { gc: true, deaths: true } as const;
 
@@ -70,7 +70,7 @@ export const SMALL: readonly ModelProfile[] = [
   ),
 ];
 
-/** Profiles for the script: three transactions on two keys, explored fully or up to the limit on states. */
+/** Larger scenarios for model-check.ts: three transactions on two keys, explored fully or up to the state limit. */
 export const LARGE: readonly ModelProfile[] = [
   smallRun(
     'paper: two writers and a reader',
@@ -99,7 +99,7 @@ export const LARGE: readonly ModelProfile[] = [
   smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
 ];
 
-/** For each mutation, the invariants that may break first, and a profile that detects it. */
+/** For each injected bug, the invariants that it may violate first, and a scenario that detects it. */
 export const MUTATED: readonly (readonly [string, readonly string[], ModelProfile])[] = [
   [
     'mut:M19',

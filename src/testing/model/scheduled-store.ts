@@ -44,7 +44,7 @@ export class ScheduledStore {
     this.detector = newDeadlockDetector(800_000);
   }
 
-  /** The key that the answer will have in `answers`, or null if the store is too busy. */
+  /** Submits a request. Returns the key under which its response will appear in `answers`, or null if the store is too busy. */
   submit(request: TxnRequest): number | null {
     const cookie = ++this.#cookie;
     const step = submit(this.scheduler, request, cookie);
@@ -77,7 +77,7 @@ export class ScheduledStore {
     this.#carryOut(passTime(this.scheduler, this.now));
   }
 
-  /** Submits and applies until there is an answer. */
+  /** Submits a request, applies all proposed batches, and returns the response. */
   ask(request: TxnRequest): TxnResponse {
     const cookie = must(this.submit(request), 'room for the command');
     this.applyAll();

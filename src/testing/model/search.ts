@@ -1,4 +1,5 @@
-// Explores every order of moves breadth first, so that the first violation found has a shortest trace.
+// The model check's search. It explores all interleavings breadth first, so that the first violation found has the
+// shortest trace.
 
 import { violationOf, isWriteSkew, remember } from './invariants.ts';
 import type { ModelViolation } from './invariants.ts';

@@ -44,7 +44,7 @@ export interface ModelClient {
   readonly bypass: readonly number[];
   /** A `failed` client has to roll back. */
   readonly phase: 'active' | 'failed' | 'over' | 'dead';
-  /** The application was told that the transaction is committed. */
+  /** Whether the client has reported the commit to the application. */
   readonly told: boolean;
 }
 
@@ -146,7 +146,7 @@ export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): 
   };
 }
 
-/** A short key that identifies a state. Collisions are negligible. */
+/** Returns a short hash that identifies a state. The chance of a collision is negligible. */
 export function keyOfState(state: ModelState): string {
   const { engine, naive, maxTs, tso, clients, gc, past } = state;
   const parts = [keyOfEngine(engine), keyOfPart(past), ...clients.map(keyOfPart)];

@@ -194,7 +194,7 @@ class ClientStep {
   }
 
   #fetchCommitTs(): void {
-    // An async commit is committed the moment that all keys are prewritten.
+    // An async commit counts as committed as soon as all its keys are prewritten.
     if (this.#plan.kind === 'async') this.#set({ commitTs: this.#client.minCommitTs, told: true });
     else this.#set({ commitTs: this.#nextTs() });
   }
@@ -265,7 +265,7 @@ class ClientStep {
     const said = statusInWords(response);
     this.#compare(said, (naive) => {
       const paper = naiveStatus(naive, met.primary, met.startTs, isExpired);
-      // An unprotected rollback may be collapsed, which leaves no trace of the transaction.
+      // Accept “not found” for a rolled-back transaction, because TiKV may collapse an unprotected rollback record.
       return paper === 'rolled back' && said === 'not found' ? said : paper;
     });
     // The outcome is not known yet, so the blocked client tries again.

@@ -1,4 +1,4 @@
-// Compares the playground's tables with the `.proto` files that TiKV's Go client is built from.
+// Compares the playground's protobuf field tables with the `.proto` files that TiKV's Go client is built from.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -91,7 +91,8 @@ export function compareFields(root: protobuf.Root): { fields: number; problems: 
     }
   }
   for (const [service, methods] of Object.entries({ ...PD_SERVICES, ...STORE_SERVICES })) {
-    // The Go module of gRPC has no file for its health check. The Go client exercises those two fields.
+    // Skip the health check, because gRPC's Go module has no `.proto` file for it. The Go client test covers its two
+    // fields.
     if (service.startsWith('grpc.health')) continue;
     for (const [rpc, { request, response, isStream = false }] of Object.entries(methods)) {
       const theirs = root.lookupService(service).methods[rpc];

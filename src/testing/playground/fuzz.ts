@@ -1,5 +1,5 @@
-// A seeded fuzzer of the playground's ports: any bytes, damaged messages, and valid messages with extreme numbers, missing
-// parts and foreign keys. The seed fixes what is sent, but not when it arrives, so a failure comes with its recording.
+// A seeded fuzzer for the playground's ports. It sends random bytes, corrupted messages, and valid messages with extreme
+// numbers, missing fields or out-of-range keys. Timing is not deterministic, so each failure includes its recording.
 
 import { connect } from 'node:net';
 import protobuf from 'protobufjs/minimal.js';
@@ -111,14 +111,14 @@ class Inventor {
     if (kind === 'Op') return this.pick([0n, 0n, 1n, 2n, 4n, 5n, 5n, 5n, 6n]);
     if (name === 'clusterId' || name === 'keyspaceId') return 0n;
     if (kind !== 'ts') return this.pick([0n, 1n, 2n]);
-    // A safe point beyond the other timestamps would only cause the remaining requests to be refused.
+    // Keep safe points at 0, because a later one would just make all remaining requests fail.
     const isOld = /safePoint|target/.test(name) || of === 'Context';
     if (isOld || (/^(?:forUpdate|m..Commit)Ts/.test(name) && this.oneIn(3))) return 0n;
     return this.#client.codec.outward(this.pick(this.timestamps) + Number(this.oneIn(8)));
   }
 }
 
-/** Bytes that are not even HTTP/2. */
+/** Sends raw bytes that are not valid HTTP/2. */
 function sendGarbage(address: string, bytes: Buffer): void {
   const [host = '', port] = address.split(':');
   connect(Number(port), host)
@@ -128,7 +128,7 @@ function sendGarbage(address: string, bytes: Buffer): void {
 }
 
 export interface FuzzResult {
-  /** Requests that passed every check and became commands. */
+  /** The number of requests that passed validation and were recorded as commands. */
   readonly recorded: number;
   readonly problems: readonly string[];
   readonly files: readonly string[];
@@ -177,7 +177,7 @@ export async function fuzz(seed: number, requests: number): Promise<FuzzResult> 
   let recorded = 0;
   for (const { file, problem } of segments) {
     recorded += file.split('"type":"outside"').length - 1;
-    // These requests violate the protocol, so they may break a transaction invariant, but no node may crash.
+    // Report only crashes. These requests violate the protocol, so they are allowed to break transaction invariants.
     problems.push(...(problem?.split('\n').filter((line) => line.includes('bug in Loom')) ?? []));
     const unread = await replayProblem(file);
     if (unread !== null) problems.push(unread);

@@ -11,7 +11,7 @@ import {
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 
-/** The stem of a pair of messages, such as `RawGet` for RawGetRequest and RawGetResponse. */
+/** The common prefix of a request and response pair, such as `RawGet` for RawGetRequest and RawGetResponse. */
 type Stem = {
   [Name in MessageName]: Name extends `${infer Each}Request`
     ? `${Each}Response` extends MessageName
@@ -28,7 +28,7 @@ export interface StoreRoute {
 }
 
 interface BatchAnswer {
-  /** Null if the answer names no command. */
+  /** The encoded response, or null if the batch entry contains none. */
   readonly bytes: Uint8Array | null;
   readonly healthFeedback: Decoded<'HealthFeedback'>;
 }
@@ -36,7 +36,7 @@ interface BatchAnswer {
 const same = (bytes: Buffer): Buffer => bytes;
 
 export class GrpcTestClient {
-  /** The codec applies the playground's shift, so timestamps here are Loom's internal ones. */
+  /** Converts timestamps to and from the playground's wire format, so that tests can use Loom's internal ones. */
   readonly codec: Codec;
   readonly #pd: string;
   readonly #origin: number;
@@ -127,7 +127,7 @@ export class GrpcTestClient {
     return { address: store.address, context };
   }
 
-  /** Calls a store. The method's name follows from the stem, as it does for most. */
+  /** Calls a store. The RPC name defaults to one derived from the message name, which works for most methods. */
   store<Each extends Stem>(
     { address, context }: StoreRoute,
     stem: Each,

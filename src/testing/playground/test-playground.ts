@@ -1,4 +1,4 @@
-// Starts a playground in this process, on free ports, with the judges (invariant checkers) watching every segment.
+// Starts a playground in this process, on free ports, with the invariant checkers watching each segment of its recording.
 
 import { must } from '../../base/assert.ts';
 import { RunChecker } from '../../cli/run-checker.ts';
@@ -20,11 +20,11 @@ export interface TestPlayground {
   readonly said: string[];
   /** The finished segments, each with its file and any problem that the judges found. */
   readonly segments: { readonly file: string; readonly problem: string | null }[];
-  /** Ends the last segment too. */
+  /** Stops the playground and finishes its last recording segment. */
   readonly close: () => Promise<void>;
 }
 
-/** The test client does not retry, so PD must not move leaders under it. */
+/** Disable leader balancing, because the test client does not retry after a leader change. */
 const STEADY = { 'schedule.leader-schedule-limit': 0, 'schedule.hot-region-schedule-limit': 0 };
 
 export async function testPlayground(

@@ -1,4 +1,5 @@
-// Reads the sample lessons without playing them. This also covers shorthands and older names, which no schema lists.
+// Parses the sample lessons without playing them. This also covers shorthands and older field names, which no schema
+// lists.
 
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -26,7 +27,7 @@ test.each(RELEASES)('the lessons of %s are still valid', (release) => {
 
 test('the next release’s sample lessons use every field', () => {
   const used = fieldsIn([FIGURE_LESSON, CHALLENGE_LESSON].map((text) => parse(text)));
-  // The steps of a world share their fields with all other steps.
+  // Skip enum values, and the steps of alternative runs (`world`), which have the same fields as other steps.
   const fields = schemaNames(SceneSchema).filter((name) => !/=|\.world\.script\./.test(name));
   expect(
     fields.filter((field) => !used.includes(field)),

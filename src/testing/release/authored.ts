@@ -43,7 +43,7 @@ hints:
   - Compare the terms.
 `;
 
-/** This lesson and the next one together use every field, and `hi`, which is the older name of `highlight`. */
+/** This lesson and the next together use every lesson field, including `hi`, the former name of `highlight`. */
 export const FIGURE_LESSON = `format: loom/1
 id: first-timer
 title: { en: Who asks for votes first?, zh: 谁先请求投票？ }
@@ -160,7 +160,10 @@ challenge:
   wrong: [[put ann 0]]
 `;
 
-/** The script overloads its stores. It names its edition, because it would otherwise run in each later release's newest. */
+/**
+ * A sample script that overloads its stores. It pins its edition (engine version), so that later releases run it the same
+ * way.
+ */
 export const SCRIPT = `edition ${NEWEST_EDITION}
 stores 3
 clients 2

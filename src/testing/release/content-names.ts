@@ -1,5 +1,5 @@
-// Lists the names by which links and authored files refer to pictures, fields and built-in content. They come from the
-// tables that the readers check against, so a name disappears here as soon as a reader would refuse it.
+// Lists the names that links and authored files use for pictures, fields and built-in content. They come from the tables
+// that the parsers validate against, so a name disappears here as soon as a parser would reject it.
 
 import { builtInExercises } from '../../exercises/catalog.ts';
 import { ExerciseSchema } from '../../exercises/exercise-file.ts';
@@ -39,7 +39,7 @@ const under = (owner: string, names: readonly (string | number)[]): string[] =>
   names.map((name) => `${owner} ${name}`);
 
 function pictureNames(): string[] {
-  // The examples are only text, so each counts only while the reader accepts it.
+  // These examples are hard-coded strings, so list each only if the parser still accepts it.
   const highlights = HIGHLIGHTS.filter((ref) => refProblem(ref, ['s1', 's2', 'c1']) === null);
   return [
     ...PICTURES.flatMap((picture) => [

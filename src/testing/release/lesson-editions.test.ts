@@ -1,4 +1,4 @@
-// A lesson names the edition of the engine that it was written for.
+// Tests that a lesson records the edition (engine version) that it was written for.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

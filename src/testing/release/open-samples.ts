@@ -1,5 +1,5 @@
-// Opens samples, and returns what they lead to. A release stores these results, and every later one must get them too.
-// A result may gain a field, but never lose one.
+// Opens a release's sample files and returns the results. Each release stores these results, and later releases must
+// reproduce them. A result may gain fields, but never lose any.
 
 import { must } from '../../base/assert.ts';
 import { readExerciseText } from '../../exercises/exercise-text.ts';
@@ -91,7 +91,8 @@ export const kindOf = (name: string, text: string): string =>
 /** `localStorage` must already hold the items of `local-storage.json`. */
 export async function openSamples(samples: Samples): Promise<Record<string, object>> {
   const results: Record<string, object> = {};
-  // Opening a link stores its exercise, which would hide the loss of the stored one.
+  // Open `local-storage.json` first. Opening a link stores its exercise, which would mask a failure to load the stored
+  // one.
   for (const name of new Set(['local-storage.json', ...Object.keys(samples)])) {
     const text = must(samples[name], name);
     const open = must(OPENERS[kindOf(name, text)], `a way to open ${name}`);
@@ -100,13 +101,13 @@ export async function openSamples(samples: Samples): Promise<Record<string, obje
   return results;
 }
 
-/** The hash leaves out the commands' marks, so they are listed beside it. */
+/** Replays a recording. Returns its hash and, separately, the commands' annotations (marks), which the hash does not cover. */
 async function replayed(recording: Recording): Promise<object> {
   const conductor = await replay(recording, { hosts: memoryHosts() });
   return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
 }
 
-/** Restarted traffic would run in the newest edition, so it gets that of the release's recording. */
+/** Returns the engine version of the release's recording. Restarted traffic would otherwise run on the newest version. */
 const editionOf = (samples: Samples): number =>
   accepted(readRecording(samples['recording.json'])).recording.edition;
 
@@ -139,7 +140,7 @@ const tasksOf = ({ id, tasks }: Assignment): object => ({ id, tasks: tasks.map(k
 
 const verdicts = new Map<string, ReturnType<TaskJudges['rule']>>();
 
-/** Caches verdicts, because judging a correct rule takes seconds and many samples have the same one. */
+/** Caches verdicts, because checking a correct rule takes seconds and many samples contain the same rule. */
 const judgeOnce: TaskJudges['rule'] = (task, text) => {
   const key = `${task.id} ${text}`;
   const verdict = verdicts.get(key) ?? judgesOf(__BUILD_ID__).rule(task, text);
@@ -175,7 +176,10 @@ async function openScormState(text: string, samples: Samples): Promise<object> {
   return { score: scoreOf(assignment, sheet), ...(await marks(assignment, writeWork(sheet.work))) };
 }
 
-/** Hand-ins name only a plan and its revision, so the built-in plan must keep that revision's tasks. */
+/**
+ * Opens the built-in plan at this revision. Submissions record only the plan's id and revision, so its tasks must never
+ * change.
+ */
 function openPlan(data: unknown): object {
   const { assignment } = accepted(readAssignment(data, LIBRARY));
   const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];

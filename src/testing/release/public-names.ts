@@ -1,5 +1,5 @@
-// Lists every name that programs, scripts, lessons and links may rely on. Flags come from the parsers and not from the help,
-// because the help could still mention a flag that is gone.
+// Lists every public name that programs, scripts, lessons and links may rely on. Flags are taken from the parsers,
+// because the help text could still mention a removed flag.
 
 import { syncBuiltinESMExports } from 'node:module';
 import util, { type ParseArgsConfig } from 'node:util';
@@ -37,7 +37,7 @@ export async function publicNames(): Promise<string[]> {
   return [...new Set(names)].toSorted();
 }
 
-/** An edition and all its rules form a single name, so that a released edition can neither lose nor gain a rule. */
+/** Lists each edition (engine version) with all its rules as one name, so that adding or removing a released rule is detected. */
 function editions(): string[] {
   return [...new Set(ALL_RULES.flatMap(({ edition }) => edition ?? []))].map((number) => {
     const ids = ALL_RULES.filter(({ edition }) => edition === number).map(({ id }) => id);
@@ -45,7 +45,7 @@ function editions(): string[] {
   });
 }
 
-/** The page passes these on to the grader without reading them. */
+/** Lists the URL parameters that the page forwards to the grader without reading them. */
 function handInParameters(): string[] {
   return [...ROUTE_PARAMETERS].filter((name) => {
     const route = parseRoute(`?${name}#w=`);
@@ -53,7 +53,7 @@ function handInParameters(): string[] {
   });
 }
 
-/** Starts the command, and stops it as soon as it gives its options to `parseArgs`. */
+/** Lists a subcommand's flags by running it and aborting as soon as it calls `parseArgs`. */
 async function flagsOf({ main }: Subcommand): Promise<string[]> {
   const { parseArgs } = util;
   const flags: string[] = [];
@@ -68,7 +68,7 @@ async function flagsOf({ main }: Subcommand): Promise<string[]> {
   return flags;
 }
 
-/** These arguments take the parser further along a line. */
+/** Sample arguments of each type, used to advance the parser to the rest of a console line. */
 const FILLERS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
   node: ['s1', 's2', 'c1'],
   region: ['r1'],
@@ -82,14 +82,17 @@ const FILLERS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
 
 const ARGUMENTS_MAX = 4;
 
-/** Follows the console's parser as completion does. Returns the verb alone, and with each keyword or flag that it takes. */
+/**
+ * Lists a console verb's forms: alone, and with each keyword or flag that it accepts. It probes the parser as
+ * autocomplete does.
+ */
 function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
   const forms = [verb.word];
   const followed = new Set<string>();
   const visit = (words: readonly string[], room: number): void => {
     const wants = wantsAfter(verb, words.join(' '), names);
     for (const word of wants.flatMap(keywordsOf)) {
-      // Flags come in any order, so each keyword is followed only once under each first argument.
+      // Explore each keyword only once per first argument, because flags can come in any order.
       const branch = `${words[0]} ${word}`;
       if (followed.has(branch)) continue;
       followed.add(branch);
@@ -104,7 +107,7 @@ function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
   return forms;
 }
 
-/** Unlike completion, this keeps what the parser expected before it rejected the line. */
+/** Returns what the parser expects after this line. Unlike autocomplete, it also does so for lines that the parser rejects. */
 function wantsAfter({ read, usage }: NamedVerb, line: string, names: ConsoleNames): ArgSlot[] {
   const wants: ArgSlot[] = [];
   try {

@@ -11,7 +11,7 @@ import { sourcesUnder } from './source-names.ts';
 import { RELEASES, storedBy } from './testdata.ts';
 import { writeSamples } from './write-samples.ts';
 
-/** The first release also pays for loading the page's stores and judging a rule, which is slow on a busy machine. */
+/** The first test also loads the page's stores and checks a rule exercise, which is slow on a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 afterAll(() => void vi.resetModules());
@@ -44,6 +44,6 @@ test('the next release writes all of this version’s samples, and every format 
     .map(([name, text]) => kindOf(name, text))
     .filter((kind) => KIND.test(kind));
   expect(new Set(sampled), 'See “Adding a format” in testdata/README.md').toEqual(declared);
-  // The release command opens what it has written, and stops if that fails.
+  // The new samples must open too, because `npm run release` aborts if they do not.
   await openSamples(samples);
 });

@@ -1,4 +1,4 @@
-// Lists the fields that a reader's schema accepts, and their enumerated values.
+// Lists the fields that a Valibot schema accepts, and their enumerated values.
 
 /** Valibot's schemas and actions keep their nested schemas and their values in these members. */
 interface SchemaNode {
@@ -17,7 +17,7 @@ interface SchemaNode {
 /** A lazy schema depends on the shape of its input, so it is evaluated for each shape. */
 const SHAPES: readonly unknown[] = ['', [], {}];
 
-/** Returns paths such as `script.ask.rule` and `cluster.pds=3`. A `*` stands for a key that the author chooses. */
+/** Returns paths such as `script.ask.rule` and `cluster.pds=3`. A `*` represents a key that the author chooses. */
 export function schemaNames(schema: object, path = ''): string[] {
   const {
     type,

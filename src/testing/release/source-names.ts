@@ -18,7 +18,7 @@ export const sourcesUnder = (folder: string): string[] =>
     .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.startsWith('testing/'))
     .map((path) => readFileSync(`${folder}/${path}`, 'utf8'));
 
-/** Programs call or fill in the members of these exports. The other types describe data that Loom returns. */
+/** Matches the exported types whose members user code calls or sets. The other types describe data that Loom returns. */
 const CALLED = /(?:Lab|Client|Transaction|Snapshot|Clusters|Calls|Demo|Options)$/;
 
 export function packageNames(): string[] {
@@ -40,7 +40,7 @@ function exportsOf(entry: string, path: string): string[] {
   });
 }
 
-/** Includes inherited members, and those of an object type that is written in place, as in `clusters.freshStart`. */
+/** Lists a type's members, including inherited ones and those of inline object types, as in `clusters.freshStart`. */
 function membersOf(type: DeclaredType | null): string[] {
   if (type === null) return [];
   const { node, source } = type;
@@ -81,7 +81,7 @@ export const parametersRead = (): string[] => [
   ...(readFileSync('src/index.html', 'utf8').match(READ_EARLY) ?? []),
 ];
 
-/** A lesson highlights messages by the kinds that the pictures know, which only a type lists. */
+/** Lists the message kinds that a lesson can highlight. They exist only as a type, so they are read from the source. */
 export function messageHighlights(): string[] {
   const { node, source } = must(
     findDeclaration('src/projections/state/messages.ts', 'MessageKind'),

@@ -1,4 +1,5 @@
-// Stores a cluster in IndexedDB as a tab does, and opens a dump of such databases again.
+// Creates IndexedDB dumps of a cluster as a browser tab would store it, and reopens them to test compatibility between
+// releases.
 
 import { deserialize, serialize } from 'node:v8';
 import { IDBFactory } from 'fake-indexeddb';
@@ -22,7 +23,7 @@ interface Dump {
 
 const ANY_TRAFFIC: TrafficRequest = { seed: null, last: null };
 
-/** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens Traffic's cluster instead. */
+/** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens the Traffic view's cluster instead. */
 export async function openTab({ room } = testRunningCluster(), traffic?: TrafficRequest) {
   await room.loadDeferred();
   const hold = () => Promise.resolve(() => undefined);
@@ -48,7 +49,7 @@ export async function openTab({ room } = testRunningCluster(), traffic?: Traffic
   return { room, desk: switcher, lab, row, run };
 }
 
-/** A dump writes binary keys as hexadecimal text, and `closeAndDump` adds checkpoints as structured clones. */
+/** A JSON reviver for dumps, which store binary keys as hex and checkpoints as serialized structured clones. */
 function revived(_name: string, value: { bytes?: string; clone?: string } | null): unknown {
   if (typeof value?.clone === 'string') return deserialize(Buffer.from(value.clone, 'base64'));
   return typeof value?.bytes === 'string'
@@ -79,7 +80,8 @@ function emptyBrowser(options: Partial<EngineOptions> = {}): ReturnType<typeof t
 async function closeAndDump(room: RunningCluster): Promise<string> {
   await room.end();
   const dump = JSON.parse(await dumpUnder('loom/')) as Dump;
-  // The page's dump leaves out the contents of maps and sets, without which no engine can resume from a checkpoint.
+  // Add the checkpoints as structured clones. The page's own dump omits the contents of maps and sets, which resuming
+  // needs.
   for (const { name, stores } of dump.databases)
     for (const row of stores['checkpoints'] ?? []) {
       const database = await openDB(name);
@@ -117,7 +119,7 @@ export async function openDatabases(dump: string): Promise<object> {
   return { hash, notices, otherHistories, fromDisks: await readFromDisks(dump) };
 }
 
-/** A replay recomputes the disks, so skip it to prove that the stored ones can be read. */
+/** Reads the cluster from its stored disks. The replay is skipped, because it would rebuild the disks instead of testing them. */
 async function readFromDisks(dump: string): Promise<object> {
   await restoreDatabases(dump);
   const { room, lab, run } = await openTab(replaySkippingCluster());
@@ -128,14 +130,17 @@ async function readFromDisks(dump: string): Promise<object> {
   return { notices, ann };
 }
 
-/** Dumps Traffic's cluster while requests wait in its leader's queue. */
+/** Dumps the Traffic view's cluster while requests are waiting in its leader's queue. */
 export async function writeTraffic(): Promise<string> {
   const { room, run } = await openTab(emptyBrowser(), ANY_TRAFFIC);
   await run('load traffic 200/s', 'wait 300ms');
   return closeAndDump(room);
 }
 
-/** Opening Traffic restarts its load, which would upgrade the cluster and change its hash unless the edition is named. */
+/**
+ * Opens a dump of the Traffic view's cluster. The engine version is pinned, because restarting the load would otherwise
+ * upgrade the cluster and change its hash.
+ */
 export async function openTraffic(dump: string, edition: number): Promise<object> {
   await restoreDatabases(dump);
   const tab = testRunningCluster();
@@ -153,7 +158,7 @@ export async function openTraffic(dump: string, edition: number): Promise<object
 
 /** Dumps a short history with a checkpoint, and a write that comes after it. */
 export async function writeCheckpoint(): Promise<string> {
-  // If the wall clock stood still, checkpoints would seem free, and the sample would have several.
+  // Advance the fake wall clock. Otherwise checkpoints would appear to cost nothing, and the sample would get several.
   let ms = 0;
   const { room, run } = await openTab(
     emptyBrowser({ checkpointEvery: 1000, wallMs: () => (ms += 1) }),
@@ -164,7 +169,10 @@ export async function writeCheckpoint(): Promise<string> {
   return closeAndDump(room);
 }
 
-/** The engine that stamped a checkpoint resumes from it, and any other replays the history. The results must not differ. */
+/**
+ * Opens a dump twice and compares the results: with the checkpoint's engine stamp, which resumes from it, and with
+ * another, which forces a replay.
+ */
 export async function openCheckpoint(dump: string): Promise<object> {
   const { databases } = JSON.parse(dump, revived) as Dump;
   const [row] = databases.flatMap(({ stores }) => stores['checkpoints'] ?? []);

@@ -8,7 +8,7 @@ import { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
 import { runDemoText } from '../fixtures/free-play.ts';
 import { accepted } from './testdata.ts';
 
-/** The run must begin with the sample keys, as the first screen does. */
+/** Exports a run as a demo script. The run must begin by writing the sample keys, as the first screen does. */
 export async function writeDemo(lab: ClusterLab): Promise<string> {
   const run = { recording: lab.conductor.recording(), hash: lab.hash() };
   return accepted(await demoFromRun(run, __BUILD_ID__)).text;

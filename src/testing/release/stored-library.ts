@@ -1,5 +1,5 @@
-// Fills and reads localStorage through the page's own stores. They read it as they load, so import this file only after
-// `pageGlobals` are in place.
+// Writes and reads localStorage samples through the page's own state stores. Those read localStorage on import, so import
+// this file only after installing `pageGlobals`.
 
 import { must } from '../../base/assert.ts';
 import { assignmentBody } from '../../grading/assignment-link.ts';
@@ -36,14 +36,14 @@ export function studyLesson(scene: Scene): void {
   noteSolved('two-leaders', 2);
 }
 
-/** Stores the exercise with an attempt at it, and returns its link. */
+/** Stores a custom rule exercise along with a student's attempt, and returns the exercise's link. */
 export function shareExercise(text: string): string {
   const { exercise } = accepted(storeExercise(text));
   noteWork(exercise.name, { text: 'entryTerm < term', hints: 1 });
   return exerciseAddress(exercise, '');
 }
 
-/** Stores the teacher's gradebook and the student's sheet. `solved` has the keys of the solved tasks. */
+/** Stores the teacher's gradebook and the student's score sheet. `solved` lists the keys of the solved tasks. */
 export function doHomework(
   assignment: Assignment,
   work: StudentWork,

@@ -1,10 +1,10 @@
-// Reads what releases have stored in `testing/testdata`.
+// Reads the sample files that past releases stored in `testing/testdata`, for compatibility tests.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { filesUnder } from '../../scripts/listing.mjs';
 import { NAMES_FILE, TESTDATA } from '../../scripts/release-folder.mjs';
 
-/** An interrupted release may leave a hidden folder behind. */
+/** The releases that have stored samples. Hidden folders are skipped, because an interrupted release may leave one behind. */
 export const RELEASES = readdirSync(TESTDATA, { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
   .map(({ name }) => name);
@@ -14,7 +14,7 @@ export type Samples = Readonly<Record<string, string>>;
 
 export const listedNames = (): string[] => readFileSync(NAMES_FILE, 'utf8').match(/.+/g) ?? [];
 
-/** A `.loom` file is left out, because it is only the source of the recording beside it. */
+/** Returns a release's samples and expected results. `.loom` scripts are skipped, because they only generated the recordings. */
 export function storedBy(release: string): { samples: Samples; expected: Record<string, object> } {
   const folder = `${TESTDATA}/${release}`;
   const files = filesUnder(folder)

@@ -1,4 +1,4 @@
-// Makes a small sample of each stored format, with the writers that the page and the command line use.
+// Creates a small sample of each storage format, using the same code as the page and the command line.
 
 import { must } from '../../base/assert.ts';
 import { readExperiment } from '../../experiments/experiment-file.ts';
@@ -105,7 +105,10 @@ async function runSamples(): Promise<Samples> {
   };
 }
 
-/** A transfer between the sample keys first converts them, so this run has every kind of command mark. */
+/**
+ * Records a first visit with a transfer. That converts the sample keys first, so the run has every kind of command
+ * annotation.
+ */
 async function firstVisitSamples(): Promise<Samples> {
   const lab = await firstVisit(7);
   for (const line of ['try move 30 ann bob', 'wait 1s']) accepted(await lab.run(line));
@@ -117,7 +120,7 @@ function lessonSamples(): Samples {
   return {
     'lesson.yaml': writeSceneText(scene),
     'lesson-link.txt': accepted(writeSceneLink(scene)).fragment,
-    // These are stored as the author typed them, because the writer would expand the shorthands.
+    // Store these lessons verbatim, because serializing them would expand their shorthand.
     'figure-lesson.yaml': FIGURE_LESSON,
     'challenge-lesson.yaml': CHALLENGE_LESSON,
     'figure-lesson-link.txt': accepted(writeSceneLink(accepted(readSceneText(FIGURE_LESSON)).scene))
@@ -154,7 +157,7 @@ async function exerciseSamples(): Promise<Samples> {
 
 async function planWork(): Promise<string> {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'the plan'));
-  // A wrong prediction and the tasks that are left undone make the score depend on the plan's credit rule and points.
+  // Include a wrong prediction and unfinished tasks, so that the score depends on the plan's credit rule and points.
   const { work } = await new Players({ ...plan, tasks: plan.tasks.slice(0, 3) }).workOf(STUDENT, 6);
   return writeWork({ ...emptySheet(plan, STUDENT).work, tasks: work.tasks });
 }
@@ -162,7 +165,7 @@ async function planWork(): Promise<string> {
 async function homeworkSamples(): Promise<Samples> {
   const { doHomework } = await import('./stored-library.ts');
   const assignment = assignmentWith(TASKS);
-  // The student with this number gets a question of the lesson wrong, so that not every mark is full.
+  // Use student 5, who gets one lesson question wrong, so that the sample does not have a perfect score.
   const { work, solved } = await new Players(assignment).workOf(STUDENT, 5);
   return {
     'assignment.yaml': writeAssignmentText(assignment),

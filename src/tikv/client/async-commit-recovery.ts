@@ -25,7 +25,7 @@ interface Tally {
   readonly startTs: number;
   commitTs: number;
   isMissing: boolean;
-  /** True if a secondary has an ordinary lock, which means that the transaction fell back to two phases. */
+  /** True if a secondary has a non-async lock, which means that the transaction fell back to two-phase commit. */
   isOrdinary: boolean;
   readonly keys: Bytes[];
   /** The keys of the Regions that answered "rolled back". */

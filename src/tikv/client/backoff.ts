@@ -43,10 +43,7 @@ export const BACKOFF: Readonly<Record<BackoffKind, Kind>> = {
   maxTsNotSynced: { baseMs: 20, capMs: 200, equalJitter: false },
 };
 
-/**
- * Returns the delay in milliseconds for an attempt, counted from 0. It draws one random number even for a kind without
- * jitter.
- */
+/** Returns the delay in milliseconds for a zero-based attempt. It always consumes one random number, even without jitter. */
 export function waitMs(kind: BackoffKind, attempt: number, rng: Rng): number {
   const { baseMs, capMs, equalJitter } = BACKOFF[kind];
   let wait = baseMs;

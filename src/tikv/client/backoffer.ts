@@ -38,7 +38,7 @@ export class Backoffer {
     return this.waitedMs - this.#excludedMs >= this.maxMs;
   }
 
-  /** Waits before a retry, or fails the operation with `error` if its time is used up. */
+  /** Waits before a retry, or fails the operation with `error` if its backoff budget is exhausted. */
   *backOff(kind: BackoffKind, error: CallError, atMostMs?: number): Part<void> {
     const isExcluded = kind === 'serverBusy' && isOn(outwaitBusyStore, this.broken);
     const isBusyTooLong = isExcluded && this.#excludedMs >= Math.max(BUSY_BACKOFF_MAX, this.maxMs);

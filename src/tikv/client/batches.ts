@@ -77,7 +77,7 @@ export function* sendBatch<T extends Keyed>(
 
 /** Describes a request to send for a list of keys, when the responses do not matter. */
 interface ToKeys {
-  /** The batch with this key is answered before the others are sent. If it is null, all batches are sent at once. */
+  /** The batch containing this key must complete before the others are sent. If null, all batches are sent at once. */
   readonly primary: Bytes | null;
   readonly make: (keys: readonly Bytes[]) => StoreRequest;
 }

@@ -87,7 +87,7 @@ describe('an async commit', () => {
     bench.do(1, ASYNC, put('a'), put('x'));
     const op = bench.begin(1, commit);
     bench.run(1900);
-    // Another client reads later than the bound.
+    // Another client reads at a timestamp beyond max_commit_ts.
     bench.run(90);
     bench.do(2, begin(), get('x'));
     bench.run(1000);
@@ -178,7 +178,7 @@ describe('a one-phase commit', () => {
     bench.end(op);
     bench.meddle = intercept('prewrite', null, 'hold');
     const ending = bench.begin(1, commit);
-    // By the time the prewrite arrives, a read has a timestamp later than the bound.
+    // By the time the prewrite arrives, a read has pushed max_ts beyond max_commit_ts.
     bench.run(2500);
     bench.do(2, rollback, begin(), get('a'));
     bench.letGo();

@@ -19,7 +19,7 @@ const scan: ClientRequest = { type: 'txn-scan', from: '', to: '', limit: 100 };
 const batchGet = (...keys: string[]): ClientRequest => ({ type: 'read', keys, at: null });
 const newest = (key: string): ClientRequest => ({ type: 'read', keys: [key], at: null });
 
-/** Client 1 has written `a` and `x` in two Regions, and its commit is held before the call with `key`. */
+/** Has client 1 write `a` and `x` in two Regions, and holds back its prewrite or commit request for `key`. */
 function stuckBefore(
   type: 'prewrite' | 'commit',
   key: string | null,

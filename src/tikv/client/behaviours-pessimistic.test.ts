@@ -133,7 +133,7 @@ describe('a statement that locks', () => {
   test('client:X10 a circle that the statement closed by itself is opened, and the statement runs again', () => {
     const bench = new ClientHarness(['m']);
     for (const client of [1, 2]) bench.do(client, PESSIMISTIC, lock(`own${client}`));
-    // 1 takes x and waits for a; 2 holds a and asks for x.
+    // Client 1 locks x and waits for a, while client 2 holds a and requests x.
     bench.do(2, lock('a'));
     const first = bench.begin(1, lock('a', 'x'));
     bench.run(20);

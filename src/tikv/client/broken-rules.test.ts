@@ -1,4 +1,5 @@
-// Tests how clients behave when one of their rules is deliberately broken. The judges detect each of these in storms.
+// Tests how clients behave when one of their safety rules is disabled. Randomized fault tests check that each case is
+// detected.
 import { expect, test } from 'vitest';
 import {
   begin,
@@ -9,7 +10,7 @@ import {
   put,
 } from '../../testing/harness/drivers/client-harness.ts';
 
-/** `a`, the primary, and `x` are in two Regions. */
+/** Disables the rule, and has client 1 write `a` (the primary) and `x`, in two Regions. */
 function benchWith(rule: string): ClientHarness {
   const bench = new ClientHarness(['m']);
   bench.write({ a: '0', x: '0' });

@@ -106,10 +106,10 @@ export class KvClient {
   readonly #health: StoreHealth;
   /** How many raw writes have timed out at each store since its last message. */
   readonly #timeouts: Map<NodeId, number>;
-  /** The client prefers the replicas on stores that share these labels. */
+  /** The client's location labels. It prefers replicas on stores with matching labels. */
   labels: readonly StoreLabel[];
   #nextCall: number;
-  /** The commit step at which the client is to be killed, or null if no such trap is set. */
+  /** A failpoint: the commit step at which the client will be killed, or null if none is set. */
   #trap: CommitStep | null;
 
   constructor(options: ClientOptions, saved?: Plain) {
@@ -170,9 +170,7 @@ export class KvClient {
     if (running.isOver) this.#running.delete(op);
   }
 
-  /**
-   * Carries out what an operation has yielded. Returns the answer, or null if a message or a timer will bring it later.
-   */
+  /** Performs the request that an operation yielded. Returns the result, or null if it will arrive later by message or timer. */
   #carryOut(asker: WaitingPart, wait: Wait): WaitResult | null {
     const done = { type: 'done' } as const;
     const { now } = this.#options.sink;
@@ -262,8 +260,7 @@ export class KvClient {
     const { running } = asker;
     const { region, peer, request, attempt, cached } = wait;
     const { settings, broken } = this.#options;
-    // A store reads a snapshot before it executes a transactional write, and that read can use the leader's lease too.
-    // Only raw writes go without this option.
+    // Request a lease read for everything but raw writes, because even a transactional write first reads a snapshot.
     const usesLease = settings['client.lease-reads'] && !isRawWrite(request);
     const to = storeNode(peer.storeId);
     const context: RequestContext = {
@@ -313,7 +310,7 @@ export class KvClient {
     if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
   }
 
-  /** Resumes the part that is waiting for this call. An answer that arrives after the timeout is ignored. */
+  /** Resumes the fiber that is waiting for this call. A response that arrives after the timeout is ignored. */
   #endCall(call: number, answer: WaitResult | PdAnswer): void {
     for (const running of this.#running.values())
       for (const part of running.calls.keys()) {
@@ -345,7 +342,7 @@ export class KvClient {
     this.#advance(running);
   }
 
-  /** Reports the outcome, and starts the next operation that waits in the session. */
+  /** Reports the outcome, and starts the session's next queued operation. */
   #report(running: RunningOperation, outcome: ClientOutcome): void {
     const { op, request } = running;
     running.isReported = true;
@@ -437,7 +434,7 @@ export class KvClient {
     }
   }
 
-  /** Any message from a store shows that it can be reached. */
+  /** Marks a store as reachable, because a message has arrived from it. */
   onHeardFrom(node: NodeId): void {
     this.#timeouts.delete(node);
     for (const store of this.#health.unreachable)
@@ -517,7 +514,7 @@ export class KvClient {
     const { step, startTs } = running.heldAt;
     running.heldAt = null;
     running.stops = toEnd ? [] : running.stops.slice(running.stops.indexOf(step) + 1);
-    // A trap that was set during the hold fires before the commit leaves this step.
+    // If a kill was scheduled for this step while the commit was paused, it fires now, before the commit continues.
     if (this.#trap === step) return this.#die(running.op, startTs, step);
     this.#emit({ type: 'client/commit-continued', op: running.op, startTs });
     const parts = [...running.held].filter(([, wait]) => wait.step === step);
@@ -526,8 +523,8 @@ export class KvClient {
   }
 
   /**
-   * Called when a part of a commit reaches a step. With a trap at this step the client loses power, and otherwise a
-   * step-by-step commit is held. If the client has yet to lock the primary or report the outcome, only this part pauses.
+   * Called when a fiber of a commit reaches a step. Kills the client if a failpoint is set there, or pauses a
+   * single-stepped commit. If the client has yet to lock the primary or report the outcome, only this fiber pauses.
    */
   #reach({ running, part }: WaitingPart, wait: Reach): WaitResult | null {
     const { step, startTs, follows = false } = wait;
@@ -542,7 +539,7 @@ export class KvClient {
   }
 
   #hold(running: RunningOperation, wait: Reach): void {
-    // An earlier commit may still be held before its secondaries. It finishes now, so that `continue` is never ambiguous.
+    // Finish any earlier commit that is still paused before its secondaries, so that `continue` is never ambiguous.
     this.continueCommit(true);
     running.heldAt = wait;
     const { step, startTs } = wait;

@@ -1,17 +1,17 @@
-// The steps at which a commit can be held or its client killed. (client-go has failpoints there:
+// The steps at which a commit can be paused or its client killed. (client-go has failpoints there:
 // txnkv/transaction/2pc.go)
 
 /** The steps in order. A transaction within one Region has no step between its locks, and no secondary commit. */
 export const COMMIT_STEPS = [
   /** Nothing has been sent yet. */
   'before-locks',
-  /** The primary's Region has locked its keys. The others never get their prewrites. */
+  /** The keys in the primary's Region are locked, but the other Regions have not received their prewrites. */
   'between-locks',
   /** Every key is locked. Only a two-phase commit has this step. */
   'before-primary-commit',
   /** The transaction is committed, but the caller never gets the response. */
   'before-answer',
-  /** The caller has learned of the commit. The remaining locks stay. */
+  /** The caller has been told of the commit, but the secondary keys are still locked. */
   'before-secondary-commit',
 ] as const;
 

@@ -37,7 +37,7 @@ export interface CommitResult {
   readonly path: CommitPath;
 }
 
-/** Commits the transaction's buffered writes. If that certainly fails, its locks are rolled back in the background. */
+/** Commits the transaction's buffered writes. After a definite failure, its locks are rolled back in the background. */
 export function* commit(calls: Calls, open: OpenTxn): Part<CommitResult> {
   yield* releaseStrays(calls.anew(), open);
   const mutations = mutationsOf(open);
@@ -48,7 +48,7 @@ export function* commit(calls: Calls, open: OpenTxn): Part<CommitResult> {
   const keys = keysOf(mutations);
   const event = { type: 'client/txn-prewriting', startTs, primary, keys, path } as const;
   yield { type: 'tell', event };
-  // No key is locked yet, so the rule forbids getting the commit timestamp here, unless it is switched off or replaced.
+  // Get the commit timestamp before the prewrite only if the safety rule against that has been disabled or replaced.
   const progress = { prewritten: 0, keys: keys.length };
   const isEarly = path === '2pc' && holds(commitTsAfterPrewrite, progress, calls.broken);
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
@@ -80,7 +80,7 @@ function* prewriteAndCommit(
     const commitTs = yield* commitInTwoPhases(secondPhase, txn, { locked, earlyTs });
     return { commitTs, path: '2pc' };
   }
-  // In the other two protocols, the prewrites have already committed the transaction.
+  // With async or one-phase commit, the prewrites have already committed the transaction.
   yield { type: 'reach', step: 'before-answer', startTs };
   if (txn.path === '1pc') return { commitTs: txn.onePcCommitTs, path: '1pc' };
   const commitTs = txn.minCommitTs;
@@ -88,7 +88,7 @@ function* prewriteAndCommit(
   return { commitTs, path: 'async' };
 }
 
-/** Chooses the primary key, the commit protocol and the locks' time to live. */
+/** Chooses the primary key, the commit protocol and the lock TTL. */
 function* prepare(
   calls: Calls,
   open: OpenTxn,
@@ -156,7 +156,7 @@ function* commitInTwoPhases(
 ): Part<number> {
   const { batch, secondaries } = yield* groupForCommit(calls, txn, locked);
   const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
-  // The rule says whether the secondaries may commit before the primary. It refuses, unless it is switched off.
+  // The secondaries must wait for the primary's commit, unless the `primaryFirst` safety rule is disabled.
   const facts = { keys: secondaries, primary: txn.primary, primaryCommitted: false };
   const secondariesMustWait = !holds(primaryFirst, facts, calls.broken);
   let committed: PrimaryCommitted;
@@ -271,10 +271,7 @@ function commitKeys(calls: Calls, { startTs }: Committing, { keys, commitTs }: R
   return forAllKeys(calls, keys.toSorted(), { primary: null, make });
 }
 
-/**
- * Rolls back a transaction that has certainly failed. The rollback records also stop prewrites that are still in
- * flight.
- */
+/** Rolls back a transaction that has definitely failed. The rollback records also block prewrites that are still in flight. */
 function* rollBack(calls: Calls, txn: Committing): Part<void> {
   const { startTs, forUpdateTs, primary, mutations, path, isPessimistic } = txn;
   // An optimistic one-phase commit writes no locks, so there is nothing to roll back.

@@ -6,13 +6,13 @@ import type { FixedText, NodeId } from '../ids.ts';
 import type { RegionError, WriteDoubt } from '../raftstore/message.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 
-/** The error of a single call. */
+/** The error from a single RPC. */
 export type CallError =
   /** The call never reached the node. */
   | { readonly type: 'unreachable'; readonly node: NodeId }
-  /** No answer came in time. The node may have executed the call. */
+  /** The call timed out. The node may have executed it. */
   | { readonly type: 'timed-out'; readonly node: NodeId }
-  /** A store refused, under TiKV's name. */
+  /** A store rejected the call. `error` is TiKV's name for the error. */
   | { readonly type: 'refused'; readonly error: RegionError['type'] | PlainTxnError['kind'] }
   | { readonly type: 'pd-refused'; readonly reason: FixedText };
 
@@ -23,7 +23,7 @@ export type Failure =
   | { readonly type: 'entry-too-large'; readonly size: number; readonly limit: number }
   | { readonly type: 'too-many-operations'; readonly limit: number }
   | { readonly type: 'txn-refused'; readonly error: PlainTxnError }
-  /** Another transaction holds the key, and the statement does not wait. */
+  /** Another transaction has locked the key, and the statement was told not to wait. */
   | { readonly type: 'lock-not-free'; readonly key: Bytes; readonly lockTs: number }
   | {
       readonly type: 'lock-wait-timeout';
@@ -31,29 +31,29 @@ export type Failure =
       readonly lockTs: number;
       readonly waitMs: number;
     }
-  /** Several keys cannot be locked "only if they exist" before there is a primary. */
+  /** Locking several keys “only if they exist” requires the transaction to have a primary key already. */
   | { readonly type: 'no-primary' }
-  /** An optimistic transaction does not look at a key that it locks, so it cannot lock it "only if it exists". */
+  /** Locking a key “only if it exists” requires a pessimistic transaction, because an optimistic one does not read the key. */
   | { readonly type: 'not-pessimistic' }
-  /** Versions that the transaction may need have been collected. */
+  /** Garbage collection has removed versions that the transaction may need. */
   | {
       readonly type: 'aborted-by-gc';
       readonly startTs: number;
       readonly safePoint: number;
       readonly isStaleRead?: true;
     }
-  /** PD has not given out this timestamp yet. */
+  /** The requested timestamp is later than any that PD has issued. */
   | { readonly type: 'future-timestamp'; readonly at: number; readonly now: number }
-  /** The open transaction began at an earlier timestamp, only to read. */
+  /** The open transaction is read-only, because it was started at a past timestamp. */
   | { readonly type: 'read-only'; readonly name: string }
   /** `resolved-ts.enable` is false, so no replica could answer a stale read. */
   | { readonly type: 'stale-reads-off' }
   | { readonly type: 'no-transaction' }
-  /** `begin`, `move` and what exists only for raw keys are refused while a transaction is open. */
+  /** `begin`, `move` and raw-only commands are not allowed while a transaction is open. */
   | { readonly type: 'transaction-open'; readonly name: string }
   | { readonly type: 'other-transaction'; readonly open: string }
   | { readonly type: 'no-account'; readonly key: Bytes }
-  /** Money is counted in whole numbers. */
+  /** The key's value is not an integer, so it cannot be used as an account balance. */
   | { readonly type: 'no-balance'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'not-enough-money'; readonly key: Bytes; readonly balance: number };
 
@@ -61,7 +61,7 @@ export type Failure =
 export type Doubt =
   | { readonly type: 'timed-out'; readonly node: NodeId }
   | { readonly type: 'undetermined'; readonly node: NodeId; readonly why: WriteDoubt }
-  /** `done` keys of a batch, or Regions of a range, were written. The rest certainly was not. */
+  /** The write succeeded for `done` keys of a batch, or Regions of a range, and definitely failed for the rest. */
   | { readonly type: 'partly-done'; readonly done: number; readonly rest: Failure }
-  /** The commit of the primary was sent and not answered. */
+  /** The request to commit the primary key got no response. */
   | { readonly type: 'primary-unanswered'; readonly primary: Bytes };

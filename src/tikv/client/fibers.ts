@@ -1,6 +1,6 @@
-// Runs the parts of one operation concurrently. Each part is a numbered generator (a fiber) that yields requests under
-// its number. The same answers in the same order reproduce the same fibers, so only the answers need to be saved.
-// (client-go uses goroutines: txnkv/transaction/2pc.go batchExecutor)
+// Runs the parts of one operation concurrently. Each part is a numbered generator (a fiber) that yields requests.
+// Replaying the same responses in order rebuilds the same fibers, so only the responses need to be saved. (client-go uses
+// goroutines: txnkv/transaction/2pc.go batchExecutor)
 
 import { drain } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -72,7 +72,7 @@ export class Fibers {
     try {
       done = step();
     } catch (thrown) {
-      // An Error is a bug in Loom. Operations end by throwing other values.
+      // Rethrow an `Error`, which indicates a bug in Loom. Operations that fail normally throw other values.
       if (thrown instanceof Error) throw thrown;
       return this.#end(fiber, { thrown });
     }
@@ -131,7 +131,7 @@ export class Fibers {
     }
   }
 
-  /** The groups that this fiber waits for, of which there is at most one. */
+  /** Returns the groups that this fiber is waiting for. There is at most one. */
   #groupsOf(fiber: Fiber): Set<Group> {
     const groups = new Set<Group>();
     for (const { group } of this.#fibers.values()) if (group?.parent === fiber) groups.add(group);

@@ -1,5 +1,5 @@
-// While its client is running, a transaction sends heartbeats that renew its primary's lock, and with it all its locks.
-// (client-go: txnkv/transaction/2pc.go ttlManager, keepAlive)
+// Sends heartbeats that extend the TTL of a transaction's primary lock, which keeps all of its locks alive. (client-go:
+// txnkv/transaction/2pc.go ttlManager, keepAlive)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
@@ -17,7 +17,7 @@ const INTERVAL_MS = MANAGED_LOCK_TTL / 2;
 interface HeartbeatTarget {
   readonly startTs: number;
   readonly primary: Bytes;
-  /** Identifies this series of heartbeats. It ends when the open transaction names another series, or none. */
+  /** Identifies this heartbeat loop, which stops once the open transaction no longer refers to it. */
   readonly heartbeat: number;
 }
 
@@ -53,7 +53,7 @@ function* beat(calls: Calls, { startTs, primary, heartbeat }: HeartbeatTarget): 
     const request = { type: 'txn-heart-beat', primary, startTs, adviseTtl } as const;
     try {
       const { response } = yield* calls.anew().send(encodeKey(primary), request);
-      // The lock is gone.
+      // Stop the heartbeats, because the lock is gone.
       if (response.type === 'refused') return;
       failures = 0;
     } catch (end) {

@@ -96,10 +96,7 @@ export class LeaderSelector implements Selector {
     }
   }
 
-  /**
-   * Goes straight to the leader that the store names. If it names none, an election may be under way, so the client
-   * backs off.
-   */
+  /** Retries immediately at the leader in the store's hint. Without a hint, an election may be in progress, so it backs off. */
   *#onNotLeader(leader: Peer | null): Part<boolean> {
     const peer = leader && peerById(this.#region, leader.id);
     // The leader is a peer that the cache does not know, so the cache is out of date.

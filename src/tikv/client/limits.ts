@@ -1,13 +1,13 @@
-// A client's constants, under client-go's names, in milliseconds of virtual time. If Loom's value differs, client-go's
-// follows in parentheses.
+// The client's constants, named as in client-go. Times are in virtual milliseconds. Where Loom's value differs,
+// client-go's follows in parentheses.
 
 /** The TTL of a small transaction's locks. */
 export const DEFAULT_LOCK_TTL = 3000;
 /** The TTL of the largest transactions' locks. */
 const LOCK_TTL_MAX = 20_000;
-/** The TTL of locks that heartbeats renew. (20,000) */
+/** The TTL of locks that are renewed by heartbeats. (client-go: 20,000) */
 export const MANAGED_LOCK_TTL = 4000;
-/** A transaction stops sending heartbeats at this age. (3,600,000) */
+/** A transaction stops sending heartbeats at this age. (client-go: 3,600,000) */
 export const MAX_TXN_TTL = 600_000;
 /** Heartbeats stop after this many consecutive failures. */
 export const HEARTBEAT_FAILURES_MAX = 10;
@@ -20,22 +20,25 @@ export const ASYNC_COMMIT_KEY_BYTES = 4096;
 export const ASYNC_COMMIT_SAFE_WINDOW = 2000;
 /** If a transaction has fewer keys than this in a Region, its locks are resolved one by one. */
 export const RESOLVE_LOCK_LITE_BELOW = 512;
-/** How long a client may rely on its cached safe point for reads. (100,000) */
+/** How long a client may rely on its cached safe point for reads. (client-go: 100,000) */
 export const SAFE_POINT_GOOD_FOR = 1000;
-/** While resolved-ts is on, a client asks PD this often for a timestamp, the safe point and the stores. (2,000 and up) */
+/**
+ * How often a client refreshes its timestamp, safe point and store list from PD while resolved-ts is on. (client-go:
+ * 2,000 and up)
+ */
 export const REFRESH_EVERY = 1000;
 /**
  * How often a client reports its active read timestamp to PD. Shorter transactions need no report, because old versions
  * are kept longer than this. (TiDB: 30,000)
  */
 export const REPORT_READER_EVERY = 5000;
-/** A report that PD has not answered is repeated after this long. */
+/** How long to wait before resending a reader report that PD has not acknowledged. */
 export const REPORT_AGAIN_AFTER = 500;
 /** How long old versions are kept. (TiDB: 600,000) */
 export const GC_LIFE_TIME = 20_000;
 /** The maximum number of times that a transaction restarts after a conflict. (TiDB: tidb_retry_limit) */
 export const RESTARTS_MAX = 10;
-/** How many times an operation retries the same obstacle without a backoff. (No limit) */
+/** How many times an operation retries after the same error without backing off. (client-go has no limit) */
 export const RETRIES_AT_ONCE = 10;
 /** How many times a lock statement retries without a backoff. (TiDB then gives up: max-retry-count) */
 export const STATEMENT_RETRIES_AT_ONCE = 256;

@@ -20,7 +20,7 @@ import { firstCounters, nextTraffic, type TrafficClient, type TrafficCounters } 
 
 export const LOAD_TIMER = 'load';
 
-/** Load operations are numbered far above those of commands, with a separate range for each client and incarnation. */
+/** Each client, and each restart of it, gets its own range of ids for load operations, far above the ids of user operations. */
 const PER_CLIENT = 1_000_000_000_000;
 const PER_LIFE = 100_000_000;
 
@@ -43,7 +43,7 @@ export interface LoadRunnerParts {
 
 interface Saved {
   readonly running: RunningLoad | null;
-  /** The number of turns so far, including skipped ones. */
+  /** The number of request slots (turns) that have come due so far, including skipped ones. */
   readonly turn: number;
   readonly nextOp: number;
   readonly counters: TrafficCounters | null;
@@ -101,7 +101,7 @@ export class LoadRunner {
     begin(this.#nextOp++, request);
   }
 
-  /** Null means that the load skips this turn. */
+  /** Returns the load's next request, or null to skip this turn. */
   #next(running: RunningLoad): ClientRequest | null {
     const { sink, rng, regionOf } = this.#parts;
     const requests = this.#parts.unanswered();
@@ -115,7 +115,7 @@ export class LoadRunner {
     return requests.length < UNANSWERED_MAX ? request : null;
   }
 
-  /** A client has one transaction at a time, so the load skips a second in which it is busy. */
+  /** Starts one transaction per second. A client can have only one open, so that second's is skipped if the client is busy. */
   #transact(running: RunningLoad): void {
     const { begin, isFree } = this.#parts;
     const { rate } = running.load;

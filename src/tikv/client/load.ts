@@ -27,7 +27,7 @@ export interface Load extends NameOptions, TrafficOptions {
 export interface NameOptions {
   /** If set, each second's keys are written in one transaction. */
   readonly space?: 'txn';
-  /** Each pass through the names is a round. From the second on, a name ends in the round's number. */
+  /** The number of the pass through the list of names. From the second pass on, it is appended to each name. */
   readonly round?: number;
   /** The names to skip in the load's first round. */
   readonly except?: readonly string[];
@@ -38,11 +38,11 @@ export interface TrafficOptions {
   /** The percentage of operations that read. The others write. */
   readonly reads?: number;
   readonly keys?: (typeof TRAFFIC_KEYS)[number];
-  /** With `any`, reads take turns among all replicas. */
+  /** How reads are routed. With `any`, they rotate among all replicas. */
   readonly path?: (typeof TRAFFIC_PATHS)[number];
 }
 
-/** A load's transactions have this name. */
+/** The name given to every transaction that a load starts. */
 export const LOAD_TXN = 'load';
 export const ROUND_MAX = 9999;
 export const RATE_MAX = 200;
@@ -69,7 +69,7 @@ export function beginLoad(load: Load, now: Micros, rng: Rng): RunningLoad {
   return { load, startedAt: now, done: 0, hotFrom: below(rng, KEYS - HOT_KEYS) };
 }
 
-/** Returns when the zero-based `turn` is due. The first turn comes one interval after the start. */
+/** Returns when the load's nth request (`turn`, from 0) is due. The first is due one interval after the start. */
 export const turnAt = ({ load, startedAt }: RunningLoad, turn: number): Micros =>
   startedAt + Math.floor(((turn + 1) * SECOND) / load.rate);
 
@@ -84,13 +84,13 @@ export const namesOfRound = (round: number): readonly string[] =>
 const firstNames = ({ round = 1, except = [] }: Load): string[] =>
   namesOfRound(round).filter((name) => !except.includes(name));
 
-/** The names that a load has time to write in the round that it starts with. */
+/** Returns the names that a `names` load will write in its first pass, given its rate and duration. */
 export const plannedNames = (load: Load): string[] =>
   load.kind === 'names'
     ? firstNames(load).slice(0, load.rate * Math.ceil((load.duration ?? Infinity) / SECOND))
     : [];
 
-/** Each person gets a round amount, so that any two can take part in a transfer. */
+/** Returns a person's account. Every balance is a round number, so that any two accounts can be used for a transfer. */
 function personAt(load: Load, place: number): { key: string; value: string } {
   const { round = 1 } = load;
   const first = firstNames(load);
@@ -111,7 +111,7 @@ export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClient
   { type: 'commit', name: LOAD_TXN },
 ];
 
-/** The next operation of any load but traffic. It always draws the same count of random numbers. */
+/** Returns the next request of any load except `traffic`. It always consumes the same number of random values. */
 export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
   const { load, done, hotFrom } = running;
   const any = below(rng, KEYS);

@@ -176,7 +176,7 @@ function* checkTxnStatus(
       primary: lock.primary,
       lockTs,
       callerStartTs: by.callerStartTs,
-      // A time to live of 0 means that the lock must be resolved now, and "max" makes any lock count as expired.
+      // A TTL of 0 means that the lock must be resolved now, so pass `max`, which makes any lock count as expired.
       currentTs: ttl === 0 ? 'max' : plainTs(currentTs),
       rollbackIfNotExist,
       forceSyncCommit,
@@ -184,7 +184,7 @@ function* checkTxnStatus(
       verifyIsPrimary: true,
     });
     if (response.type === 'check-txn-status') {
-      // A store reports a time to live only while the primary is locked.
+      // A store reports a TTL only while the primary is locked.
       const isPrimaryLocked = (response.lockTtl as number) > 0;
       if (isPrimaryLocked) return yield* statusOfLockedPrimary(calls, lock, response, query);
       return yield* statusOfUnlockedPrimary(lock, response);
@@ -345,7 +345,7 @@ export function* resolveLocksForGc(calls: Calls, locks: readonly ScannedLock[]):
   const by = { startTs: 0, callerStartTs: 0 };
   const found: Found[] = [];
   for (const info of locks) {
-    // A time to live of 0 makes the lock count as expired.
+    // A TTL of 0 makes the lock count as expired.
     const lock: EncounteredLock = { kind: 'KeyIsLocked', ...info, lockTtl: 0 };
     found.push({ lock, status: yield* statusOf(calls, lock, { by, now: TS_MAX }) });
   }

@@ -45,7 +45,7 @@ class FakeCluster {
     return { id, startKey, endKey, epoch: { confVer: 1, version }, peers };
   }
 
-  /** The right part keeps the id. */
+  /** Splits the Region at `key`. The right half keeps the Region's id. */
   split(key: string): void {
     const at = this.regions.findIndex((region) => regionHolds(region, key));
     const parent = this.regions[at];

@@ -28,7 +28,7 @@ export function* move(calls: Calls, request: MoveRequest, step: Step): Part<Move
   }
 }
 
-/** After these errors the transaction has certainly not committed, so it is safe to run it again. */
+/** The errors after which the transaction has definitely not committed, so it is safe to retry. */
 const CONFLICTS: readonly PlainTxnError['kind'][] = [
   'WriteConflict',
   'TxnLockNotFound',

@@ -1,5 +1,5 @@
-// Finds the timestamp of a read with bounded staleness, by asking replicas for their safe-ts in the order in which the
-// read will go to them. (client-go: tikv/kv.go updateSafeTS, GetMinSafeTS)
+// Chooses the timestamp for a bounded-staleness read, by querying replicas for their safe-ts in the order that the read
+// will try them. (client-go: tikv/kv.go updateSafeTS, GetMinSafeTS)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode } from '../ids.ts';

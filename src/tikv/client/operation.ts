@@ -92,8 +92,8 @@ function* runTransactional(
 }
 
 /**
- * Some operations, such as `move`, run a whole transaction. This returns the function with which they run each
- * statement. It reports the statement's outcome to the session, as if the user had requested that statement.
+ * Returns a function that runs one statement of a compound operation such as `move`. It reports each outcome to the
+ * session, as if the user had issued the statement.
  */
 function stepOf(calls: Calls): Step {
   let txn: OpenTxn | null = null;
@@ -138,8 +138,8 @@ function* runInTxn(
 }
 
 /**
- * If the user chose how to read, for example from a follower, the read must really go to a store. In that case, this
- * returns the transaction without its cached values.
+ * Clears the transaction's cached values if the user chose a read path, such as a follower read, so that the read reaches
+ * a store.
  */
 const forPath = ({ path }: Calls, txn: OpenTxn): OpenTxn =>
   path === null ? txn : { ...txn, snapshot: { ...txn.snapshot, values: [] } };

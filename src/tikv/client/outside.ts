@@ -7,7 +7,7 @@ import type { PdCall, PdRequest, PdResponse } from '../pd/message.ts';
 import type { KvRequest, KvResponse } from '../raftstore/message.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 
-/** What a program may ask of PD. The other calls are for stores. */
+/** The PD calls that an external program may make. The rest are reserved for stores. */
 export type OutsidePdCall = Extract<
   PdCall,
   {
@@ -54,14 +54,14 @@ export type OutsideEvent =
       readonly why: 'unreachable' | 'timed-out';
     };
 
-/** How long a silent connection lasts. (client-go: grpc-keepalive-time) */
+/** How long the relay waits for a response before it gives up. (client-go: grpc-keepalive-time) */
 export const OUTSIDE_TIMEOUT: Micros = 10_000_000;
 
 /** Relayed call ids start above any id that the client itself uses, even across restarts. */
 const FIRST_CALL = 2 ** 48;
 const TIMER = 'outside/';
 
-/** The call id with which this request travels. */
+/** Returns the call id used for a relayed request. */
 export const outsideCall = (op: number): number => FIRST_CALL + op;
 
 export const isOutsideCall = (call: number): boolean => call >= FIRST_CALL;
@@ -87,7 +87,7 @@ export class Relay {
     this.#sink.timer(`${TIMER}${op}`, this.#sink.now + OUTSIDE_TIMEOUT);
   }
 
-  /** Like the two methods below, this returns false if the input does not belong to the relay. */
+  /** Handles a response. Returns false if it is not for a relayed request. */
   onAnswer(answer: OutsideAnswer): boolean {
     if (!isOutsideCall(answer.id)) return false;
     const op = answer.id - FIRST_CALL;

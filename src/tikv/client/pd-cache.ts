@@ -11,7 +11,7 @@ import { REFRESH_EVERY, SAFE_POINT_GOOD_FOR } from './limits.ts';
 export const REFRESH_TIMER = 'pd-refresh';
 
 export interface HeardFromPd {
-  /** The newest timestamp, or 0, and when it arrived. */
+  /** The newest timestamp received from PD, or 0 if there is none, and when it arrived. */
   readonly timestamp: number;
   readonly timestampAt: Micros;
   /** The safe point, and when the client asked for it. */
@@ -20,11 +20,14 @@ export interface HeardFromPd {
   readonly stores: readonly StoreInfo[];
   /** When the background refresh began, or null while resolved-ts is off. */
   readonly refreshedSince: Micros | null;
-  /** How many milliseconds a safe point fetched since then stays valid, so that stale reads survive a short PD outage. */
+  /**
+   * How long, in milliseconds, a safe point stays valid once background refresh is on. This lets stale reads survive a
+   * short PD outage.
+   */
   readonly goodFor: number;
 }
 
-/** Returns for how many milliseconds garbage collection cannot pass the client's cached safe point. */
+/** Returns how long, in milliseconds, the client may rely on its cached safe point. */
 export const safePointGoodFor = ({ safePointAt, refreshedSince, goodFor }: HeardFromPd): number =>
   safePointAt >= (refreshedSince ?? Infinity) ? goodFor : SAFE_POINT_GOOD_FOR;
 
@@ -40,10 +43,10 @@ export const NOTHING_HEARD: HeardFromPd = {
 
 export class PdCache {
   readonly #sink: Sink<never, never>;
-  /** Sends a routine call, and returns its id. */
+  /** Sends a background request to PD, and returns its id. */
   readonly #ask: (call: PdCall) => number;
   heard: HeardFromPd;
-  /** The last routine call for the safe point. */
+  /** The most recent background request for the safe point. */
   #asked: { readonly id: number; readonly at: Micros } | null;
 
   constructor(

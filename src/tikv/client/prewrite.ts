@@ -184,7 +184,7 @@ function* noteLocked(
     txn.onePcCommitTs = answer.onePcCommitTs;
     if (answer.onePcCommitTs === 0) yield* fallBack(txn, '2pc', 'store');
   } else if (txn.path === 'async') {
-    // A 0 means that the store could not choose a timestamp, so the commit needs its second phase.
+    // A `minCommitTs` of 0 means that the store could not choose a timestamp, so fall back to two-phase commit.
     if (answer.minCommitTs === 0) yield* fallBack(txn, '2pc', 'store');
     else txn.minCommitTs = Math.max(txn.minCommitTs, answer.minCommitTs);
   }

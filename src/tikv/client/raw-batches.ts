@@ -52,7 +52,10 @@ function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progre
   return progress;
 }
 
-/** A failure means that nothing happened, so once a part has been written, the outcome is undetermined instead. */
+/**
+ * Turns a failure into an undetermined outcome if part of the command was written, because `failed` promises that nothing
+ * happened.
+ */
 const after = (done: number, outcome: ClientOutcome): Ended =>
   new Ended(
     outcome.status === 'failed' && done > 0
@@ -94,7 +97,7 @@ export function* deleteRange(
 ): Part<void> {
   const keys = space ?? 'raw';
   const upper = upperBoundOf(keys, to);
-  /** The key at which a Region ends inside the range. Null if the Region reaches the end of the range. */
+  /** Returns the key at which a Region ends inside the range, or null if the Region reaches the end of the range. */
   const endIn = (bound: Bytes): Bytes | null =>
     bound === '' || bound >= upper ? null : (keyOfBound(bound)?.key ?? null);
   let startKey: Bytes | null = from;

@@ -127,7 +127,7 @@ export class Calls {
         if (!(yield* selector.onRegionError(answer.error))) break;
       } else yield* selector.onSendFailure(unanswered(answer, storeNode(peer.storeId)));
     }
-    // A refusal that caused no backoff still counts as a retry, or an outdated route could be tried forever.
+    // Count a refusal that caused no backoff as a retry. Otherwise an outdated route could be tried forever.
     if (refusal !== null && this.backoffer.waitedMs === waitedMs)
       yield* this.backoffer.retry(`region/${region.id}`, 'regionMiss', refusal);
     return null;

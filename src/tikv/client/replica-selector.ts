@@ -23,7 +23,7 @@ export interface ReplicaRead {
   readonly backoffer: Backoffer;
   /** The stores that have left one of the operation's reads unanswered. */
   readonly silent: Set<StoreId>;
-  /** The Regions whose next read starts at the leader. */
+  /** The Regions whose next read should go to the leader first. */
   readonly atLeader: Set<RegionId>;
 }
 
@@ -119,7 +119,7 @@ export class ReplicaSelector implements Selector {
   #leader: Peer | null;
   /** The attempts made so far in the current pass. */
   #made: Attempt[] = [];
-  /** The replicas that cannot serve the read in any way during this pass. */
+  /** The replicas that are ruled out for the rest of this pass. */
   #excluded: Peer[] = [];
   #pdFailure: CallError | null = null;
   #failure: CallError | null = null;

@@ -10,7 +10,7 @@ export type RawClientRequest =
   | { readonly type: 'put'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'get'; readonly key: Bytes; readonly read?: ReadPath }
   | { readonly type: 'delete'; readonly key: Bytes }
-  /** `from` ≤ key < `to` (empty: no end). */
+  /** Scans `from` ≤ key < `to`. An empty `to` means no upper bound. */
   | {
       readonly type: 'scan';
       readonly from: Bytes;
@@ -25,7 +25,10 @@ export type RawClientRequest =
   | { readonly type: 'batch-put'; readonly pairs: readonly RawPair[] }
   | { readonly type: 'batch-get'; readonly keys: readonly Bytes[] }
   | { readonly type: 'batch-delete'; readonly keys: readonly Bytes[] }
-  /** Removes `from` ≤ key < `to` (empty: no end), Region by Region. `txn` removes transactional keys with all versions. */
+  /**
+   * Deletes `from` ≤ key < `to`, one Region at a time. An empty `to` means no upper bound. With `space: 'txn'`, it
+   * deletes transactional keys with all their versions.
+   */
   | {
       readonly type: 'delete-range';
       readonly from: Bytes;
@@ -64,7 +67,7 @@ export type CommitPath = '2pc' | 'async' | '1pc';
 export type TxnClientRequest =
   /** If `name` is null, the client chooses one. */
   | ({ readonly type: 'begin'; readonly name: string | null } & TxnMode)
-  /** A name that is not the open transaction's is refused; null is any. A `stepwise` commit is held at each step. */
+  /** `name` must be null or match the open transaction. A `stepwise` commit pauses at each step. */
   | { readonly type: 'commit'; readonly name: string | null; readonly stepwise?: true }
   | { readonly type: 'rollback'; readonly name: string | null }
   | { readonly type: 'txn-put'; readonly key: Bytes; readonly value: Bytes }
@@ -77,7 +80,7 @@ export type TxnClientRequest =
       readonly limit: number;
       readonly read?: ReadPath;
     }
-  /** A put of a key that has no value. A pessimistic transaction knows at once, an optimistic one at its commit. */
+  /** Writes a key that must not exist yet. A pessimistic transaction checks this at once, an optimistic one at commit. */
   | { readonly type: 'insert'; readonly key: Bytes; readonly value: Bytes }
   | {
       readonly type: 'lock';
@@ -90,14 +93,17 @@ export type TxnClientRequest =
 
 /** Requests that need no open transaction, but also work while one is open. */
 export type SnapshotRequest =
-  /** Reads several keys at one timestamp. Null means the open transaction's, or now if none is open. */
+  /** Reads several keys at one timestamp. If `at` is null, it uses the open transaction's timestamp, or else a fresh one. */
   | {
       readonly type: 'read';
       readonly keys: readonly Bytes[];
       readonly at: number | null;
       readonly read?: ReadPath | StalePath;
     }
-  /** Forgets versions that nobody reads any more. Null: older than the life time, and behind every open transaction. */
+  /**
+   * Runs garbage collection. A null `safePoint` collects versions older than both the GC life time and every open
+   * transaction.
+   */
   | { readonly type: 'gc'; readonly safePoint: number | null };
 
 /**
@@ -108,7 +114,10 @@ export type ReadPath =
   | { readonly type: 'lease' | 'read-index' }
   | { readonly type: 'replica'; readonly store: StoreId | null };
 
-/** A replica answers alone if its safe-ts allows, and otherwise the leader does. It is never part of a transaction. */
+/**
+ * Options for a stale read, which a replica serves by itself if its safe-ts allows. Otherwise the leader serves it. A
+ * stale read is never part of a transaction.
+ */
 export interface StalePath {
   readonly type: 'stale';
   /** Null means the nearest replica. */
@@ -156,20 +165,20 @@ export type ClientResult =
   | { readonly type: 'delete' }
   | { readonly type: 'get'; readonly value: Bytes | null }
   | { readonly type: 'scan'; readonly pairs: readonly (readonly [Bytes, Bytes])[] }
-  /** The answer to a scan for keys only. */
+  /** The result of a key-only scan. */
   | { readonly type: 'keys'; readonly keys: readonly Bytes[] }
   | { readonly type: 'cas'; readonly succeeded: boolean; readonly previous: Bytes | null }
   | { readonly type: 'begin'; readonly name: string; readonly startTs: number }
-  /** Buffered for the commit. No store knows of the write yet. */
+  /** The write is buffered in the client until the commit, so no store knows of it yet. */
   | { readonly type: 'buffered' }
-  /** `commitTs` null: there was nothing to write. */
+  /** `commitTs` is null if the transaction had nothing to write. */
   | {
       readonly type: 'commit';
       readonly startTs: number;
       readonly commitTs: number | null;
       readonly path: CommitPath;
     }
-  /** The newest values of the locked keys, by key; null: there is none. An optimistic transaction has not looked. */
+  /** The newest value of each locked key, or null if it has none. An optimistic transaction does not read the values. */
   | { readonly type: 'lock'; readonly values: readonly (readonly [Bytes, Bytes | null])[] }
   /** Only a stale read has `readTs`. */
   | {
@@ -179,7 +188,7 @@ export type ClientResult =
     }
   | { readonly type: 'gc'; readonly safePoint: number; readonly deleted: number }
   | { readonly type: 'rollback'; readonly startTs: number }
-  /** `balances`: of both accounts after it, in the order of the request. */
+  /** `balances` holds both accounts' balances after the transfer, in the order of the request. */
   | {
       readonly type: 'move';
       readonly startTs: number;

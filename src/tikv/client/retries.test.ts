@@ -1,4 +1,4 @@
-// Every retry loop ends. Each case also runs with its rule off, where the operation goes on forever.
+// Tests that every retry loop ends. Each case also runs with its rule off, where the operation retries forever.
 import { expect, test } from 'vitest';
 import {
   begin,
@@ -27,7 +27,7 @@ const CONFLICT = refusal({
 });
 const WRITE = [begin(), put('x'), commit];
 
-/** Client 1 has locked `a` and `x`, and its commit of this key is never carried out. */
+/** Has client 1 lock `a` and `x`, and drops its commit request for `key`. */
 function withLocks(key: string, broken: string[]) {
   const bench = new ClientHarness(['m'], {
     'client.max-backoff': 300,
@@ -95,7 +95,7 @@ test('a client forgets a commit that the primary’s lock contradicts', () => {
     bench.meddle = intercept('check-txn-status', null, { answer });
     bench.do(2, begin(), get('x'), rollback);
     bench.meddle = () => null;
-    // Client 3 pushes the lock above that commit, and then the lock expires.
+    // Client 3 pushes the lock's min_commit_ts above that commit timestamp, and then the lock expires.
     bench.do(3, begin(), get('a'));
     bench.run(4000);
     return outcomeOf(bench, requests, 1000);

@@ -47,7 +47,7 @@ export class RunningOperation {
   readonly held: Map<number, Reach>;
   /** The steps that a step-by-step commit has not passed yet. Other operations have none. */
   stops: readonly CommitStep[];
-  /** Where the commit waits for `continue`, or null if it does not. */
+  /** The step at which the commit is waiting for `continue`, or null if it is not paused. */
   heldAt: Reach | null;
   /** True once the caller has been given the outcome. Any remaining work is cleanup in the background. */
   isReported = false;

@@ -14,12 +14,12 @@ export interface Choice {
 }
 
 export interface Selector {
-  /** Null means that the Region has to be located again. */
+  /** Returns the replica to try next, or null if the Region has to be looked up again. */
   next(): Part<Choice | null>;
   onResponse(): Part<void>;
-  /** The request was not delivered, or its answer did not come in time. */
+  /** Called when the request was not delivered or timed out. */
   onSendFailure(error: CallError): Part<void>;
-  /** False means that the Region has to be located again. */
+  /** Handles a Region error. Returns false if the Region has to be looked up again. */
   onRegionError(error: RegionError): Part<boolean>;
 }
 

@@ -39,7 +39,7 @@ export class Reader {
   #values: readonly HeldLock[];
   /** A time at which the snapshot was known to be safe from garbage collection, or null if none is known. */
   readonly #visibleAt: Micros | null;
-  /** The start timestamp by which events name the reader. Under read committed, it is older than the snapshot. */
+  /** The start timestamp that identifies the reader in events. Under read committed, it is older than the snapshot. */
   readonly #startTs: number;
 
   constructor(calls: Calls, snapshot: ReadSnapshot, visibleAt: Micros | null, startTs?: number) {

@@ -23,7 +23,7 @@ export function* staleRead(
   if (store !== null) yield* lookForReplicas(calls, keys, store);
   if (at !== null) return yield* readAt(calls, keys, at);
   const oldest = timestampAt((yield* estimateNow(calls)) - agoMs);
-  // A safe-ts that is stuck may have fallen behind the GC safe point.
+  // Never read below the GC safe point, because a stuck safe-ts may have fallen behind it.
   const freshest = isBound
     ? Math.max(yield* nearbySafeTs(calls, keys, path), (yield* recall()).heard.safePoint)
     : 0;
@@ -32,12 +32,15 @@ export function* staleRead(
   } catch (end) {
     const why = end instanceof Ended && end.outcome.status === 'failed' ? end.outcome.why : null;
     if (why?.type !== 'future-timestamp') throw end;
-    // The caller asked for the past, so only the estimate was wrong: this client's clock has outrun PD's.
+    // The estimated timestamp was in the future because this client's clock runs ahead of PD's. Retry using PD's time.
     return yield* readAt(calls, keys, timestampAt(physicalOf(why.now) - agoMs));
   }
 }
 
-/** No refusal would tell the client that the named store has gained a replica, so it asks PD once for each Region. */
+/**
+ * Reloads each cached Region that has no replica on the requested store. The store may have gained one since, and no
+ * Region error would tell the client.
+ */
 function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId): Part<void> {
   const seen = new Set<number>();
   for (const key of keys.map(encodeKey)) {
@@ -51,7 +54,7 @@ function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId):
 /** Nothing was committed before the cluster started, so a read at any earlier time gives the same result. */
 const timestampAt = (physicalMs: number): number => Math.max(1, composeTs(physicalMs, 0));
 
-/** PD's time in milliseconds, from its last timestamp and the time that has passed here since. */
+/** Estimates PD's clock in milliseconds, from the last timestamp received and the local time elapsed since. */
 function* estimateNow(calls: Calls): Part<number> {
   const { timestamp, timestampAt: arrivedAt } = (yield* recall()).heard;
   if (timestamp === 0) return physicalOf(yield* calls.timestamp());

@@ -8,7 +8,7 @@ import type { Sink } from '../outbox.ts';
 import type { ClientEvent } from './event.ts';
 import { HEALTH_CHECK_EVERY } from './limits.ts';
 
-/** (gRPC: grpc.health.v1.Health/Check) */
+/** A probe that checks whether a store is reachable. (gRPC: grpc.health.v1.Health/Check) */
 export interface HealthCheck {
   readonly type: 'health-check';
 }

@@ -12,7 +12,7 @@ import { isOutsideCall, OUTSIDE_TIMEOUT } from './outside.ts';
 import { outwaitLockWait } from './rules.ts';
 import type { StoreRequest } from './wait.ts';
 
-/** A lock request can wait at the store for another lock, so its timeout must outlast that wait. */
+/** Returns a request's timeout. A lock request may queue behind another lock, so its timeout must outlast that wait. */
 export function timeoutOf(request: StoreRequest, settings: Settings, broken: Broken): Micros {
   const usual = microsOf(settings['client.rpc-timeout']);
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;

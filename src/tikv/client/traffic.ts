@@ -11,11 +11,11 @@ import { RATE_MAX, UNANSWERED_MAX, type Load, type TrafficOptions } from './load
 import type { RawClientRequest } from './request.ts';
 
 const ONE_KEY = 'ann';
-/** Growing keys start with this, so they sort after every name. */
+/** The prefix of the load's sequential keys, chosen so that they sort after the keys that are people's names. */
 const GROWING_PREFIX = 'zz';
-/** Reads of growing keys choose among this many of the newest. */
+/** When the load writes sequential keys, each read picks one of this many most recent keys. */
 const NEWEST = 20;
-/** Even a Region with few of the load's keys may have this many requests under way. */
+/** The lowest per-Region limit on requests in flight, however few of the load's keys the Region holds. */
 const UNANSWERED_MIN = 8;
 
 const NAMES = PEOPLE.map((name) => encodeRawKey(name));
@@ -28,11 +28,11 @@ export const trafficOptions = (load: Load): Required<TrafficOptions> => ({
 
 /** Counters that carry over from one of a client's loads to the next. */
 export interface TrafficCounters {
-  /** The number of the next growing key. */
+  /** The number of the next sequential key. */
   key: number;
-  /** The next value. No two are equal, so a read shows which write it saw. */
+  /** The next value to write. Values are unique, so a read shows which write it saw. */
   value: number;
-  /** How many reads have taken turns among replicas. */
+  /** The round-robin counter that spreads reads across replicas. */
   turn: number;
 }
 
@@ -51,7 +51,7 @@ export interface TrafficClient {
 
 const growingKey = (number: number): Bytes => GROWING_PREFIX + String(number).padStart(8, '0');
 
-/** The next request, or null if its Region has too many under way. It draws the same random numbers either way. */
+/** Generates the next request, or returns null if its Region has too many in flight. Both cases draw the same random numbers. */
 export function nextTraffic(
   load: Load,
   counters: TrafficCounters,
@@ -75,12 +75,15 @@ export function nextTraffic(
   return { type: 'get', key, read: { type: 'replica', store } };
 }
 
-/** The keys that have no cached Region count as one Region. */
+/** Counts a Region's requests in flight. All keys without a cached Region are treated as one Region. */
 const underWayIn = (region: Region | null, { regionOf, unanswered }: TrafficClient): number =>
   unanswered.filter((key) => (region === null ? regionOf(key) === null : regionHolds(region, key)))
     .length;
 
-/** The limit grows with a Region's share of the keys, so that a split does not multiply the waiting requests. */
+/**
+ * Returns how many requests a Region may have in flight. The limit grows with the Region's share of the keys, so that a
+ * split does not multiply the total.
+ */
 export function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
   if (region === null || keys !== 'all') return UNANSWERED_MAX;
   const held = NAMES.filter((name) => regionHolds(region, name)).length;

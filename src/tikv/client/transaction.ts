@@ -35,7 +35,7 @@ export interface OpenTxn {
   readonly writes: readonly BufferedWrite[];
   /** The locked keys, in order. An optimistic transaction only lists them here, and locks them when it commits. */
   readonly locks: readonly HeldLock[];
-  /** The keys that a failed statement may have locked without knowing, because its request went unanswered. */
+  /** The keys that a failed statement may have locked, because its lock request went unanswered. */
   readonly strays?: { readonly keys: readonly Bytes[]; readonly forUpdateTs: number };
   /** A pessimistic transaction's primary key, or null if it has locked nothing yet. */
   readonly primary: Bytes | null;

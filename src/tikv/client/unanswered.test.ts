@@ -16,7 +16,7 @@ import type { TxnMode } from './request.ts';
 
 const CERTAIN = 'client/certain-outcome';
 
-/** The only prewrite of `a` and `x` gets no answer, and their Region splits before the retry. */
+/** Loses the single prewrite of `a` and `x`, or its response, and splits their Region before the retry. */
 function splitAfter(how: 'mute' | 'lose', mode: TxnMode, broken: readonly string[] = []) {
   const bench = new ClientHarness();
   bench.broken.rules = broken;

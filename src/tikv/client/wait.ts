@@ -26,7 +26,7 @@ import type { TxnRequest } from '../txn/request.ts';
 export type StoreRequest = RawRequest | TxnRequest;
 export type StoreResponse = RawResponse | TxnAnswer;
 
-/** Only these requests follow a chosen read path. A reader's requests to resolve locks always go to leaders. */
+/** Checks whether a request is a read, and so follows the chosen read path. Lock resolution always goes to leaders. */
 export const isRead = (request: StoreRequest): boolean =>
   'version' in request || isRawRead(request);
 
@@ -47,7 +47,7 @@ export type Wait =
       readonly region: Region;
       readonly peer: Peer;
       readonly request: StoreRequest;
-      /** Set only for a read that has chosen its path. */
+      /** The read options. Set only for a read that uses a specific read path. */
       readonly how?: ReadContext | undefined;
       /** The attempt number, starting at 1. */
       readonly attempt: number;
@@ -66,20 +66,20 @@ export type Wait =
       /** Caps the backoff at this many milliseconds, regardless of its kind. */
       readonly atMostMs?: number;
     }
-  /** Nothing went wrong; it just has to wait. */
+  /** A plain sleep, as opposed to a backoff after an error. */
   | { readonly type: 'rest'; readonly ms: number }
   | { readonly type: 'invalidate'; readonly regionId: RegionId; readonly reason: string }
   | { readonly type: 'set-leader'; readonly regionId: RegionId; readonly leader: Peer }
   | { readonly type: 'insert'; readonly regions: readonly Region[]; readonly leaderStore: number }
   | { readonly type: 'tell'; readonly event: ClientTxnEvent }
   | { readonly type: 'clock' }
-  /** Is this transaction open, and this heartbeat (null: any) the one that keeps it alive? */
+  /** Asks whether the transaction is still open and kept alive by this heartbeat. Null matches any heartbeat. */
   | { readonly type: 'is-kept'; readonly startTs: number; readonly heartbeat: number | null }
   /** Changes the open transaction. It has no effect if the transaction has ended. */
   | { readonly type: 'note'; readonly startTs: number; readonly change: TxnChange }
   /**
-   * A commit reaches a step at which it may be held, or its client killed. With `follows`, another part of the commit
-   * gets there first, and if the commit is to stop, this part waits for that.
+   * Reports that a commit has reached a step where it can be paused or its client killed. With `follows`, another part of
+   * the commit reaches the step first, and this part waits for it if the commit is due to stop.
    */
   | {
       readonly type: 'reach';
@@ -89,14 +89,14 @@ export type Wait =
       /** This part locks nothing, and the primary's prewrite may be waiting for it, so it is never held. */
       readonly isCheck?: boolean;
     }
-  /** An operation that is a whole transaction has ended one of its steps. The session takes it as a request of its own. */
+  /** Reports a finished step of an operation that runs a whole transaction. The session treats it as a separate request. */
   | { readonly type: 'did'; readonly request: ClientRequest; readonly outcome: ClientOutcome }
-  /** Does this client know what became of a transaction? */
+  /** Asks whether the client has cached a transaction's outcome. */
   | { readonly type: 'recall-outcome'; readonly startTs: number }
   | { readonly type: 'learn-outcome'; readonly outcome: TxnOutcome }
   | { readonly type: 'forget-outcome'; readonly startTs: number }
   | { readonly type: 'avoid-store'; readonly store: StoreId }
-  /** What has this client heard from PD, where does it live, and which stores does it avoid? */
+  /** Asks for what the client has heard from PD, its location labels, and the stores that it considers unreachable. */
   | { readonly type: 'recall' }
   | { readonly type: 'learn-safe-point'; readonly safePoint: number; readonly heardAt: Micros };
 
@@ -128,15 +128,15 @@ export type WaitResult =
   | { readonly type: 'region-error'; readonly error: RegionError }
   /** The call never reached its receiver. */
   | { readonly type: 'unreachable' }
-  /** No answer came in time; nobody knows whether the call was executed. */
+  /** The call timed out, so it is unknown whether it was executed. */
   | { readonly type: 'timed-out' }
   | { readonly type: 'refused'; readonly reason: string }
   | { readonly type: 'waited'; readonly ms: number }
   | { readonly type: 'clock'; readonly now: Micros }
   | { readonly type: 'kept'; readonly isKept: boolean }
-  /** The session's; null: none is open. */
+  /** The session's open transaction, or null if there is none. */
   | { readonly type: 'open-txn'; readonly txn: OpenTxn | null }
-  /** Null: it does not. */
+  /** `outcome` is null if the client does not know how the transaction ended. */
   | { readonly type: 'txn-outcome'; readonly outcome: TxnOutcome | null }
   | {
       readonly type: 'recalled';
@@ -173,7 +173,7 @@ export function* recall(): Part<Extract<WaitResult, { type: 'recalled' }>> {
   return answer;
 }
 
-/** Whether the transaction is still open, and has this heartbeat if one is named. */
+/** Checks that the transaction is still open and, if `heartbeat` is given, still kept alive by that heartbeat. */
 export function* isKept(startTs: number, heartbeat: number | null): Part<boolean> {
   const answer = yield { type: 'is-kept', startTs, heartbeat };
   return answer.type === 'kept' && answer.isKept;

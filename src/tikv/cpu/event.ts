@@ -12,7 +12,7 @@ export type CpuEvent =
       /** The queue’s length, including this request. */
       readonly length: number;
     }
-  /** A store’s processor served a request, which now reads or proposes. */
+  /** A store’s CPU finished serving a request, which now goes on to its read or Raft proposal. */
   | {
       readonly type: 'cpu/served';
       readonly region: RegionId;
@@ -22,7 +22,7 @@ export type CpuEvent =
       readonly waited: Micros;
       readonly cost: Micros;
     }
-  /** A request was out of date or too late when its turn came, so the store refuses it at no cost. */
+  /** A store refused a request at no CPU cost, because it was outdated or expired when its turn came. */
   | {
       readonly type: 'cpu/dropped';
       readonly region: RegionId;

@@ -17,7 +17,7 @@ import type { CpuEvent } from './event.ts';
 
 export const PROCESSOR_TIMER = 'cpu';
 
-/** Copying never puts a processor further behind than this, so a store that copies too much still serves requests. */
+/** Caps the CPU backlog from appending replicated entries, so that a busy follower can still serve requests. */
 export const BACKLOG_MAX: Micros = SECOND;
 
 export const QUEUE_IS_FULL: RegionError = {
@@ -35,9 +35,9 @@ interface Queued {
 }
 
 export interface SavedProcessor {
-  /** A request stays in the queue until it has been served, so the first one is the one being served. */
+  /** The waiting requests. The first is being served, and stays in the queue until it is done. */
   readonly queue: Queued[];
-  /** The first request's cost. The setting may have changed since its turn came. */
+  /** The CPU time of the request being served. It is stored because the setting may change in the meantime. */
   cost: Micros;
   /** When the processor will have finished the first request and all copying. */
   freeAt: Micros;
@@ -48,7 +48,7 @@ export interface ProcessorOptions {
   readonly store: Store;
   readonly settings: Settings;
   readonly broken: { readonly rules: Broken };
-  /** Hands a request to its layer, which checks it, and then refuses it or carries it out. */
+  /** Passes a request to the store's request handler, which validates it and then executes or refuses it. */
   readonly handle: (client: NodeId, call: StoreCall, deadline: Deadline) => void;
 }
 
@@ -74,7 +74,7 @@ export class Processor {
     return microsOf(this.#options.settings['cpu.request-time']);
   }
 
-  /** When a request whose turn comes now will have been served. */
+  /** The time at which a request would finish if its turn came now. */
   get #nextServedAt(): Micros {
     return Math.max(this.#state.freeAt, this.#options.sink.now) + this.#requestTime;
   }
@@ -82,7 +82,7 @@ export class Processor {
   onRequest(client: NodeId, call: StoreCall, deadline: Deadline): void {
     const { sink, settings, handle } = this.#options;
     const { queue } = this.#state;
-    // After the setting goes back to 0, a request must not overtake those that still wait.
+    // Bypass the queue only once it is empty, so that setting the cost to 0 does not let new requests overtake old ones.
     const isOff = this.#requestTime === 0 && queue.length === 0;
     if (isOff || this.#isFree(call)) return handle(client, call, deadline);
     const queued = { client, call, deadline };
@@ -92,7 +92,7 @@ export class Processor {
     if (queue.length === 1) this.#startFirst();
   }
 
-  /** Called when the first request's CPU time is up. Only now does its layer check leases, locks and timestamps. */
+  /** Hands on the first request once its CPU time is up. Leases, locks and timestamps are checked only at this point. */
   onTimer(): void {
     const { sink, handle } = this.#options;
     const { queue, cost } = this.#state;
@@ -142,7 +142,7 @@ export class Processor {
     sink.emit({ type: 'cpu/copied', region, entries, cost });
   }
 
-  /** A request costs nothing if it is for no Region, or if it will be refused, such as for the wrong leader or epoch. */
+  /** Checks whether a request costs no CPU time, because it targets no Region or will be refused (wrong leader or epoch, say). */
   #isFree({ context, request }: StoreCall): boolean {
     if (request.type === 'unsafe-destroy-range' || request.type === 'get-store-safe-ts')
       return true;

@@ -9,7 +9,7 @@ import type { Bytes } from '../../base/bytes.ts';
 export type Cf = 'default' | 'lock' | 'write';
 export const CFS: readonly Cf[] = ['default', 'lock', 'write'];
 
-/** One change of a write batch. `to` of a range is exclusive; null is the end of the key space. */
+/** One change in a write batch. A range's `to` is exclusive, and null means the end of the key space. */
 export type KvOp =
   | { readonly type: 'put'; readonly cf: Cf; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'delete'; readonly cf: Cf; readonly key: Bytes }
@@ -28,7 +28,7 @@ export interface KvSnapshot {
   get(cf: Cf, key: Bytes): Bytes | undefined;
   /** Iterates over `from` ≤ key < `to` in ascending order. A null `to` means no upper bound. */
   range(cf: Cf, from?: Bytes, to?: Bytes | null): IterableIterator<[Bytes, Bytes]>;
-  /** The same range, descending. */
+  /** Like `range`, but in descending order. */
   reverseRange(cf: Cf, from?: Bytes, to?: Bytes | null): IterableIterator<[Bytes, Bytes]>;
 }
 

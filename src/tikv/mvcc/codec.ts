@@ -31,12 +31,12 @@ const U64_MAX = '\xff'.repeat(8);
 const VAR_U64_MAX = `${'\xff'.repeat(9)}\x01`;
 const char = (code: number) => String.fromCharCode(code);
 
-/** Eight bytes, big-endian; `TS_MAX` is 2^64 − 1. */
+/** Encodes a number as eight big-endian bytes. `TS_MAX` is written as 2^64 − 1. */
 export function encodeU64(value: number): Bytes {
   return value === TS_MAX ? U64_MAX : u64Bytes(value);
 }
 
-/** Seven bits a byte, low first; `TS_MAX` is 2^64 − 1. */
+/** Encodes a varint with seven bits per byte, low bits first. `TS_MAX` is written as 2^64 − 1. */
 export function encodeVarU64(value: number): Bytes {
   if (value === TS_MAX) return VAR_U64_MAX;
   let out = '';
@@ -48,7 +48,7 @@ export function encodeVarU64(value: number): Bytes {
   return out + char(rest);
 }
 
-/** The length is a signed number in TiKV, hence twice the value. */
+/** Prefixes the bytes with their length. TiKV writes the length as a zigzag varint, which doubles it. */
 export function encodeCompactBytes(bytes: Bytes): Bytes {
   return encodeVarU64(bytes.length * 2) + bytes;
 }

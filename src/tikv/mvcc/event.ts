@@ -57,7 +57,7 @@ export type MvccEvent =
       readonly startTs: PlainTs | null;
       readonly verdicts: readonly Verdict[];
     }
-  /** A read met a lock that it may not pass. */
+  /** A read was blocked by another transaction's lock. */
   | {
       readonly type: 'mvcc/read-blocked';
       readonly key: Bytes;

@@ -23,7 +23,7 @@ export interface Lock {
   /** The user key whose record decides the outcome of the whole transaction. */
   readonly primary: Bytes;
   readonly startTs: Ts;
-  /** Milliseconds after the physical part of `startTs` until others may clean up. */
+  /** The lock's TTL in milliseconds, counted from the physical part of `startTs`. Once it expires, others may clean up. */
   readonly ttl: number;
   readonly shortValue: Bytes | null;
   /** Nonzero for a pessimistic transaction. */
@@ -34,11 +34,11 @@ export interface Lock {
   readonly useAsyncCommit: boolean;
   /** Exists only in memory. It keeps a read at the maximum timestamp from bypassing a one-phase commit. */
   readonly useOnePc: boolean;
-  /** The primary of an async commit lists all other keys. */
+  /** On the primary lock of an async commit, all the other keys of the transaction. */
   readonly secondaries: readonly Bytes[];
   /** Transactions that were rolled back on this key while it was locked. A commit may land on exactly such a timestamp. */
   readonly rollbackTs: readonly Ts[];
-  /** Preserved for records written elsewhere, or null if unknown. Loom never writes it. */
+  /** Decoded and preserved for compatibility with TiKV's records, or null if unknown. Loom itself never sets it. */
   readonly lastChange: LastChange | null;
   readonly txnSource: number;
   readonly isLockedWithConflict: boolean;
@@ -63,7 +63,7 @@ export function newLock(
   fields: Pick<Lock, 'type' | 'primary' | 'startTs' | 'ttl'> & Partial<Lock>,
 ): Lock {
   const { type, primary, startTs, ttl } = fields;
-  // One literal lists every field, because spreading a defaults object makes decoding a lock several times slower.
+  // List every field explicitly, because spreading a defaults object makes decoding a lock several times slower.
   return {
     shortValue: null,
     forUpdateTs: 0,
@@ -112,7 +112,7 @@ const TYPE_OF_FLAG = new Map<string, LockType>([
   ['S', 'Pessimistic'],
 ]);
 
-/** Fields have a fixed order, and each optional one is prefixed with its letter. */
+/** Encodes a lock record. Fields have a fixed order, and each optional field is prefixed with a one-letter tag. */
 export function encodeLock(lock: Lock): Bytes {
   let out = FLAG[lock.type] + encodeCompactBytes(lock.primary);
   out += encodeVarU64(lock.startTs) + encodeVarU64(lock.ttl);

@@ -84,7 +84,7 @@ export class MvccReader {
 
   /** Yields the key's records that a read at `readTs` can see, newest first. */
   *visibleWrites(key: Bytes, readTs: Ts): Generator<WriteAt> {
-    // Versions are sorted newest first, so one seek skips all that the rule would reject.
+    // Versions are sorted newest first, so seeking to `readTs` skips every version that `versionVisible` would reject.
     for (const found of this.writes(key, readTs))
       if (versionVisible.holds({ commitTs: found.commitTs, readTs })) yield found;
   }

@@ -67,7 +67,7 @@ class StoreWithPast {
     );
   }
 
-  /** What a scan at `ts` must answer, ascending. */
+  /** Returns the expected result of an ascending scan at `ts`. */
   all(ts: number): (readonly [string, string | number])[] {
     const sorted = KEYS.toSorted((a, b) => (a < b ? -1 : 1));
     return sorted.flatMap((key): (readonly [string, string | number])[] => {
@@ -135,7 +135,7 @@ test('GC changes no answer at or above the safe point, and leaves nothing that n
         const old = info.writes.filter(({ commitTs }) => commitTs <= safePoint);
         expect(old.length).toBeLessThanOrEqual(1);
         expect(old.every(({ write }) => write.type === 'Put')).toBe(true);
-        // A long value lives as long as its record or its lock.
+        // Every value in the default CF must still belong to a write record or a lock.
         const owners = [...info.writes.map(({ write }) => write.startTs), info.lock?.startTs];
         expect(info.values.every(({ startTs }) => owners.includes(startTs))).toBe(true);
       }
@@ -148,7 +148,7 @@ test('many versions, locks and rollbacks between two keys are jumped over', () =
   for (const key of ['a', 'b']) {
     for (let ts = 10; ts < 400; ts += 10) store.mustPut(key, `${ts}`, [ts, ts + 5]);
   }
-  // A read steps over a few newer versions and seeks past many. Both ways must find the same boundary.
+  // A read steps over a few newer versions, but seeks past many. Both paths must find the same version.
   for (let ts = 20; ts < 400; ts += 10) {
     expect(store.mustGet('a', ts + 4)).toBe(`${ts - 10}`);
     expect(store.mustGet('a', ts + 5)).toBe(`${ts}`);

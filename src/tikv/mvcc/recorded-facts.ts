@@ -14,7 +14,7 @@ export function plainFacts(facts: Verdict['facts']): Verdict['facts'] {
   return plain;
 }
 
-/** These are the facts of `lockBlocksRead`, whose declaration explains them. */
+/** The inputs of the `lockBlocksRead` rule. See its declaration for the meaning of each field. */
 export interface LockCheckFacts {
   key: Bytes;
   readTs: Ts;
@@ -27,7 +27,7 @@ export interface LockCheckFacts {
   maxTs: Ts;
 }
 
-/** The journal adds `passed`, which is the first reason why the read may ignore the lock, or null if there is none. */
+/** Builds the journal's record of a lock check. `passed` is the first reason why the read may ignore the lock, or null. */
 export const recordedLockCheck = (facts: LockCheckFacts): Verdict['facts'] => ({
   key: facts.key,
   readTs: plainTs(facts.readTs),

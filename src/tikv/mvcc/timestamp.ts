@@ -2,7 +2,7 @@
 // Invariant: 2^64 − 1 is `TS_MAX` inside the engine, where it compares correctly, and "max" in any plain data that leaves
 // it. (TiKV: components/txn_types/src/timestamp.rs)
 
-/** A timestamp of PD's oracle, or `TS_MAX`. */
+/** A timestamp from PD's timestamp oracle (TSO), or `TS_MAX`. */
 export type Ts = number;
 
 /**

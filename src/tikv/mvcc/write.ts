@@ -22,7 +22,7 @@ export interface Write {
   readonly txnSource: number;
 }
 
-/** The value of a rollback that may not be collapsed into a later one. */
+/** The value that marks a rollback as protected, so that it is never collapsed into a later rollback. */
 const PROTECTED = 'p';
 
 export function newWrite(type: WriteType, startTs: Ts, shortValue: Bytes | null = null): Write {

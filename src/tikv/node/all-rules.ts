@@ -60,7 +60,7 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   client,
 ];
 
-/** Each file's rules are sorted by id, because runtimes and bundlers list a module's exports in different orders. */
+/** All rules, sorted by id within each file, because runtimes and bundlers list a module's exports in different orders. */
 export const ALL_RULES: readonly AnyRule[] = FILES.flatMap((file) =>
   Object.values(file).toSorted((a, b) => (a.id < b.id ? -1 : 1)),
 );
@@ -69,9 +69,9 @@ const BY_ID: ReadonlyMap<string, AnyRule> = new Map(ALL_RULES.map((rule) => [rul
 
 export const ruleById = (id: string): AnyRule | undefined => BY_ID.get(id);
 
-/** The ids of the rules that `edition` lacks, because a later edition added them. */
+/** Returns the ids of the rules that an engine version (`edition`) lacks, because they were added later. */
 export const lackedBy = (edition: number): readonly string[] =>
   ALL_RULES.filter((rule) => (rule.edition ?? FIRST_EDITION) > edition).map(({ id }) => id);
 
-/** The ids of the rules that were added after the first edition. Each can also be switched off by its id. */
+/** The ids of the rules that were added after the first engine version. Each can also be switched off by its id. */
 export const CORRECTIONS: readonly string[] = lackedBy(FIRST_EDITION);

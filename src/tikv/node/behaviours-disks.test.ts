@@ -1,4 +1,4 @@
-// Slow, stuck and full disks. (tikv/README.md#ids-in-test-names)
+// Tests slow, stuck and full disks. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
@@ -37,7 +37,7 @@ describe('the disk of the leader', () => {
     await world.run(2000);
     const started = world.eventsOf('s1', 'raftstore/peer-started').at(-1);
     expect(started?.applied).toBeGreaterThan(started?.lastIndex ?? 0);
-    // Entries that its log lacked are not applied again, and all others are.
+    // S1 must end up with the same applied state as the leader, without reapplying the entries that its log lacked.
     const last = (store: NodeId) => world.eventsOf(store, 'raftstore/applied').at(-1);
     expect(last('s1')).toEqual(last(world.leader() as NodeId));
     await world.lead('s1');

@@ -6,7 +6,7 @@ import { newMessage, type Message, type MessageType } from '../raft/message.ts';
 import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
-/** S1 leads a Region on S1 to S3, and PD moves nothing. */
+/** Starts four stores with a Region on S1 to S3, led by S1, and with PD's balancing off. */
 const led = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ stores: 4, ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
@@ -38,7 +38,8 @@ describe('store:P9 no change leaves a Region without a majority', () => {
     const w = await led();
     await w.do(put('a'));
     await w.run(500);
-    // Two of three stores have the log, which starts after the last entry that a new voter has.
+    // Compact the log while S3 is down. Only two of three stores are then up to date, and a new voter would need a
+    // snapshot.
     await w.kill('s3');
     for (let n = 0; n < 30; n++) await w.do(put('a', `${n}`));
     await w.run(1500);
@@ -244,7 +245,7 @@ describe('an election that waits for a slow disk does not bring back who was rem
   test.each(['MsgRequestVote', 'MsgRequestPreVote'] as const)('%s', async (asks) => {
     const prevote = asks === 'MsgRequestPreVote';
     const w = await led({ stores: 3, settings: { 'raftstore.prevote': prevote } });
-    // S2 has heard from each of them.
+    // Let the other two stores lead in turn, so that S2 has heard from each of them.
     for (const store of ['s3', 's1']) await w.lead(store);
     await w.do(put('a'));
     await w.run(500);
@@ -274,7 +275,7 @@ describe('an election that waits for a slow disk does not bring back who was rem
     if (prevote) await hears('MsgHeartbeat', { term: term + 1 });
     await w.campaign('s2');
     await w.fault('s2', { type: 'none' });
-    // Another candidate, for which it does not vote, knows of the commit.
+    // S2 learns of the commit from another candidate's vote request, even though it rejects that request.
     const commit = { commit: known + 1, commitTerm: term };
     await hears('MsgRequestVote', { term: term + 1, index: 1, logTerm: 1, ...commit });
     await w.run(100);

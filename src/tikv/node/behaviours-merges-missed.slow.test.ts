@@ -1,4 +1,4 @@
-// Stores that miss a part of a merge, or lose their power in the middle of it. (tikv/README.md#ids-in-test-names)
+// Tests stores that miss part of a merge, or lose power in the middle of one. (tikv/README.md#ids-in-test-names)
 // @ci
 import { expect, test } from 'vitest';
 import { put } from '../../testing/harness/drivers/led-cluster.ts';

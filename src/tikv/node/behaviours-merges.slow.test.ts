@@ -1,4 +1,4 @@
-// Regions that are merged: when a merge may begin, how it ends, and what it means for reads and writes.
+// Tests Region merges: when one may begin, how it ends, and how it affects reads and writes.
 // (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import { put } from '../../testing/harness/drivers/led-cluster.ts';

@@ -1,4 +1,4 @@
-// Leases, read indexes, and reads at replicas. (tikv/README.md#ids-in-test-names)
+// Tests lease reads, ReadIndex and replica reads. (tikv/README.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest, ReadPath } from '../client/request.ts';
@@ -18,7 +18,7 @@ const ON_S3: ReadPath = { type: 'replica', store: 3 };
 const is = (message: NodeMessage, msgType: MessageType): boolean =>
   message.type === 'raft' && message.message.msgType === msgType;
 
-/** S1 leads, a = a, and PD moves nothing. */
+/** Starts a cluster in which S1 leads, the key `a` is written, and PD's balancing is off. */
 const led = (options?: ClusterOptions) => ledCluster({ clients: 2, ...options }, ['a']);
 
 const refusals = (w: TestCluster, store: NodeId) =>
@@ -143,7 +143,7 @@ test('store:L6 reads before and behind a write do not share a round', async () =
 });
 
 test('a leader answers its own read while it confirms the first read of a follower', async () => {
-  // With no checks of the lease, it expires, and each read is the first that its peer asks about.
+  // Disable lease renewal, so that the lease expires and each read is its peer's first ReadIndex request.
   const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
   await w.run(1500);
   w.lose = (_from, _to, message) => is(message, 'MsgHeartbeat');

@@ -9,7 +9,7 @@ import type { Peer } from '../raftstore/region.ts';
 import type { NodeMessage } from './message.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
-/** S1 leads, and PD moves nothing. */
+/** Starts a cluster in which S1 leads and PD's balancing is off. */
 const led = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
@@ -44,7 +44,7 @@ test('store:N6 nobody makes a snapshot for a store that has no room for it', asy
 });
 
 test('store:N7 a peer that is told that it is gone while it installs a snapshot goes afterwards', async () => {
-  // With the lease, such a peer stays until it is told again.
+  // Disable the removal lease, with which such a peer would stay until it is told again to remove itself.
   const w = await led({ stores: 4, broken: ['raftstore/removal-lease'] });
   await w.do(put('a'));
   const members = w.eventsOf('s1', 'raftstore/peer-started')[0]?.region.peers ?? [];

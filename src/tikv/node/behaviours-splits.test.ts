@@ -12,7 +12,7 @@ const at = (...keys: string[]): { type: 'split' } & SplitOptions => ({
   keys: keys.map((key) => boundOf('raw', key)),
 });
 
-/** S1 leads, the Region holds a few keys, and PD moves nothing. */
+/** Starts a cluster in which S1 leads a Region with a few keys, and PD's balancing is off. */
 const led = (options?: ClusterOptions) => ledCluster(options, ['a', 'k', 'z']);
 
 test('store:S12 followers of an idle group hear at once that a split is committed', async () => {

@@ -13,29 +13,29 @@ import type { OutsideRequest } from '../client/outside.ts';
 import type { ClientRequest } from '../client/request.ts';
 
 export type NodeCommand =
-  /** A client begins an operation. `op` counts the recording's operations and names this one in events. */
+  /** Starts an operation on a client. `op` is its sequence number in the recording, and identifies it in events. */
   | { readonly type: 'request'; readonly op: number; readonly request: ClientRequest }
-  /** A client passes on a request from a program outside Loom. */
+  /** Makes a client forward a request from an external program. */
   | { readonly type: 'outside'; readonly op: number; readonly request: OutsideRequest }
-  /** A peer starts an election now. (raft-rs: MsgHup) */
+  /** Makes a peer start an election immediately. (raft-rs: MsgHup) */
   | { readonly type: 'campaign'; readonly regionId: RegionId }
-  /** What is asked of a peer besides reading and writing. */
+  /** Sends a peer an admin request, as opposed to a read or write. */
   | { readonly type: 'admin'; readonly regionId: RegionId; readonly request: AdminRequest }
-  /** The peer waits this long for a leader before it starts an election, until its timer is set again. */
+  /** Overrides a peer's election timeout until its timer is next reset. */
   | { readonly type: 'set-timer'; readonly regionId: RegionId; readonly timeout: Micros }
-  /** From now on these rules are broken, and no others. */
+  /** Replaces the set of rules that are switched off. */
   | { readonly type: 'break-rules'; readonly rules: readonly string[] }
-  /** A client runs a workload until it is stopped or its time is over. */
+  /** Starts a workload on a client. It runs until it is stopped or its duration ends. */
   | { readonly type: 'load'; readonly load: Load }
   | { readonly type: 'load-stop' }
-  /** A client loses its power at this step of its next commit. Null: at none. */
+  /** Makes a client crash at this step of its next commit. Null cancels the crash. */
   | { readonly type: 'kill-at'; readonly step: CommitStep | null }
-  /** A client lets its held commit run to the next step, or to the end. */
+  /** Resumes a client's paused commit, up to the next step or to the end. */
   | { readonly type: 'continue-commit'; readonly toEnd: boolean }
-  /** A client moves: it now prefers the replicas on stores with these labels. */
+  /** Changes a client's location, so that it prefers replicas on stores with these labels. */
   | { readonly type: 'set-labels'; readonly labels: readonly StoreLabel[] }
-  /** The disk of a store lacks room, or has it again. */
+  /** Sets how full a store's disk is. */
   | { readonly type: 'disk-usage'; readonly usage: DiskFullness }
-  /** PD itself is asked for something. */
+  /** Sends an administrative command to PD. */
   | { readonly type: 'pd'; readonly request: PdCommand }
   | { readonly type: 'configure'; readonly name: SettingName; readonly value: number | boolean };

@@ -24,7 +24,7 @@ export interface NodeOptions {
   readonly stores: number;
   /** The location labels. A store reports them to PD, and a client prefers replicas on stores with matching labels. */
   readonly labels?: readonly StoreLabel[];
-  /** Rules that are broken on purpose. */
+  /** The rules that are switched off. */
   readonly broken?: readonly string[];
   /** How full a store's disk is when it starts. */
   readonly diskUsage?: DiskFullness;
@@ -35,7 +35,7 @@ export interface NodeOptions {
 export function createNode(options: NodeOptions): Node {
   const { id, streams, incarnation, stores, saved } = options;
   const { labels = [], broken = [], diskUsage = 'Normal' } = options;
-  // A command changes a node's settings in place, so each node has a copy.
+  // Give each node its own copy of the settings, because commands change them in place.
   const settings = { ...options.settings };
   const { kind } = must(parseNodeId(id), `a node called ${id}`);
   assert(Number.isSafeInteger(incarnation) && incarnation >= 0, 'incarnations are counted');

@@ -10,7 +10,7 @@ import type { RegionTxnEvent } from '../txn/message.ts';
 import type { RuleAnswer } from '../rules/written-rules.ts';
 
 type NodeEvent =
-  /** A rule that you wrote was asked. `said` is its answer to `facts`, and `tikvSays` is the answer of TiKV’s own rule. */
+  /** A user-written rule was evaluated. `said` is its result for `facts`, and `tikvSays` is the result of TiKV’s own rule. */
   { readonly type: 'node/rule-asked' } & RuleAnswer;
 
 export type TikvEvent =

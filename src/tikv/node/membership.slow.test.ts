@@ -11,7 +11,7 @@ import type { RequestedChange } from '../raftstore/admin-command.ts';
 
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 
-/** Five stores; the Region begins on three of them. */
+/** Starts five stores, with the Region on three of them. */
 async function world(): Promise<TestCluster> {
   const made = await TestCluster.start({
     stores: 5,
@@ -200,7 +200,7 @@ test('nobody hears of the Region that a snapshot brings before the disk has it',
   w.watch = (from, _to, message) => {
     if (from === away && message.type === 'raft') told.add(message.regionEpoch.confVer);
   };
-  // A removed peer sends from an older epoch, and a peer that knows a newer one tells it.
+  // A removed peer sends a message with an old epoch, and a peer with a newer epoch tells it of its removal.
   const [region] = w.eventsOf(away, 'raftstore/peer-started').map((event) => event.region);
   const toPeer = region?.peers.find(({ storeId }) => `s${storeId}` === away) as Peer;
   const fromPeer: Peer = { id: 99, storeId: 5, role: 'Voter' };
@@ -257,7 +257,7 @@ test('a snapshot is not asked for while the leader may need the log', async () =
 });
 
 test('a membership change that a slow disk finishes late is not applied over a newer snapshot', async () => {
-  // A silent peer still counts as present, and gets a snapshot.
+  // Disable CheckQuorum, so that a silent peer still counts as active and is sent a snapshot.
   const settings = { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false };
   const w = await TestCluster.start({ stores: 5, settings });
   const leader = await w.untilLeader();
@@ -270,7 +270,8 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await change(w, { do: 'demote', store });
   await w.until(() => applied() > before, 5000);
   await w.hold(slow);
-  // The others continue. The peer becomes a voter again, and their logs no longer reach back to when it was a learner.
+  // While the slow store is cut off, the changing peer becomes a voter again, and the log from its time as a learner is
+  // compacted.
   w.lose = (_from, to) => to === slow;
   await w.until(() => roles(w)?.includes(`${changing} Learner`) === true, 5000);
   await change(w, { do: 'promote', store });

@@ -13,7 +13,7 @@ export { DISK_STORES } from '../disk.ts';
 export type { DiskImage, DiskKey, DiskOp, DiskQueue, DiskStore, DiskWrite } from '../disk.ts';
 
 export type NodeInput = Stimulus & {
-  /** The time of day, for a member of a PD group. Its `now` is a monotonic clock, as a lease needs it. */
+  /** The wall-clock time, given to members of a PD group. Their `now` is a monotonic clock, which leases require. */
   readonly wall?: Micros;
 };
 
@@ -33,7 +33,7 @@ type Stimulus =
       readonly queue: DiskQueue;
       readonly n: number;
     }
-  /** The transport could not deliver (no connection). Comes at least one link latency after the sending. */
+  /** A message could not be delivered because there is no connection. This arrives at least one link latency after the send. */
   | {
       readonly type: 'send-failed';
       readonly now: Micros;

@@ -14,7 +14,7 @@ const NONE: ReadCount = { keys: 0, bytes: 0 };
 const lengthOf = (list: readonly Bytes[]): number =>
   list.reduce((sum, each) => sum + each.length, 0);
 
-/** The keys that a read names, which count whether they exist or not. A scan names none. Null if it is not a read. */
+/** Counts the keys that a read asks for, whether or not they exist. Returns zero for a scan, and null for a non-read. */
 export function keysNamedBy(request: StoreRequest): ReadCount | null {
   switch (request.type) {
     case 'get':
@@ -32,7 +32,7 @@ export function keysNamedBy(request: StoreRequest): ReadCount | null {
   }
 }
 
-/** The pairs that an answer contains. A get's answer does not repeat its key. */
+/** Counts the key-value pairs in a response. The response to a get does not include its key. */
 export function pairsIn(response: StoreResponse): ReadCount & { readonly valueBytes: number } {
   const count = { keys: 0, bytes: 0, valueBytes: 0 };
   const add = (key: Bytes, value: Bytes | null): void => {
@@ -51,7 +51,7 @@ export function pairsIn(response: StoreResponse): ReadCount & { readonly valueBy
   return count;
 }
 
-/** A read's whole count: the keys that it named with their values, or else the pairs that its scan found. */
+/** Totals a read's keys and bytes: the requested keys with their values, or for a scan, the pairs that it found. */
 export function countRead(named: ReadCount, response: StoreResponse): ReadCount {
   const found = pairsIn(response);
   return named.keys === 0 ? found : { keys: named.keys, bytes: named.bytes + found.valueBytes };

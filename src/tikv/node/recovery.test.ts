@@ -1,4 +1,4 @@
-// A store's part in unsafe recovery, under plans that PD would not make. Ids name upstream behaviors.
+// Tests a store's role in unsafe recovery, including plans that PD would never make. Test ids name upstream behaviors.
 import { expect, test } from 'vitest';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';

@@ -41,7 +41,7 @@ export const beatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({
     downSeconds: Math.floor(each.silence / SECOND),
   })),
   ...counted,
-  // A size of 0 would mean "unknown". (kvproto: pdpb.RegionHeartbeatRequest)
+  // Report at least 1, because a size of 0 means "unknown". (kvproto: pdpb.RegionHeartbeatRequest)
   approximateSize: Math.max(1, peer.stats.bytes),
   approximateKeys: peer.stats.versions,
 });

@@ -31,11 +31,11 @@ interface Watched {
   readonly counted: Counted;
 }
 
-/** A read that the store has yet to answer. Its answer says neither which keys it named nor how it was served. */
+/** A read in progress. It is remembered because its response shows neither the requested keys nor how it was served. */
 interface OpenRead {
   readonly named: ReadCount;
   readonly isReplicaRead: boolean;
-  /** The network can deliver a request twice, and the store then answers it twice. */
+  /** How many copies of the request are pending. The network can duplicate a request, and the store answers each copy. */
   readonly copies: number;
 }
 
@@ -48,7 +48,7 @@ export interface SavedWatch {
 export class RegionWatch {
   readonly #broken: { readonly rules: Broken };
   readonly #watched: Map<RegionId, Watched>;
-  /** The store answers every request that it takes, and limits how many it holds. */
+  /** The reads in progress. The map stays small, because the store answers every request and limits how many it accepts. */
   readonly #open: Map<string, OpenRead>;
   readonly #peerStats: Map<RegionId, PeerStat>;
 
@@ -102,7 +102,7 @@ export class RegionWatch {
     for (const op of data) this.#countWrite(op, near ?? this.#watched.keys(), store);
   }
 
-  /** The Regions between a write's lowest and highest key, so that each key need not be tried against all of them. */
+  /** Finds the Regions between a write's lowest and highest key, to avoid testing every key against every Region. */
   #regionsNear(data: readonly DataOp[], store: Store): RegionId[] {
     const lowest = data.reduce((a, b) => (b.key < a.key ? b : a)).key;
     const highest = data.reduce((a, b) => (b.key > a.key ? b : a)).key;

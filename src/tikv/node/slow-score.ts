@@ -1,6 +1,6 @@
-// A store's slow score, from 1 to 100. An inspection is late if the synced writes that were under way when it began are
-// not durable at the next one. A round with a late inspection doubles the score, and a round without one lowers it.
-// (TiKV: components/health_controller/src/slow_score.rs)
+// Computes a store's slow score, from 1 to 100, by inspecting its disk at regular intervals. An inspection is late if the
+// synced writes in progress at its start are still not durable at the next inspection. A round of inspections doubles the
+// score if any was late, and otherwise lowers it. (TiKV: components/health_controller/src/slow_score.rs)
 
 import type { DiskQueue, DiskWrite } from '../disk.ts';
 import type { Micros } from '../ids.ts';
@@ -8,9 +8,9 @@ import type { Sink } from '../outbox.ts';
 import { SLOW_SCORE } from '../pd/slow-store.ts';
 
 const INSPECT_TIMER = 'inspect-disk';
-/** (TiKV: raftstore.inspect-interval) */
+/** The time between disk inspections. (TiKV: raftstore.inspect-interval) */
 const INSPECT_INTERVAL: Micros = 100_000;
-/** One late inspection in ten is the share at which TiKV doubles the score. (TiKV: 30) */
+/** Inspections per round. With ten, a single late one reaches the 10% at which TiKV doubles the score. (TiKV: 30) */
 const ROUND_TICKS = 10;
 /** How much the score drops after a round without a late inspection. (TiKV: from 100 to 1 in five minutes) */
 const RELIEF = 10;

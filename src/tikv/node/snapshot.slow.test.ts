@@ -12,7 +12,7 @@ import type { NodeMessage } from './message.ts';
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 const STORES = ['s1', 's2', 's3'];
 
-/** One store is down while the others compact the part of the log that it needs. */
+/** Takes one store down while the others compact the log entries that it needs. */
 async function behind(options: { settings?: SettingChanges } = {}) {
   const settings = { ...QUIET_PD, ...NO_SPLITS, ...options.settings };
   const world = await TestCluster.start({ ...options, settings });
@@ -26,7 +26,7 @@ async function behind(options: { settings?: SettingChanges } = {}) {
   return { world, leader, away };
 }
 
-/** The newest state that each store has reported, by index. */
+/** Maps each applied index to the set of state digests that the stores reported for it. */
 function states(world: TestCluster): Map<number, Set<number>> {
   const found = new Map<number, Set<number>>();
   for (const { index, state } of world.eventsOf(null, 'raftstore/applied'))

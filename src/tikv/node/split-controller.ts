@@ -18,7 +18,7 @@ const SAMPLE_NUM = 20;
 const SPLIT_BALANCE_SCORE = 0.25;
 const SPLIT_CONTAINED_SCORE = 0.5;
 
-/** The reads of one Region, under one leader and with one range. */
+/** A Region's recent reads. They are valid only for one leader term and one Region version. */
 interface Recorder {
   readonly term: number;
   readonly version: number;
@@ -77,7 +77,7 @@ export function recordRead(
   }
 }
 
-/** Each key of a batch counts as one read, whose range begins and ends at that key. */
+/** Returns the key ranges that a request reads. Each key of a batch counts as a separate single-key range. */
 export function rangesRead({ type, request }: StoreCall): Bounds[] {
   const space = type === 'kv-request' ? 'raw' : 'txn';
   const point = (key: Bytes): Bounds => {
@@ -93,7 +93,10 @@ export function rangesRead({ type, request }: StoreCall): Bounds[] {
   return [boundsOf(space, request.reverse ? { from: end, to: start } : { from: start, to: end })];
 }
 
-/** Null if every key would leave most reads on one side, or would cut through half of them. */
+/**
+ * Picks the key that best divides the sampled reads. Returns null if every candidate would leave most reads on one side,
+ * or would cut through half of them.
+ */
 export function splitKey(sample: readonly Bounds[]): Bytes | null {
   let best: Bytes | null = null;
   let bestScore = Infinity;

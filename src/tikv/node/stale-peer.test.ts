@@ -34,7 +34,7 @@ async function change(w: TestCluster, wanted: RequestedChange, until: string): P
 
 const ends = (w: TestCluster, store: NodeId) => w.eventsOf(store, 'raftstore/peer-destroyed');
 
-/** S3 is away while its Region moves to S4 and S5. They remove S3 last, so S1 and S2 never learn of its removal. */
+/** Keeps S3 down while its Region moves to S4 and S5. S3 is removed last, so S1 and S2 never learn of its removal. */
 async function movedOn(settings: SettingChanges = {}): Promise<TestCluster> {
   const w = await world(settings);
   if (w.leader() === 's3') {
@@ -72,7 +72,7 @@ test('store:P12 whose Region has moved on to others asks its way to them, withou
   await w.restart('s3');
   await w.until(() => ends(w, 's3').length > 0, 9000);
   expect(ends(w, 's3')[0]?.reason).toBe('told');
-  // The old members point to the new ones, which S3 did not know.
+  // The old members refer S3 to the new members, which it did not know about.
   expect(heard).toContain('s1 s3 check-stale-peer-response');
   expect(heard).toContain('s2 s3 check-stale-peer-response');
   expect(heard).not.toContain('s3 s1 tombstone');

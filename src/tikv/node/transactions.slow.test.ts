@@ -1,5 +1,5 @@
-// Tests saving and loading transactions in the middle of a two-phase commit, and how stores handle commands that come
-// from no real client.
+// Tests saving and restoring the cluster in the middle of a two-phase commit, and how stores handle commands that no real
+// client would send.
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
 import { TxnCluster } from '../../testing/conformance/conformance-client.ts';
@@ -72,7 +72,7 @@ test('client:X11 a circle of waiting is found though Regions split and their lea
   await cluster.moveLeader('');
   await cluster.split('c');
   const closing = await cluster.start(2, keys('a'));
-  // Whichever asks first after the move, exactly one of them gets the error.
+  // Exactly one transaction gets the deadlock error, whichever retries first after the leader moves.
   const isTold = () => [waiting, closing].map((op) => cluster.outcome(op)?.error);
   for (let n = 0; n < 40 && isTold().every((error) => error === undefined); n++)
     await cluster.pass('moment');

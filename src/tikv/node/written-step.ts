@@ -7,8 +7,8 @@ import { collectAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 /**
- * Counts the appends that a store has sent for each Region. A commit resets that Region's count, and a new period
- * resets all counts. `since` is the start of the current period.
+ * Counts the appends that a store has sent for each Region, to detect endless message loops. A commit resets that
+ * Region's count, and a new period resets all counts. `since` is the start of the current period.
  */
 export interface Talk {
   since: Micros;

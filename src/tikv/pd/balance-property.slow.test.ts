@@ -9,7 +9,7 @@ import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-/** `LOOM_SEEDS=400` tries many. */
+/** The seeds to test. Set `LOOM_SEEDS=400` for a longer run. */
 const SEEDS = Array.from(
   { length: Number(process.env['LOOM_SEEDS'] ?? sampled(4, 12)) },
   (_, i) => i + 1,
@@ -34,7 +34,7 @@ function grown(seed: number): { pd: PdHarness; stores: number } {
   return { pd, stores };
 }
 
-/** Each Region has three replicas on stores that serve, and no move is left that PD would make. */
+/** Expects each Region to have three replicas on serving stores, and PD to have no moves left to make. */
 function expectEven(pd: PdHarness, serving: readonly number[]): void {
   const regions = [...pd.regions.values()].map(({ region, leader, size }) => ({
     size,

@@ -31,14 +31,17 @@ export function balanceLeader(view: ClusterView): Proposal | null {
   return null;
 }
 
-/** Why balance-leader-scheduler leaves a Region alone. */
+/** Returns why balance-leader-scheduler must skip a Region, or null if it may move the leader. */
 export function barToBalancing(view: ClusterView, known: KnownRegion): Bar | null {
   if (!view.isHealthy(known)) return 'unwell';
   if (view.isPinned(known)) return 'pinned';
   return isLeftToHotScheduler(view, known, known.leader?.storeId ?? 0, 'leader') ? 'hot' : null;
 }
 
-/** A balancer leaves a hot Region alone, unless most Regions are hot and its move would even out the load as well. */
+/**
+ * Checks whether a balancer must leave a Region to the hot-Region scheduler. It may move a hot Region only if most
+ * Regions are hot and the move would also even out the load.
+ */
 function isLeftToHotScheduler(
   view: ClusterView,
   known: KnownRegion,
@@ -60,7 +63,7 @@ export const leadsTooMany = (view: ClusterView, from: StoreId, to: StoreId): boo
   view.leaderScore(from) - view.leaderScore(to) > view.settings['schedule.leader-tolerance'];
 
 function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Proposal | null {
-  // A shortcut for the usual case of a balanced cluster, where no target needs a closer look.
+  // Return early in the common case of a balanced cluster, before evaluating each target.
   if (!known.region.peers.some(({ storeId }) => leadsTooMany(view, from, storeId))) return null;
   const [to] = leaderTargets(view, known, from);
   if (to === undefined || !leadsTooMany(view, from, to)) return null;
@@ -73,7 +76,7 @@ function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Prop
   });
 }
 
-/** Why this replica cannot take over the leadership from the store `from`. */
+/** Returns why this replica cannot take over the leadership from the store `from`, or null if it can. */
 export function barToLeading(
   view: ClusterView,
   known: KnownRegion,
@@ -123,7 +126,10 @@ export function balanceRegion(view: ClusterView): Proposal | null {
   return null;
 }
 
-/** Why balance-region-scheduler leaves the Region's replica on this store alone. While a replica lags, only that one may move. */
+/**
+ * Returns why balance-region-scheduler must not move the Region's replica off this store, or null if it may. While a
+ * replica is lagging, only that replica may move.
+ */
 export function barToMoving(view: ClusterView, known: KnownRegion, store: StoreId): Bar | null {
   const isWaiting = known.pending.length > 0 && !lagsOn(known, store);
   if (!view.isFree(known) || known.down.length > 0 || isWaiting) return 'unwell';
@@ -178,7 +184,7 @@ function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Pro
   return isProposal(made) ? made : null;
 }
 
-/** Why a store cannot take the replica that is on the store `from`. */
+/** Returns why a store cannot receive the replica that is now on the store `from`, or null if it can. */
 export const barToTaking = (
   view: ClusterView,
   known: KnownRegion,
@@ -244,7 +250,7 @@ export function evictLeader(
   return null;
 }
 
-/** Why grant-leader-scheduler cannot make this store, which has a replica, the Region's leader. */
+/** Returns why grant-leader-scheduler cannot make this store's replica the leader, or null if it can. */
 export function barToGranting(view: ClusterView, known: KnownRegion, id: StoreId): Bar | null {
   const { leader, region } = known;
   const store = view.stores.get(id);

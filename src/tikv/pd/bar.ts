@@ -1,15 +1,15 @@
-// The results of PD's filters. A filter is a pure function that returns the reason why a move is barred, or null, so that
-// `why` can run the same filters as PD. (PD: pkg/schedule/filter/status.go)
+// The reasons why PD's scheduling filters can rule out a move. Each filter is a pure function that returns a `Bar` or
+// null, so the “Why?” explanation can run the same filters as PD. (PD: pkg/schedule/filter/status.go)
 
 export type Bar =
-  /** The store is deleted, or its heartbeats do not arrive. */
+  /** The store has been deleted, or PD is not receiving its heartbeats. */
   | 'absent'
-  /** The store has not reported its figures yet. */
+  /** The store has not reported its statistics yet. */
   | 'unmeasured'
   | 'full'
-  /** The store limit has no token left. */
+  /** The store has used up its rate limit (PD's store limit). */
   | 'limit'
-  /** The store sends or receives too many snapshots. */
+  /** The store is sending or receiving too many snapshots. */
   | 'copying'
   /** Too many replicas on the store lag behind. */
   | 'backlog'
@@ -18,15 +18,15 @@ export type Bar =
   /** The store already has a replica of the Region. */
   | 'holds'
   | 'learner'
-  /** A replica lacks a part of the log, or does not answer its leader. */
+  /** A replica is lagging, or is not responding to its leader. */
   | 'unwell'
   /** The store's labels do not meet the placement rule. */
   | 'labels'
-  /** The store shares its place with another replica at the isolation level. */
+  /** The store has the same location as another replica at the isolation level, such as the same zone. */
   | 'isolation'
-  /** The store is nearer to the other replicas than the one that it would replace. */
+  /** The store is less isolated from the other replicas than the store that it would replace. */
   | 'nearer'
-  /** Another store is farther from the other replicas. */
+  /** Another store is better isolated from the other replicas. */
   | 'second-best'
   /** The Region's replicas do not match its placement rules. */
   | 'misplaced'

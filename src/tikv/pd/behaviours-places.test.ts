@@ -21,7 +21,7 @@ const target = (pd: PdHarness): StoreId | undefined =>
     ?.steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []))[0];
 
 describe('replicas', () => {
-  /** Three Regions on S1, S2, S3; the last of them on S1 and S4, too, so that S4 holds less than S5 does. */
+  /** Creates three Regions on S1 to S3, then moves replicas so that S4 has one and S5 has two. */
   const uneven = (): PdHarness => {
     const pd = startPd(5, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     splitRegions(pd, 2);

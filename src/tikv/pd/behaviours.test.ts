@@ -40,7 +40,7 @@ describe('heartbeats', () => {
     pd.pass(20_000);
     const [first, ...others] = [...pd.regions.values()];
     if (first === undefined) return expect.fail('no Region');
-    // PD would repair this immediately.
+    // Put a Region into a joint state, which PD would normally repair immediately.
     const peers = first.region.peers.map((peer, i) =>
       i === 2 ? ({ ...peer, role: 'IncomingVoter' } as const) : peer,
     );

@@ -18,7 +18,7 @@ export interface SetRules {
   readonly space: 'raw' | 'txn';
 }
 
-/** PD leaves the Regions of a range where they are. The range is as in `SetRules`. */
+/** Stops PD from moving the Regions in a key range. The range is given as in `SetRules`. */
 export interface PinRegions extends Pick<SetRules, 'from' | 'to' | 'space'> {
   readonly type: 'pin-regions';
   readonly id: string;
@@ -28,13 +28,16 @@ export interface PinRegions extends Pick<SetRules, 'from' | 'to' | 'space'> {
 export type ConfigCommand =
   /** The labels go from the widest level to the narrowest. With an empty list, location is ignored. */
   | { readonly type: 'location-labels'; readonly labels: readonly string[] }
-  /** The location label in which the replicas of a Region must differ; empty: none. */
+  /** Sets the location label in which a Region's replicas must differ. An empty label removes the requirement. */
   | { readonly type: 'isolation-level'; readonly label: string }
   | SetRules
   | { readonly type: 'remove-rules'; readonly group: string }
   | PinRegions
   | { readonly type: 'unpin-regions'; readonly id: string }
-  /** Replicas a minute. Null: every store; both limits; no limit. */
+  /**
+   * `rate` is in replicas per minute. A null `store` means every store, a null `limit` both types, and a null `rate` no
+   * limit.
+   */
   | {
       readonly type: 'store-limit';
       readonly store: StoreId | null;
@@ -69,7 +72,7 @@ export type RecoveryCommand =
 export type PdCommand =
   | RecoveryCommand
   | ConfigCommand
-  /** PD's leader hands over to this member. Null: to any other. */
+  /** Transfers PD's leadership to this member, or to any other member if null. */
   | { readonly type: 'transfer-pd-leader'; readonly member: NodeId | null }
   | {
       readonly type: 'transfer-leader' | 'add-peer' | 'add-learner' | 'remove-peer';
@@ -82,13 +85,16 @@ export type PdCommand =
       readonly from: StoreId;
       readonly to: StoreId;
     }
-  /** All replicas at once. */
+  /** Sets the stores and roles of all of a Region's replicas at once. */
   | {
       readonly type: 'transfer-region';
       readonly region: RegionId;
       readonly peers: readonly RegionTarget[];
     }
-  /** Null: the Region that holds the first of the keys. Keys are the user's; without any, the store chooses. */
+  /**
+   * Splits a Region at these user keys, or where the store chooses if none are given. A null `region` means the Region
+   * that holds the first key.
+   */
   | {
       readonly type: 'split-region';
       readonly region: RegionId | null;
@@ -97,7 +103,7 @@ export type PdCommand =
       /** The key space that the keys belong to. */
       readonly space: 'raw' | 'txn';
     }
-  /** `region` goes away, and `target` takes over its keys. */
+  /** Merges `region` into `target`. */
   | { readonly type: 'merge-region'; readonly region: RegionId; readonly target: RegionId }
   | { readonly type: 'scatter-region'; readonly region: RegionId }
   | { readonly type: 'remove-operator'; readonly region: RegionId }

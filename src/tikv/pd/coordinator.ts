@@ -24,7 +24,7 @@ const SCHEDULE_TIMER = 'schedule';
 const PUSH_TIMER = 'push';
 /** The number of Regions that the patrol checks per round. (PD: 128) */
 const PATROL_BATCH = 16;
-/** The interval between checks for operators that need a push. */
+/** How often PD checks for operators whose current step must be sent again. */
 const PUSH_INTERVAL = 250_000;
 /** PD starts scheduling once this percentage of Regions has reported, or after this long. (PD: 90, 5 min) */
 const HEARD_PERCENT = 90;
@@ -34,7 +34,7 @@ export interface CoordinatorParts {
   readonly sink: PdSink;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** Rules that are switched off now. */
+  /** The rules that are currently switched off. */
   readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => StoreList;
   readonly regions: () => RegionTree;
@@ -57,7 +57,7 @@ export class Coordinator {
   #patrolFrom: Bytes;
   #bootedAt: Micros;
   #isPrepared: boolean;
-  /** When each Region was last split, until it may be merged again. (PD: splitCache) */
+  /** The time of each Region's last split, kept until the Region may be merged again. (PD: splitCache) */
   readonly #splits: Map<RegionId, Micros>;
 
   constructor(parts: CoordinatorParts, saved?: SavedCoordinator) {

@@ -27,7 +27,7 @@ export interface RegionFlow {
   readonly down: readonly StoreId[];
   /** True if the Region's load has been high for several heartbeats. */
   readonly hot: boolean;
-  /** Whether the Region is hot for writes, reads or both. Missing before edition 6. */
+  /** Whether the Region is hot for writes, reads or both. Absent before engine version 6. */
   readonly hotFor?: readonly FlowKind[];
   readonly readQueryRate?: number;
   /** The part of the read rates that each store serves as follower reads or stale reads. The leader serves the rest. */
@@ -47,7 +47,7 @@ export type StepDownReason =
   | 'key-deleted';
 
 export type PdEvent =
-  /** A store reported its lowest resolved timestamp. `min` is the cluster’s, over the stores with leaders. */
+  /** A store reported its lowest resolved timestamp. `min` is the minimum across all stores that have leaders. */
   | {
       readonly type: 'pd/resolved-ts-reported';
       readonly store: StoreId;
@@ -56,9 +56,9 @@ export type PdEvent =
     }
   /** A member of a PD group changed its Raft role or term. */
   | { readonly type: 'pd/member-changed'; readonly role: StateRole; readonly term: number }
-  /** A member won the Raft election, and waits this long until the old leader’s lease has surely ended. */
+  /** A member won the Raft election, and waits for `wait` to be sure that the old leader’s lease has expired. */
   | { readonly type: 'pd/lease-awaited'; readonly holder: NodeId; readonly wait: Micros }
-  /** A member wrote the leader’s key, and now leads PD. */
+  /** A member wrote the leader key and is now PD’s leader. */
   | { readonly type: 'pd/became-leader'; readonly term: number; readonly revision: number }
   /** A new leader of PD read the stores, Regions and configuration that the group had committed. */
   | {
@@ -90,15 +90,15 @@ export type PdEvent =
       readonly term: number;
       readonly verdict: Verdict;
     }
-  /** A heartbeat changed PD’s figures for a Region’s size and load. */
+  /** A heartbeat changed PD’s statistics for a Region’s size and load. */
   | { readonly type: 'pd/region-measured'; readonly regionId: RegionId; readonly flow: RegionFlow }
-  /** PD forgot these Regions, because a newer one holds their keys. */
+  /** PD dropped these Regions, because a newer one covers their keys. */
   | {
       readonly type: 'pd/regions-replaced';
       readonly regions: readonly RegionId[];
       readonly by: RegionId;
     }
-  /** A heartbeat changed PD’s figures for a store. */
+  /** A heartbeat changed PD’s statistics for a store. */
   | { readonly type: 'pd/store-measured'; readonly store: StoreId; readonly stats: StoreStats }
   /** PD allocated Region and peer ids for a split. */
   | {
@@ -106,7 +106,7 @@ export type PdEvent =
       readonly regionId: RegionId;
       readonly ids: readonly SplitIds[];
     }
-  /** A leader reported the Regions that a split made. */
+  /** A leader reported the Regions that resulted from a split. */
   | { readonly type: 'pd/split-reported'; readonly regions: readonly RegionId[] }
   /** PD created an operator. It starts at once or waits for its turn. */
   | { readonly type: 'pd/operator-created'; readonly operator: OperatorPlan }
@@ -172,7 +172,7 @@ export type PdEvent =
       readonly txnSafePoint: number;
       readonly gcSafePoint: number;
     }
-  /** PD saved a new upper bound for timestamps. It may issue those below once the bound is durable. */
+  /** PD saved a new upper bound for timestamps. Once the bound is durable, PD may issue timestamps below it. */
   | { readonly type: 'pd/tso-bound-saved'; readonly boundMs: number }
   /** PD issued timestamps. */
   | {

@@ -1,4 +1,4 @@
-// A repair that is impossible must not hide one that is possible. Each case also runs with its rule off.
+// Tests that an impossible repair does not keep PD from making a possible one. Each case also runs with its rule off.
 // @ci
 import { expect, test } from 'vitest';
 import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
@@ -6,7 +6,7 @@ import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/driv
 const EVERY = 'pd/try-every-repair';
 const TOMBSTONES = 'pd/drop-tombstone-replicas';
 
-/** The members with the rule, and without it. */
+/** Runs the steps with the rule on and off, and returns the Region's members after each. */
 async function outcomes(rule: string, stores: number, steps: readonly ScriptStep[], region = 1) {
   const settings = { stores, 'replication.max-replicas': 3, 'pd.max-store-down-time': 4000 };
   return [

@@ -23,7 +23,7 @@ import {
 import type { PeerStat, RegionHeartbeat } from './message.ts';
 import { hotPeerCache } from './rules.ts';
 
-/** A rate is the mean of this many intervals. PD takes their median. (rollingWindowsSize) */
+/** Rates are averaged over this many intervals. The real PD takes the median instead. (rollingWindowsSize) */
 export const ROLLING_INTERVALS = 5;
 
 interface Counts {
@@ -75,7 +75,7 @@ export interface Flow {
   readonly version: number;
   /** The rates per second, summed over all replicas. */
   readonly rates: Counts;
-  /** The part of the read rates that stays at its store when the leader changes. */
+  /** The rates of follower reads and stale reads per store. This load stays on its store when the leader changes. */
   readonly replicaReads: readonly ReplicaReadRates[];
   readonly heat: Readonly<Record<FlowKind, Heat>>;
 }
@@ -98,7 +98,7 @@ export const loadOf = (rates: Counts, kind: FlowKind): FlowLoad =>
     ? { bytes: rates.writtenBytes, keys: rates.writtenKeys, queries: 0 }
     : { bytes: rates.readBytes, keys: rates.readKeys, queries: rates.readQueries };
 
-/** What a flow needs from PD's map of Regions. */
+/** The part of PD's Region map that the rate calculation needs. */
 interface Regions {
   readonly size: number;
   /** The total bytes per second of all Regions. */
@@ -140,7 +140,7 @@ const readsOf = ({ readBytes, readKeys, readQueries }: Counts): Omit<PeerStat, '
   readQueries,
 });
 
-/** Adds a leader's heartbeat. If that ends an interval, the rates and the heat change. */
+/** Updates a Region's flow from its leader's heartbeat. Rates and hotness change only when that completes an interval. */
 export function nextFlow(flow: Flow, beat: RegionHeartbeat, at: Place): Flow {
   const { term } = beat;
   const { version } = beat.region.epoch;
@@ -148,7 +148,8 @@ export function nextFlow(flow: Flow, beat: RegionHeartbeat, at: Place): Flow {
   const restarted = { ...next, since: at.now, current: NO_REPORTS };
   if (flow.since === 0) return restarted;
   const hasCache = isOn(hotPeerCache, at.broken);
-  // Earlier counts are for other keys after a split or merge, and a new leader lacks the old one's last counts.
+  // Restart the interval after a split or merge, because earlier counts cover other keys. Also restart it after a leader
+  // change, because the old leader's last counts are lost.
   if (hasCache && version !== flow.version) return { ...restarted, recent: [] };
   if (hasCache && term !== flow.term) return restarted;
   const current = { ...flow.current, counts: plus(flow.current.counts, beat) };
@@ -176,7 +177,8 @@ function rolling(
     return nextHeat(flow.heat[kind], load, hotThresholds(kind, cached, settings));
   };
   const replicaReads = replicaReadsOf(recent, length, region);
-  // The rounded parts are added up, or rounding would leave the leader with queries that it never served.
+  // Round each replica's query rate before summing. Otherwise rounding would credit the leader with queries that it never
+  // served.
   const ofReplicas = recent.flatMap(({ replicas }) => replicas);
   const led = ofReplicas.reduce((left, { stat }) => left - stat.readQueries, total.readQueries);
   const rates = ratesOf({ ...total, readQueries: led }, length);
@@ -189,7 +191,10 @@ function rolling(
   };
 }
 
-/** Bytes and keys round up, so that any use shows. Queries do not, or many idle Regions would add up to a load. */
+/**
+ * Converts counts to per-second rates. Bytes and keys round up, so that any activity is visible. Queries do not, because
+ * many idle Regions would then add up to a false load.
+ */
 function ratesOf(counts: Counts, length: Micros): Counts {
   const rate = (count: number): number => Math.ceil((count * SECOND) / length);
   return {
@@ -201,7 +206,10 @@ function ratesOf(counts: Counts, length: Micros): Counts {
   };
 }
 
-/** The newest replica inherits the reads of one that has left, so that its store does not look idle after a move. */
+/**
+ * Computes each store's rate of follower and stale reads. The reads of a removed replica are credited to the newest
+ * replica, so that its store does not look idle after a move.
+ */
 function replicaReadsOf(
   recent: readonly Interval[],
   length: Micros,
@@ -242,7 +250,7 @@ function byAverage(
   return { rates, replicaReads: [], heat: { write: heatOf('write'), read: heatOf('read') } };
 }
 
-/** The figures that PD records in the journal. */
+/** Builds the Region statistics that PD records in the journal. */
 export function flowOf(
   { size, keys, rates, replicaReads, heat }: Flow,
   known: {
@@ -268,7 +276,7 @@ export function flowOf(
   };
 }
 
-/** Rebuilds from those figures what the checkers and schedulers need of a flow. */
+/** Rebuilds the parts of a `Flow` that checkers and schedulers need from the statistics in the journal. */
 export function flowFrom(shown: RegionFlow): Flow {
   const heatOf = (kind: FlowKind): Heat =>
     isHotFor(shown, kind) ? { degree: Infinity, antiCount: 1 } : COLD;
@@ -288,7 +296,10 @@ export function flowFrom(shown: RegionFlow): Flow {
   };
 }
 
-/** Whether a Region is hot for this kind. Before edition 6, the journal does not say, so any kind with a rate counts. */
+/**
+ * Checks whether a Region is hot for reads or for writes. Journals before engine version 6 do not record which, so any
+ * kind with a nonzero rate counts.
+ */
 export const isHotFor = (flow: RegionFlow, kind: FlowKind): boolean =>
   flow.hotFor?.includes(kind) ??
   (flow.hot && (kind === 'write' ? flow.writtenBytesRate : flow.readBytesRate) > 0);

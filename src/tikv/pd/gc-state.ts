@@ -60,7 +60,7 @@ export class GcState {
   report(client: NodeId, { startTs, reader }: Report, now: Micros): void {
     const readers = this.#readers;
     const name = `${client} ${reader ?? ''}`;
-    // A reader that crashes never withdraws its report, so expired entries are removed here.
+    // Remove expired reports, because a reader that crashes never withdraws its own.
     if (reader !== undefined)
       for (const [other, [, at]] of readers) if (now - at >= READER_GOOD_FOR) readers.delete(other);
     if (startTs === null) readers.delete(name);

@@ -70,7 +70,7 @@ export function operatorFor(
 const what = (desc: string) =>
   ({ desc, kind: 'admin', priority: 'urgent', reason: ASKED }) as const;
 
-/** `Region 7 has no replica on S4. It has them on S1, S2 and S3.` */
+/** Builds a refusal such as `Region 7 has no replica on S4. It has them on S1, S2 and S3.` */
 function noPeer({ region }: KnownRegion, store: StoreId): string {
   const on = region.peers.map(({ storeId }) => named(storeId)).join(', ');
   return `Region ${region.id} has no replica on ${named(store)}. It has them on ${on}.`;

@@ -16,7 +16,10 @@ export interface FlowLoad {
 
 const DIMENSIONS: readonly (keyof FlowLoad)[] = ['bytes', 'keys', 'queries'];
 
-/** PD's are 1 KiB and 32 for writes, and 8 KiB and 128 for reads. Loom's stores are far slower. (MinHotThresholds) */
+/**
+ * The lowest rates that count as hot. The real PD uses 1 KiB and 32 for writes, and 8 KiB and 128 for reads, but Loom's
+ * stores are far slower. (MinHotThresholds)
+ */
 const MIN_HOT_THRESHOLDS: Readonly<Record<FlowKind, FlowLoad>> = {
   write: { bytes: 128, keys: 4, queries: 4 },
   read: { bytes: 256, keys: 4, queries: 4 },
@@ -50,7 +53,8 @@ export function hotThresholds(
   settings: Settings,
 ): FlowLoad {
   const thresholds = { ...MIN_HOT_THRESHOLDS[kind] };
-  // TiKV splits by load far above PD's threshold. However low a user sets it, the parts must stay hot, or they merge.
+  // Keep the hot threshold well below the load-split threshold, as it is in TiKV. Otherwise the halves of a load split
+  // would not count as hot, and would be merged again.
   const splitsAt = settings['split.qps-threshold'];
   if (kind === 'read' && splitsAt > 0) thresholds.keys = Math.min(thresholds.keys, splitsAt / 4);
   if (cached.length < TOP_N) return thresholds;
@@ -61,7 +65,7 @@ export function hotThresholds(
   return thresholds;
 }
 
-/** Updates an entry with one interval's load. One dimension at its threshold is enough. (updateHotPeerStat) */
+/** Updates a Region's heat from one interval's load, which is hot if any dimension reaches its threshold. (updateHotPeerStat) */
 export function nextHeat({ degree, antiCount }: Heat, load: FlowLoad, thresholds: FlowLoad): Heat {
   if (!DIMENSIONS.some((dimension) => load[dimension] >= thresholds[dimension]))
     return antiCount > 1 ? { degree: degree - 1, antiCount: antiCount - 1 } : COLD;
@@ -70,7 +74,10 @@ export function nextHeat({ degree, antiCount }: Heat, load: FlowLoad, thresholds
 
 const BYTES_MIN_BY_AVERAGE: Readonly<Record<FlowKind, number>> = { write: 48, read: 128 };
 
-/** Without the rule `pd/hot-peer-cache`, a Region needs twice the bytes of an average one, in every interval. */
+/**
+ * Updates a Region's heat when `pd/hot-peer-cache` is off. To stay hot, it needs twice the average Region's bytes in
+ * every interval.
+ */
 export function nextHeatByAverage(
   { degree }: Heat,
   kind: FlowKind,

@@ -9,20 +9,23 @@ import type { KnownRegion } from './regions.ts';
 import { weighHotMoves } from './rules.ts';
 import type { ClusterView } from './view.ts';
 
-/** Every replica writes, a leader does more for a write than a follower, and a read costs only where it is served. */
+/**
+ * The kinds of load that are balanced separately: writes on every replica, a leader's extra work for writes, and reads on
+ * the replica that serves them.
+ */
 export type Resource = 'write-peer' | 'write-leader' | 'read';
 
 export const RESOURCES: readonly Resource[] = ['write-peer', 'write-leader', 'read'];
 
 export const kindOf = (resource: Resource): FlowKind => (resource === 'read' ? 'read' : 'write');
 
-/** A move must gain this share of its source's load. (PD: src-tolerance-ratio) */
+/** A move must improve the balance by more than this fraction of the source store's load. (PD: src-tolerance-ratio) */
 const TOLERANCE = 0.05;
-/** A smaller share of the source's load is not worth an operator. (PD: minHotRatio) */
+/** A Region with less than this fraction of the source store's load is not worth moving. (PD: minHotRatio) */
 const MIN_HOT_RATIO = 0.02;
-/** A move must gain this many standard deviations of the rates, which come from few requests in Loom. */
+/** A move's gain must exceed this many standard deviations, because Loom's rates come from few requests and are noisy. */
 const DEVIATIONS = 3;
-/** A target with less than this share of what the source would keep is idle enough, however few the requests are. */
+/** Skip the noise test if the target's load is below this fraction of the source's remaining load. */
 const IDLE_SHARE = 0.25;
 
 /** A move of a Region's leader, its replica or both from one store to another. */
@@ -35,7 +38,7 @@ export interface Move {
 
 export class HotLoads {
   readonly #view: ClusterView;
-  /** False before edition 6. Those editions consider only bytes, and ignore running operators and random variation. */
+  /** False before engine version 6. Those versions consider only bytes, and ignore running operators and random variation. */
   readonly isWeighed: boolean;
   readonly #shares = new Map<Resource, readonly ReadonlyMap<StoreId, number>[]>();
   readonly #totals = new Map<string, number>();
@@ -89,7 +92,7 @@ export class HotLoads {
     });
   }
 
-  /** Whether this resource would give a reason to take the move back. */
+  /** Checks whether the move would unbalance this resource enough for the scheduler to move the Region back. */
   wouldReturn(resource: Resource, move: Move, to: StoreId): boolean {
     const rate = this.moved(resource, move);
     if (!this.isWeighed || rate === 0 || !this.#view.isHot(move.known, kindOf(resource)))
@@ -108,7 +111,7 @@ export class HotLoads {
     const gain = more - less;
     if (gain <= TOLERANCE * (more + this.moved(resource, move))) return false;
     if (less < IDLE_SHARE * more) return true;
-    // A count of random requests has a variance equal to itself. Writes that both stores copy cancel out.
+    // Estimate the noise: a Poisson count's variance equals its mean. Writes replicated to both stores cancel out.
     const shared = (resource === 'write-peer' ? this.#sharesOf(resource) : []).reduce(
       (sum, each) => sum + Math.min(each.get(move.from) ?? 0, each.get(to) ?? 0),
       0,
@@ -154,7 +157,7 @@ export class HotLoads {
 
 const computed = new WeakMap<ClusterView, HotLoads>();
 
-/** A view does not change, so all schedulers that share it share its sums. */
+/** Returns the store loads for a cluster view. Views are immutable, so the result is cached and shared by all schedulers. */
 export function hotLoadsOf(view: ClusterView): HotLoads {
   const loads = computed.get(view) ?? new HotLoads(view);
   computed.set(view, loads);

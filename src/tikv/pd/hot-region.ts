@@ -23,7 +23,10 @@ interface Remedy {
   readonly movesReplica: boolean;
 }
 
-/** For reads, a transfer comes first because it copies no data. Only a new replica spreads the cost of a write. */
+/**
+ * The remedies in order of preference. For reads, a leader transfer comes first because it copies no data. For writes,
+ * moving a replica comes first, because only that spreads their cost.
+ */
 const REMEDIES: readonly Remedy[] = [
   { desc: 'move-hot-write-peer', resource: 'write-peer', movesReplica: true },
   { desc: 'transfer-hot-write-leader', resource: 'write-leader', movesReplica: false },
@@ -88,7 +91,7 @@ function relieve(
       : leaderTargets(view, known, from, load)[0];
     if (to === undefined || !loads.pays(resource, move, to)) continue;
     if (movesLeader && barToLeaders(view, to) !== null) continue;
-    // A move for one resource must not give another a reason to take it back. Writes to replicas come first.
+    // Skip a move that balancing another resource would undo. Replica write load has priority, so it is exempt.
     const others = resource === 'write-peer' ? [] : RESOURCES.filter((each) => each !== resource);
     if (others.some((other) => loads.wouldReturn(other, move, to))) continue;
     const reason = {

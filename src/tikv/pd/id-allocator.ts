@@ -3,7 +3,7 @@
 
 /** The number of ids that PD reserves on disk at a time. */
 const STEP = 1000;
-/** The next thousand are reserved while this many are still left, so that operators need not wait for the disk. */
+/** The next batch of ids is reserved while this many are still left, so that operators need not wait for the disk. */
 const LEFT_MIN = 200;
 
 export type SavedIds = ReturnType<IdAllocator['save']>;
@@ -23,7 +23,7 @@ export class IdAllocator {
     this.#durable = saved.durable;
   }
 
-  /** Resumes at the bound after a start, because any lower id may already have been handed out. */
+  /** Resumes allocation at the saved bound after a restart, because any lower id may already have been handed out. */
   begin(bound: number): void {
     this.#next = this.#bound = this.#durable = bound;
   }

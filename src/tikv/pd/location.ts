@@ -5,13 +5,13 @@ import type { KnownStore } from './stores.ts';
 
 /** The factor by which each label level outweighs the next narrower one. (PD: replicaBaseScore) */
 const LEVEL = 100;
-/** With more levels, a sum over stores would no longer be an exact whole number. */
+/** The maximum number of label levels. With more, distance scores would no longer be exact integers. */
 export const LOCATION_LABELS_MAX = 8;
 
 const valueOf = ({ labels }: KnownStore, key: string): string =>
   labels.find((label) => label.key === key)?.value.toLowerCase() ?? '';
 
-/** 0 if both are in the same place. A store without the label counts as being in the same place. */
+/** Returns the distance between two stores, or 0 if they share a location. A missing label matches any value. */
 function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): number {
   const level = labels.findIndex((key) => {
     const mine = valueOf(a, key);

@@ -1,4 +1,4 @@
-// Which Regions PD merges, and how the two operators of a merge belong together. (tikv/README.md#ids-in-test-names)
+// Tests which Regions PD merges, and how the two operators of a merge are linked. (tikv/README.md#ids-in-test-names)
 import { must } from '../../base/assert.ts';
 import { expect, test } from 'vitest';
 import {
@@ -48,7 +48,7 @@ test.each([
   ],
   [[900, 500, 600], []],
   [[13_000, 100, 13_000], []],
-  // The result would be split again, and leave a part as small as this one.
+  // No merge here, because the result would be split again, leaving a part as small as this one.
   [[4100, 100, 4100], []],
 ])('store:Y1 of Regions with %j bytes, PD merges %j', (sizes, merge) => {
   const pd = withSizes(sizes, { 'coprocessor.region-max-keys': 100_000 });

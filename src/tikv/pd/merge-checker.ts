@@ -50,7 +50,10 @@ function mayMerge(view: ClusterView, known: KnownRegion): boolean {
   return isCalm && view.isReplicated(known);
 }
 
-/** Checks that no rule or label range ends between the two, and that the source would not move to a store being emptied. */
+/**
+ * Checks that no placement rule or pinned range ends between the two Regions, and that the merge would not move replicas
+ * to a store that is being emptied.
+ */
 function mayJoin(view: ClusterView, { region }: KnownRegion, { region: other }: KnownRegion) {
   const { rules, pinned = [] } = view.placement;
   if (boundsInside([...rules, ...pinned], spanning(region, other)).length > 0) return false;

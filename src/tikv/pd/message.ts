@@ -36,14 +36,13 @@ export interface StoreStats {
   /** The number of snapshots that the store is currently sending and installing. */
   readonly sendingSnapCount: number;
   readonly receivingSnapCount: number;
-  /** From 1 to 100. A store measures it only while PD asks for it. */
+  /** The store's slow score, from 1 to 100. It is measured only while PD asks for it. */
   readonly slowScore?: number;
 }
 
 /** A peer that has not responded to its leader for `downSeconds`. (pdpb.PeerStats) */
 export interface DownPeer {
   readonly peer: Peer;
-  /** Whole seconds. */
   readonly downSeconds: number;
 }
 
@@ -61,7 +60,7 @@ export interface RegionHeartbeat {
   readonly readKeys: number;
   /** The number of read requests. It is left out if there were none. */
   readonly readQueries?: number;
-  /** Bytes and keys of the Region. */
+  /** The Region's approximate size in bytes, and its number of keys. */
   readonly approximateSize: number;
   readonly approximateKeys: number;
 }
@@ -96,7 +95,7 @@ export type PdCall =
   /** The first store offers the first Region. PD only ever accepts one such offer. */
   | { readonly type: 'bootstrap'; readonly store: StoreId; readonly region: Region }
   | { readonly type: 'is-bootstrapped' }
-  /** Who leads PD? Every member answers. */
+  /** Asks who leads PD. Any member can answer. */
   | { readonly type: 'get-members' }
   | {
       readonly type: 'put-store';
@@ -106,7 +105,7 @@ export type PdCall =
   | { readonly type: 'get-all-stores' }
   | { readonly type: 'get-region'; readonly key: Bytes }
   | { readonly type: 'get-region-by-id'; readonly regionId: RegionId }
-  /** May the store delete its replica of a Region that PD does not know? `others` are its other replicas with data. */
+  /** Asks whether the store may delete its replica of a Region unknown to PD. `others` are its other replicas with data. */
   | {
       readonly type: 'check-leftover';
       readonly store: StoreId;
@@ -121,17 +120,20 @@ export type PdCall =
       readonly stats: StoreStats;
       readonly peerStats?: readonly PeerStat[];
       readonly report?: StoreReport;
-      /** During an unsafe recovery: the stores that its forced leaders wait for. */
+      /** During an unsafe recovery, the stores that this store's forced leaders are waiting for. */
       readonly heldUpBy?: readonly StoreId[];
       /** A store sends this while resolved-ts is on. (pdpb: ReportMinResolvedTS) */
       readonly minResolvedTs?: number;
     }
   | ({ readonly type: 'region-heartbeat' } & RegionHeartbeat)
-  /** Ids for `count` new Regions, which will be split off this one. */
+  /** Requests ids for `count` new Regions that will be split off `region`. */
   | { readonly type: 'ask-batch-split'; readonly region: Region; readonly count: number }
-  /** What a split has made: the new Regions and what is left of the old one. */
+  /** Reports the result of a split: the new Regions and what remains of the original. */
   | { readonly type: 'report-batch-split'; readonly regions: readonly Region[] }
-  /** Regions in key order from the one that holds `startKey` on, up to `endKey` (empty: no end). Keys are encoded ones. */
+  /**
+   * Lists Regions in key order, from the one that holds `startKey` up to `endKey`. Keys are encoded, and an empty
+   * `endKey` means no upper bound.
+   */
   | {
       readonly type: 'scan-regions';
       readonly startKey: Bytes;
@@ -139,15 +141,15 @@ export type PdCall =
       readonly limit: number;
     }
   | { readonly type: 'get-gc-state' }
-  /** From now on no client reads below it. `behindReaders`: no further than the oldest transaction that still reads. */
+  /** Advances the safe point below which no client may read. With `behindReaders`, it stays behind the oldest active reader. */
   | {
       readonly type: 'advance-txn-safe-point';
       readonly target: number;
       readonly behindReaders: boolean;
     }
-  /** No lock from before it is left, so versions may go. */
+  /** Advances the GC safe point once all older locks are resolved, so that old versions may be deleted. */
   | { readonly type: 'advance-gc-safe-point'; readonly target: number }
-  /** The timestamp at which one of a client's readers still reads, or null once it has ended. */
+  /** Reports the timestamp of a client's active reader. A null `startTs` means that the reader has finished. */
   | {
       readonly type: 'report-min-start-ts';
       readonly startTs: number | null;
@@ -165,21 +167,21 @@ export type PdAnswer =
       readonly region: Region | null;
       readonly leader: Peer | null;
     }
-  /** The Regions that hold the keys of `region` now. Empty if the replica has to stay. */
+  /** `successors` are the Regions that now hold the keys of `region`. The list is empty if the replica must be kept. */
   | {
       readonly type: 'check-leftover';
       readonly region: Region;
       readonly successors: readonly RegionId[];
     }
   | { readonly type: 'alloc-id'; readonly id: number }
-  /** The last timestamp of the batch; the caller owns `count` up to and including it. */
+  /** `timestamp` is the last of the `count` consecutive timestamps granted to the caller. */
   | { readonly type: 'tso'; readonly timestamp: number; readonly count: number }
-  /** `slowness`: PD wants the store's slow score, and may have evicted the store for it. */
+  /** `slowness` is set if PD wants the store's slow score, and says whether PD has evicted the store for being slow. */
   | {
       readonly type: 'store-heartbeat';
       readonly recovery?: RecoveryOrder;
       readonly slowness?: 'watched' | 'evicted';
-      /** The keys of Regions without a majority. An outdated replica may hold their last copy. */
+      /** The key ranges of Regions that have lost their majority. An outdated replica may hold the last copy of these keys. */
       readonly stranded?: readonly Stranded[];
     }
   | { readonly type: 'region-heartbeat' }
@@ -188,16 +190,19 @@ export type PdAnswer =
   | { readonly type: 'scan-regions'; readonly regions: readonly RegionAndLeader[] }
   | { readonly type: 'gc-state'; readonly txnSafePoint: number; readonly gcSafePoint: number }
   | ({ readonly type: 'get-members' } & KnownLeader)
-  /** This member of a group does not serve. The call may be repeated at the leader. */
+  /** This member is not PD's leader, so the caller should retry at the leader. */
   | ({ readonly type: 'not-leader' } & KnownLeader)
   /** A definite refusal. */
-  /** `isBuried` answers the heartbeat of a store that is not part of the cluster. (STORE_TOMBSTONE) */
+  /** `isBuried` is set in response to a heartbeat from a store that is not part of the cluster. (STORE_TOMBSTONE) */
   | { readonly type: 'refused'; readonly reason: FixedText; readonly isBuried?: true };
 
 /** The reason that PD gives for refusing stores until the first Region exists. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';
 
-/** A node adds this to the ids of the calls that it makes every second for stale reads, which no operation waits for. */
+/**
+ * An offset that marks the ids of routine calls. Nodes make these every second for stale reads, and no operation waits
+ * for them.
+ */
 export const ROUTINE_CALL = 2 ** 47;
 
 export const isRoutineCall = (id: number): boolean => id >= ROUTINE_CALL && id < 2 * ROUTINE_CALL;
@@ -214,13 +219,13 @@ export interface PdResponse {
   readonly answer: PdAnswer;
 }
 
-/** Raft among PD's members. A member's number is its Raft id. (etcd: rafthttp) */
+/** A Raft message between PD's members. A member's number is its Raft id. (etcd: rafthttp) */
 export interface PdRaftMessage {
   readonly type: 'pd-raft';
   readonly message: RaftCoreMessage;
 }
 
-/** One change of an order; several at once enter a joint configuration. (pdpb.ChangePeer) */
+/** One membership change in an order from PD. Several at once enter a joint configuration. (pdpb.ChangePeer) */
 export interface OrderedChange {
   readonly type: ConfChangeType;
   readonly peer: Peer;
@@ -230,7 +235,7 @@ export interface OrderedChange {
 export type RegionOrder =
   /** An empty list of changes leaves the joint configuration. */
   | { readonly type: 'ChangePeerV2'; readonly changes: readonly OrderedChange[] }
-  /** `peers`: any of them will do, and the leader takes the one that has most of the log. */
+  /** `peers` lists all acceptable targets. The leader picks the one with the most complete log. */
   | { readonly type: 'TransferLeader'; readonly peer: Peer; readonly peers?: readonly Peer[] }
   | { readonly type: 'Merge'; readonly target: Region }
   | {

@@ -14,7 +14,10 @@ export class MinResolvedTs {
     this.#min = saved?.min ?? 0;
   }
 
-  /** Returns null if nothing has changed. A Region without a known leader keeps the minimum where it is. */
+  /**
+   * Records a store's resolved timestamp, and returns an event if anything changed. The minimum cannot advance while a
+   * Region has no known leader.
+   */
   report(store: StoreId, ts: number, regions: readonly KnownRegion[]): PdEvent | null {
     const isSame = (this.#byStore.get(store) ?? 0) === ts;
     this.#byStore.set(store, ts);

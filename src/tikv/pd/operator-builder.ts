@@ -16,7 +16,10 @@ export interface TargetPeer {
 
 export interface TargetLayout {
   readonly peers: readonly TargetPeer[];
-  /** Null picks the best store. The current leader is preferred if it stays a voter and its store is not being emptied. */
+  /**
+   * The store that should lead, or null to pick the best. The current leader is then preferred if it stays a voter and
+   * its store is not being emptied.
+   */
   readonly leader: StoreId | null;
   /** Stores that are as acceptable as `leader`. The current leader picks the one with the most complete log. */
   readonly leaders?: readonly StoreId[];
@@ -28,7 +31,7 @@ export interface BuildPlace {
   readonly mayLead: (store: StoreId) => boolean;
   /** Returns true unless the store is being emptied. */
   readonly stays: (store: StoreId) => boolean;
-  /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
+  /** Returns a penalty for a store on which an operator of this Region got stuck. The more recently, the higher; otherwise 0. */
   readonly distrust: (store: StoreId) => number;
   readonly leaderScore: (store: StoreId) => number;
 }

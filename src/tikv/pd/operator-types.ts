@@ -12,7 +12,7 @@ export type OperatorStatus =
   | 'SUCCESS'
   | 'CANCELED'
   | 'REPLACED'
-  /** It was never started in time. */
+  /** The operator was not started in time. */
   | 'EXPIRED'
   | 'TIMEOUT';
 
@@ -37,7 +37,7 @@ export type OperatorStep =
       readonly promote: readonly PeerAt[];
       readonly demote: readonly PeerAt[];
     }
-  /** Both Regions as they were when PD planned it. The target's step is passive: it only waits. */
+  /** `from` and `to` are the Regions as they were when PD planned the merge. The target's step is passive, and only waits. */
   | {
       readonly type: 'MergeRegion';
       readonly from: Region;
@@ -66,7 +66,7 @@ export type OperatorPriority = 'low' | 'medium' | 'high' | 'urgent';
 /** The reason for an operator, with the facts behind it. Sizes are in bytes, and rates are in bytes per second. */
 export type OperatorReason =
   | { readonly type: 'asked' }
-  /** Leaders on each of the two stores. */
+  /** The leader counts of the two stores are unbalanced. */
   | {
       readonly type: 'leaders';
       readonly from: StoreId;
@@ -74,7 +74,7 @@ export type OperatorReason =
       readonly fromCount: number;
       readonly toCount: number;
     }
-  /** Bytes of all Regions on each of the two stores. */
+  /** The total Region sizes of the two stores are unbalanced. */
   | {
       readonly type: 'size';
       readonly from: StoreId;
@@ -82,7 +82,7 @@ export type OperatorReason =
       readonly fromSize: number;
       readonly toSize: number;
     }
-  /** The Region is hot: what it takes, and what each of the two stores takes in all. */
+  /** The Region is hot. `rate` is its own load, and `fromRate` and `toRate` are the total loads of the two stores. */
   | {
       readonly type: 'flow';
       readonly flow: 'write' | 'read';
@@ -98,7 +98,7 @@ export type OperatorReason =
   | { readonly type: 'too-many'; readonly have: number; readonly want: number }
   | { readonly type: 'store-down'; readonly store: StoreId; readonly silentMs: number }
   | { readonly type: 'store-offline'; readonly store: StoreId }
-  /** The replicas are better isolated afterward. */
+  /** The move improves the isolation between replicas. */
   | {
       readonly type: 'location';
       readonly from: StoreId;
@@ -107,13 +107,13 @@ export type OperatorReason =
       readonly toScore: number;
     }
   | { readonly type: 'evict-leader' | 'grant-leader' | 'slow-store'; readonly store: StoreId }
-  /** The source of a merge holds no more than this. */
+  /** The Region is small enough to be merged. */
   | { readonly type: 'small'; readonly keys: number; readonly size: number }
-  /** A joint configuration that nobody has left. */
+  /** The Region is still in a joint configuration. */
   | { readonly type: 'joint' }
-  /** A learner that nobody has promoted. */
+  /** A learner is still waiting to be promoted. */
   | { readonly type: 'learner'; readonly store: StoreId }
-  /** A placement rule wants the replica there to have this role. */
+  /** A placement rule requires the replica on `store` to have this role. */
   | {
       readonly type: 'role';
       readonly store: StoreId;
@@ -128,7 +128,7 @@ export interface OperatorPlan {
   readonly regionId: RegionId;
   /** The Region's epoch when the operator was created. */
   readonly regionEpoch: RegionEpoch;
-  /** PD's name: `balance-leader`, `replace-rule-down-peer`, `admin-transfer-peer`. */
+  /** PD's name for the operator, such as `balance-leader`, `replace-rule-down-peer` or `admin-transfer-peer`. */
   readonly desc: string;
   readonly kinds: readonly OperatorKind[];
   readonly priority: OperatorPriority;
@@ -144,9 +144,9 @@ export interface Operator extends OperatorPlan {
   readonly step: number;
 }
 
-/** A scheduler that runs, or waits until `pausedUntil` on PD's clock. */
+/** A scheduler, which is either running or paused until `pausedUntil` on PD's clock. */
 export interface SchedulerInfo {
-  /** PD's name: `balance-leader-scheduler`. */
+  /** PD's name for the scheduler, such as `balance-leader-scheduler`. */
   readonly name: string;
   readonly pausedUntil: Micros | null;
   /** For evict-leader-scheduler and evict-slow-store-scheduler: the stores that must not lead any Region. */

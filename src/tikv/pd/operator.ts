@@ -32,7 +32,7 @@ export const timeoutOf = ({ steps }: Pick<Operator, 'steps'>): Micros =>
 
 function stepTimeout(step: OperatorStep): Micros {
   if (step.type === 'AddLearner') return SLOW_STEP;
-  // The passive half of a merge ends with the source's operator.
+  // The passive half of a merge has no timeout of its own, because it ends with the source Region's operator.
   if (step.type === 'MergeRegion' && step.isPassive) return Infinity;
   return 'promote' in step ? FAST_STEP * (step.promote.length + step.demote.length + 1) : FAST_STEP;
 }
@@ -159,7 +159,8 @@ function mergeProblem({ from, to, isPassive }: MergeStep, region: Region): strin
 }
 
 /**
- * A new version proves a split only if the Region was cut at one of the step's keys: another split may have come first.
+ * Checks whether none of a split step's keys has become a Region boundary. A higher version alone does not prove that the
+ * step succeeded, because another split may have come first.
  */
 export const missesItsKeys = (step: OperatorStep, regions: RegionTree, region: Region): boolean =>
   step.type === 'SplitRegion' &&
@@ -181,7 +182,7 @@ export function deadEnd(
   }
   if (step.type !== 'ChangePeerV2Enter' || step.promote.length + step.demote.length > 1)
     return null;
-  // A single change skips the joint configuration, so the leader would get no chance to hand over.
+  // A single change skips the joint configuration, so a demoted leader would have no chance to transfer its leadership.
   return leader !== null && step.demote[0]?.peerId === leader.id
     ? `S${leader.storeId} is the leader and cannot be demoted`
     : null;

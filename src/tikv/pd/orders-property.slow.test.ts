@@ -7,7 +7,7 @@ import { splitRegions, rule } from '../../testing/harness/drivers/pd-setup.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
 
-/** The first seeds once made PD loop forever. `LOOM_SEEDS=400` tries many. */
+/** The default seeds once made PD loop forever. Set `LOOM_SEEDS=400` for a longer run. */
 const SEEDS =
   process.env['LOOM_SEEDS'] === undefined
     ? [14, 21, 62, 68, 133, 285]

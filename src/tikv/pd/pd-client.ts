@@ -8,7 +8,7 @@ import type { Sink } from '../outbox.ts';
 import { isRoutineCall, type PdCall, type PdRequest, type PdResponse } from './message.ts';
 
 const TIMER = 'pd-discovery';
-/** No caller uses this call id. */
+/** The call id reserved for asking who leads PD. No other call uses it. */
 const MEMBERS_CALL = 0;
 /** The maximum number of calls kept for resending. Beyond that, the oldest is dropped. */
 const OPEN_MAX = 1024;
@@ -50,7 +50,7 @@ export class PdClient {
   send(id: number, call: PdCall): void {
     const { sink } = this.#options;
     sink.send(this.#leader, { type: 'pd-request', id, call });
-    // PD does not answer a Region's heartbeat.
+    // Do not track Region heartbeats for resending, because PD does not answer them.
     if (!this.#isGroup || call.type === 'region-heartbeat') return;
     const [oldest] = this.#open.size >= OPEN_MAX ? this.#open.keys() : [];
     if (oldest !== undefined) this.#open.delete(oldest);
@@ -58,7 +58,7 @@ export class PdClient {
     if (!this.#isWatching) this.#watch();
   }
 
-  /** True if the answer is about the group, and so not for the caller. */
+  /** Handles a response from PD. Returns true if it only says who leads PD, and so must not be passed on to the caller. */
   onResponse(from: NodeId, { id, answer }: PdResponse): boolean {
     if (!this.#isGroup) return false;
     if (answer.type !== 'not-leader' && answer.type !== 'get-members') {
@@ -73,7 +73,7 @@ export class PdClient {
     return true;
   }
 
-  /** True if the call will be repeated, so that the caller should keep waiting. */
+  /** Handles a failed send. Returns true if the call will be resent, in which case the caller should keep waiting. */
   onUnreachable(to: NodeId, id: number): boolean {
     const open = this.#open.get(id);
     if (open !== undefined && to === this.#leader)
@@ -127,7 +127,7 @@ export class PdClient {
     sink.timer(TIMER, sink.now + this.#interval());
   }
 
-  /** The interval is longer than a call that the group has to commit would take. */
+  /** Returns the retry interval, which is longer than the PD group needs to commit a call and answer it. */
   #interval(): Micros {
     const { settings } = this.#options;
     const way = settings['network.latency'] + settings['network.jitter'];

@@ -16,10 +16,10 @@ import {
 } from './placement-rules.ts';
 import { StoreLimits, type StoreLimit } from './store-limit.ts';
 
-/** (PD: location-labels, none) */
+/** The default location labels, from the widest level to the narrowest. (PD: location-labels, empty by default) */
 const LOCATION_LABELS: readonly string[] = ['zone', 'rack', 'host'];
 
-/** As stored on disk. Older disks have only the first two fields. */
+/** The placement configuration as stored on disk. Older disks have only the first two fields. */
 export interface StoredPlacement {
   readonly maxReplicas: number;
   readonly locationLabels: readonly string[];
@@ -125,7 +125,7 @@ function withPinned(placement: Placement, pinned: readonly PinnedRange[]): Place
   return pinned.length === 0 ? others : { ...others, pinned };
 }
 
-/** An open end is the end of all keys, raw and transactional. */
+/** Converts user keys to an encoded range. A null bound extends to the end of the whole key space, raw and transactional. */
 function rangeOf({ from, to, space }: Pick<SetRules, 'from' | 'to' | 'space'>): KeyRange {
   const bound = (key: Bytes | null) => (key === null ? '' : boundOf(space, key));
   return { startKey: bound(from), endKey: bound(to) };

@@ -14,7 +14,7 @@ import { PlacementDriver } from './pd.ts';
 const region = firstRegion(3);
 const leader = region.peers[1] as Region['peers'][number];
 
-/** PD keeps everything in `meta`. */
+/** A fake disk with only the `meta` table, which is where PD stores everything. */
 class MetaDisk {
   readonly #rows = new Map<string, Plain>();
 
@@ -77,7 +77,7 @@ class Bench {
     }
   }
 
-  /** Lets time pass, with all timers. */
+  /** Advances time, firing any timers that come due. */
   pass(ms: number): void {
     const end = this.now + ms * 1000;
     for (;;) {

@@ -15,7 +15,7 @@ export interface LabelConstraint extends StoreLabel {
 export interface PlacementRule {
   readonly role: RuleRole;
   readonly count: number;
-  /** A store has to meet all of them. */
+  /** The label constraints, all of which a store must meet. */
   readonly constraints: readonly LabelConstraint[];
 }
 
@@ -25,7 +25,7 @@ export interface KeyRange {
   readonly endKey: Bytes;
 }
 
-/** Rules that are set and removed together, for the keys of a range. Keys are encoded ones. */
+/** A group of placement rules for a range of encoded keys. The rules are set and removed together. */
 export interface RuleGroup extends KeyRange {
   readonly id: string;
   readonly rules: readonly PlacementRule[];
@@ -44,7 +44,7 @@ export interface Placement {
   /** The label in which any two replicas must differ, or empty if there is none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
-  /** Missing if there are none. */
+  /** The ranges whose Regions PD must not move. Omitted if there are none. */
   readonly pinned?: readonly PinnedRange[];
 }
 
@@ -93,7 +93,7 @@ export function groupsProblem(groups: readonly RuleGroup[]): string | null {
   return null;
 }
 
-/** A store without the label meets only a constraint that excludes a value. */
+/** Checks a store's labels against constraints. A missing label satisfies only a constraint that excludes a value. */
 export const meetsLabels = (
   labels: readonly StoreLabel[],
   constraints: readonly LabelConstraint[],

@@ -10,7 +10,7 @@ import type { KnownRegion } from './regions.ts';
 import { hasSpace, isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** Why the store cannot be given one more replica now. */
+/** Returns why the store cannot receive another replica now, or null if it can. */
 export function barToPeers(view: ClusterView, store: KnownStore): Bar | null {
   if (!isUp(store)) return 'absent';
   if (store.stats === null) return 'unmeasured';
@@ -29,19 +29,22 @@ function copiesMuch({ settings }: ClusterView, { stats }: KnownStore): boolean {
   return Math.max(sendingSnapCount, receivingSnapCount) > settings['schedule.max-snapshot-count'];
 }
 
-/** Why a balancer cannot take a replica from the store now. It does not matter whether the store is up, or is being emptied. */
+/**
+ * Returns why a balancer cannot move a replica off the store now, or null if it can. It does not matter whether the store
+ * is up or being emptied.
+ */
 export function barToGivingPeers(view: ClusterView, store: KnownStore): Bar | null {
   if (!view.limits.has(store.id, 'remove-peer', false, view.now)) return 'limit';
   return copiesMuch(view, store) ? 'copying' : null;
 }
 
-/** Why a balancer cannot move a leader off the store. Leaders may still be moved off a store that is being emptied. */
+/** Returns why a balancer cannot move a leader off the store, or null if it can. Being emptied is no obstacle. */
 export function barToGivingLeaders(view: ClusterView, store: KnownStore): Bar | null {
   if (store.membership === 'Removed' || view.isSilent(store.id)) return 'absent';
   return view.isGranted(store.id) ? 'granted' : null;
 }
 
-/** Why the store cannot lead one more Region. */
+/** Returns why the store cannot lead another Region, or null if it can. */
 export function barToLeaders(view: ClusterView, id: StoreId): Bar | null {
   if (!isUp(view.stores.get(id))) return 'absent';
   return view.isEvicted(id) ? 'evicted' : null;
@@ -64,8 +67,8 @@ interface Wanted {
 }
 
 /**
- * Every store, with what bars it from one more replica next to `others`. If the most distant stores are only briefly busy or
- * silent, PD waits for them, because a worse place would mean a second move.
+ * Lists every store with the reason, if any, why it cannot host a new replica alongside `others`. If the best isolated
+ * stores are only briefly busy or silent, PD waits for them, because a worse location would require a second move.
  */
 export function barsToAdding(
   view: ClusterView,

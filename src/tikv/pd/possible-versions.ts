@@ -13,7 +13,7 @@ export function noteVersion(versions: PossibleVersions, { id, epoch }: Region, s
   versions[id] = Math.max(versions[id] ?? 0, epoch.version + splits);
 }
 
-/** A merge raises the target's version if it commits, and the source's if it is rolled back. */
+/** Records the versions that a merge may produce: the target's if it commits, and the source's if it is rolled back. */
 export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): void {
   const frozen = afterPrepare(from);
   noteVersion(versions, afterCommit(to, frozen));
@@ -21,9 +21,9 @@ export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): 
 }
 
 /**
- * Computes the same bound for a PD that has forgotten what it allowed, or has lost its disk. A merge starts only from
- * versions reported to PD, and every later split used ids. So no version can be ahead by more than the number of ids
- * allocated.
+ * Estimates the highest possible versions for a PD that has forgotten the splits and merges that it allowed, or has lost
+ * its disk. A merge starts only from versions reported to PD, and every later split used ids. So no version can be ahead
+ * by more than the number of ids allocated.
  */
 export function beyondMemory(
   versions: PossibleVersions,

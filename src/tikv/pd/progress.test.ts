@@ -21,7 +21,7 @@ describe('membership and liveness are two facts', () => {
   test.each([
     { broken: [], restarts: false, stores: [1, 2, 4], state: 'Tombstone' },
     { broken: [], restarts: true, stores: [1, 2, 4], state: 'Tombstone' },
-    // PD would otherwise find the solution among its other repairs.
+    // Also disable `try-every-repair`, which would otherwise find the same solution.
     {
       broken: [LIVENESS, 'pd/try-every-repair'],
       restarts: false,

@@ -11,7 +11,7 @@ import { regionStatesOn } from '../raftstore/engines.ts';
 
 /** PD may have allocated ids that are not on any store's disk yet, but fewer than this many. */
 const IDS_AHEAD = 1000;
-/** The same margin for timestamps. PD's clock may have been up to an hour ahead. */
+/** The safety margin for timestamps, because the lost PD's clock may have been up to an hour ahead. */
 const MS_AHEAD = 3_600_000;
 
 export function recoveredPd(stores: readonly DiskImage[]): DiskImage {

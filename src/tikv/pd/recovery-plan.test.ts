@@ -1,4 +1,4 @@
-// PD's plans from hand-made reports. Ids name upstream behaviors.
+// Tests PD's unsafe recovery plans, using handwritten store reports. Test ids name upstream behaviors.
 import { expect, test } from 'vitest';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { Region } from '../raftstore/region.ts';

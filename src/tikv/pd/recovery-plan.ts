@@ -1,5 +1,5 @@
-// Plans the next stage of an unsafe recovery from the reports of the surviving stores. It is a pure function, so the
-// page can ask it what a recovery would do. (PD: pkg/unsaferecovery/unsafe_recovery_controller.go generatePlan)
+// Plans the next stage of an unsafe recovery from the reports of the surviving stores. It is a pure function, so the UI
+// can also use it to preview a recovery. (PD: pkg/unsaferecovery/unsafe_recovery_controller.go generatePlan)
 
 import { must } from '../../base/assert.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';

@@ -24,7 +24,7 @@ export function newestRegions(survivors: readonly Survivor[]): Region[] {
   return kept.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
 }
 
-/** Returns whether the survivor is still a member of the Region according to `described`. */
+/** Checks whether `described`, a view of the Region's membership, still lists the survivor's peer. */
 export const isListed = ({ region, store }: Survivor, described: Region): boolean =>
   peerOn(described, store)?.id === peerOn(region, store)?.id;
 
@@ -144,7 +144,7 @@ export function endedPeers(region: Region, tombstones: readonly Tombstone[]): Pe
 
 const votersOf = ({ peers }: Region): Peer[] => peers.filter(({ role }) => role !== 'Learner');
 
-/** The running stores that a forced leader must not wait for, because they cannot answer it. */
+/** Returns the running stores that a forced leader must not wait for, because they cannot answer it. */
 export function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreId[] {
   // A forced leader normally waits only for voters. If its log contains its own removal, it must cancel that removal,
   // and then it waits for the learners too.

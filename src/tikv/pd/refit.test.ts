@@ -59,7 +59,7 @@ test('a demotion that a dead voter blocks does not keep PD from replacing that v
     'config set schedule.replica-schedule-limit 2',
   ];
   expect(await rolesAfter(4, lines, [])).toBe('-VLV');
-  // PD would otherwise find the replacement among its other repairs.
+  // Also disable `try-every-repair`, which would otherwise find the same replacement.
   expect(await rolesAfter(4, lines, [RULE, 'pd/try-every-repair'])).toBe('VVV-');
 });
 

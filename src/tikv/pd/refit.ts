@@ -32,8 +32,8 @@ export const hasFreeStore = (
     );
 
 /**
- * Replicas on healthy stores that meet every rule, or null if there are none. Existing replicas stay unchanged if
- * possible.
+ * Plans replicas on healthy stores that meet every rule, keeping existing ones where possible. Returns null if there is
+ * no such plan.
  */
 export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | null {
   const { region, down } = known;

@@ -42,14 +42,15 @@ export function fitRegion(
   prefersComplete = false,
 ): RegionFit {
   const { region, pending, down } = known;
-  // Healthy replicas are kept first, then old ones.
+  // Sort the replicas so that healthy ones are preferred, and then older ones.
   const health = ({ id }: Peer): number =>
     down.some(({ peer }) => peer.id === id) ? 2 : Number(pending.some((peer) => peer.id === id));
   const peers = region.peers.toSorted((a, b) => health(a) - health(b) || a.id - b.id);
   const at = { leader: known.leader?.id ?? 0, ...place };
   let fits = bestFits(rules, peers, at);
-  // An earlier rule may have taken a replica that a later one needs, and left an orphan that would have done as well. PD would add
-  // a replica for the later rule, and the next move to a better location would take it away again.
+  // Search again if a rule is short of replicas. An earlier rule may have taken a replica that a later rule needs,
+  // although an orphan (a replica that no rule uses) would have served. PD would then add a replica, only to remove it
+  // again in its next move to a better location.
   if (prefersComplete && !fits.every(isFull)) {
     const complete = bestFits(rules, peers, { ...at, onlyFull: true });
     if (complete.length === rules.length && complete.every(isMet)) fits = complete;
@@ -62,7 +63,7 @@ type Place = FitPlace & { readonly leader: number; readonly onlyFull?: true };
 
 const isFull = ({ rule, peers }: RuleFit): boolean => peers.length === rule.count;
 
-/** Earlier rules choose first, and later rules break ties between equally good choices. */
+/** Finds the best assignment of replicas to rules. Earlier rules choose first, and later rules break ties. */
 function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place: Place): RuleFit[] {
   const [rule, ...others] = rules;
   if (rule === undefined) return [];
@@ -126,8 +127,8 @@ const fitOn = ({ rules }: RegionFit, id: StoreId): RuleFit | undefined =>
   rules.find(({ peers }) => peers.some(({ storeId }) => storeId === id));
 
 /**
- * The Region's other stores that a replica has to be far from: those that a rule with its role would take.
- * (PD: replica_strategy.go getBetterLocation)
+ * Returns the stores that a replica should be isolated from: the Region's other stores that qualify for a rule with the
+ * same role. (PD: replica_strategy.go getBetterLocation)
  */
 export function neighborsOf(
   { rules, orphans }: RegionFit,

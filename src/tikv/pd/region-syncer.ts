@@ -20,6 +20,6 @@ export function syncOps(event: PdEvent): DiskOp[] {
   return [putOp('meta', rowName(event.region.id), led)];
 }
 
-/** A standalone PD has no such rows, and waits for heartbeats. */
+/** Reads a Region's leader as shared within the PD group. A standalone PD has no such rows, and waits for heartbeats. */
 export const syncedLeader = (rows: ReadonlyMap<DiskKey, Plain>, region: RegionId): Led =>
   (rows.get(rowName(region)) as unknown as Led | undefined) ?? { leader: null, term: 0 };

@@ -1,4 +1,4 @@
-// Tests that the cached average, which every heartbeat reads, equals a recount.
+// Tests that the cached average Region size, which every heartbeat reads, equals a fresh calculation.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';

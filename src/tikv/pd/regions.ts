@@ -96,7 +96,7 @@ export class RegionTree {
     this.#totalRates.read += times * rates.readBytes;
   }
 
-  /** The bytes that all Regions together write and read in a second. */
+  /** The total bytes per second written to and read from all Regions. */
   get totalBytes(): Readonly<Record<FlowKind, number>> {
     return this.#totalRates;
   }

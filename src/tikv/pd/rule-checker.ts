@@ -186,7 +186,7 @@ class RuleChecker {
       for (const orphan of spares)
         if (this.#mayServe(fit, orphan, peer)) yield this.#swap(peer, orphan, why);
     }
-    // A learner that is about to be replaced must not get a vote.
+    // Do not promote a learner that is about to be replaced.
     for (const peer of fit.misfits)
       if (peer.role !== 'Learner' || isFit(peer)) yield this.#fixRole(fit, peer);
   }
@@ -324,7 +324,7 @@ class RuleChecker {
     return peers === null ? null : this.#propose(peers, 'refit-rule-peers', reason);
   }
 
-  /** Why the rule needs another store, or null if it needs none. */
+  /** Returns why the rule needs another store, or null if it needs none. */
   #lack({ peers, rule }: RuleFit): OperatorReason | null {
     const { settings } = this.#view;
     if (peers.length < rule.count)

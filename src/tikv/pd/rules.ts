@@ -124,8 +124,9 @@ export const dropTombstoneReplicas: Procedure = {
 export const awaitReaders: Procedure = { id: 'pd/await-readers', source: null, edition: 4 };
 
 /**
- * A Region is hot once its bytes, keys or queries have stayed above a fixed minimum, whatever other Regions do. Compared
- * with the average, equally busy Regions would never be hot, so PD would merge them or leave them on one full store.
+ * A Region is hot once its bytes, keys or queries have stayed above a fixed minimum, whatever other Regions do. If it had
+ * to exceed the average, equally busy Regions would never be hot, so PD would merge them or leave them on one overloaded
+ * store.
  */
 export const hotPeerCache: Procedure = {
   id: 'pd/hot-peer-cache',

@@ -1,5 +1,5 @@
-// Scatters Regions so that every store gets the same number of replicas and leaders. For a while, PD counts what it has
-// assigned to each store, regardless of what else is there. (PD: pkg/schedule/scatter/region_scatterer.go)
+// Scatters Regions so that every store gets the same number of replicas and leaders. PD balances only what it has
+// recently scattered, and ignores what the stores already hold. (PD: pkg/schedule/scatter/region_scatterer.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 import type { TargetPeer } from './operator-builder.ts';
@@ -60,7 +60,7 @@ export class Scatterer {
     return isMoved ? made : `Region ${region.id} is already where scattering would put it.`;
   }
 
-  /** Each replica goes to the store that has received the fewest, or stays if its own is just as good. */
+  /** Assigns each replica to the store that has received the fewest, or keeps it in place if its own store is just as good. */
   #placePeers(view: ClusterView, known: KnownRegion): TargetPeer[] {
     const present = presentPeers(known.region);
     const held = new Set(present.map(({ storeId }) => storeId));
@@ -71,7 +71,7 @@ export class Scatterer {
         const to = this.#bestStore(view, known, { from, taken });
         placed.push({ storeId: to, role });
         taken.add(to);
-        // If it would go to another replica's store, that replica stays, and this one chooses again.
+        // If the chosen store already holds another replica, that replica stays there and the loop picks again.
         if (!held.has(to)) taken.add(from);
       }
     return placed;

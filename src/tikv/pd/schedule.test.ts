@@ -10,7 +10,7 @@ const begin = (stores: number, changes: SettingChanges = {}): void => {
   pd = new PdHarness({ 'replication.max-replicas': 3, ...changes });
   pd.begin(stores);
 };
-/** Regions named by the key at which each begins, after the first. */
+/** Splits off `count` Regions, at the keys k001, k002 and so on. */
 const cut = (count: number): void => {
   for (let i = 1; i <= count; i++) pd.split(1, encodeRawKey(`k${String(i).padStart(3, '0')}`));
 };
@@ -29,7 +29,7 @@ describe('replicas', () => {
     expect(pd.storesOf(1)).toEqual([1, 2]);
     pd.addStore(3);
     pd.pass(3000);
-    // PD keeps as many as the first Region began with.
+    // PD keeps the replica count that the first Region started with.
     expect(pd.storesOf(1)).toEqual([1, 2]);
     pd.settings['replication.max-replicas'] = 3;
     pd.configured('replication.max-replicas');
@@ -103,7 +103,7 @@ describe('where replicas stand', () => {
       [3, 'b'],
     ] as const)
       pd.ask({ type: 'label-store', store: id, labels: zone(name) });
-    // A store without labels may be anywhere, so an unknown location is not preferred.
+    // A store without labels could be in any zone, so PD does not consider it a better location.
     pd.addStore(4);
     pd.pass(4000);
     expect(pd.storesOf(1)).toEqual([1, 2, 3]);

@@ -43,7 +43,7 @@ interface Scheduler extends Eviction {
   readonly nextAt: Micros;
 }
 
-/** As stored on PD's disk. */
+/** The part of a scheduler that is stored on PD's disk. */
 export type StoredScheduler = Pick<Scheduler, 'name' | 'stores'>;
 
 export type SavedSchedulers = readonly Scheduler[];
@@ -86,7 +86,7 @@ export class Schedulers {
     return this.#find(EVICT_SLOW_STORE) !== undefined;
   }
 
-  /** Lets evict-slow-store-scheduler look at the scores. Returns the store that it has evicted or released. */
+  /** Checks the slow scores for evict-slow-store-scheduler. Returns the store that was evicted or released, if any. */
   judgeSlowness(
     all: readonly KnownStore[],
     now: Micros,
@@ -167,7 +167,7 @@ export class Schedulers {
   /** Runs the schedulers that are due. Returns true if a scheduler's pause has ended. */
   run(now: Micros, view: () => ClusterView, add: (proposal: Proposal) => void): boolean {
     let changed = false;
-    // A view stays valid until an operator is added.
+    // Share one cluster view between the schedulers, and rebuild it only after an operator is added.
     let current: ClusterView | null = null;
     this.#list = this.#list.map((each) => {
       if (each.nextAt > now) return each;

@@ -1,4 +1,4 @@
-// Each row has a value of a setting with which PD acts, and a nearby one with which it does not.
+// Tests PD's settings. Each row has one value with which PD acts, and a nearby one with which it does not.
 
 import { expect, test } from 'vitest';
 import {

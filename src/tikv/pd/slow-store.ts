@@ -6,7 +6,10 @@ import { isMember, type KnownStore } from './stores.ts';
 
 export const EVICT_SLOW_STORE = 'evict-slow-store-scheduler';
 
-/** (PD: slowStoreRecoverThreshold, slowStoreThreshold, slowStoreEvictThreshold) */
+/**
+ * The slow scores at which a store counts as healthy, counts as slow, and is evicted. (PD: slowStoreRecoverThreshold,
+ * slowStoreThreshold, slowStoreEvictThreshold)
+ */
 export const SLOW_SCORE = { well: 1, slow: 80, evicted: 100 } as const;
 
 /** How long an evicted store has to be healthy before it may lead again. (PD: recovery-duration) */

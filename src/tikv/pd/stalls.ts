@@ -5,7 +5,7 @@ import type { Micros, RegionId, StoreId } from '../ids.ts';
 
 /** A Region's record is cleared after this many stall timeouts without a stuck operator. */
 export const FORGOTTEN_AFTER = 10;
-/** The pause before the next try grows up to this many stall timeouts. */
+/** The longest pause before a retry, in stall timeouts. */
 const PAUSE_MAX = 3;
 
 export interface StallRecord {

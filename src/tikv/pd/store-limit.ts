@@ -20,9 +20,9 @@ export const limitedMoves = (steps: readonly OperatorStep[]): (readonly [StoreId
     return step.type === 'RemovePeer' ? [[step.fromStore, 'remove-peer']] : [];
   });
 
-/** A Region that PD considers small costs a fifth as much. */
+/** The token cost of moving a replica. A small Region costs a fifth as much as a normal one. */
 const COST = { small: 1, normal: 5 } as const;
-/** One unit of cost, scaled so that a microsecond at a rate of one replica a minute adds a whole number. */
+/** The number of tokens per unit of cost, chosen so that the refill per microsecond is always an integer. */
 const TOKEN = 60_000_000 / COST.normal;
 
 export interface Bucket extends StoreLimit {

@@ -15,7 +15,7 @@ export interface StepPlace {
   readonly stores: StoreList;
 }
 
-/** How long a step may show no progress: enough for an election, or for PD to notice a silent store first. */
+/** Returns how long a step may show no progress. This is long enough for an election, or for PD to notice a silent store. */
 export const stallTimeoutOf = (settings: Settings): Micros =>
   2 * microsOf(settings['pd.max-store-disconnect']);
 
@@ -38,7 +38,10 @@ export function isCopying(step: OperatorStep, known: KnownRegion, place: StepPla
   return receiving > 0 || sending >= settings['server.concurrent-send-snap-limit'];
 }
 
-/** Heartbeats do not show a snapshot while the leader generates it, so PD allows twice the time that its size suggests. */
+/**
+ * Returns the time allowed for generating a snapshot, which heartbeats do not show. It is twice the estimate from the
+ * Region's size.
+ */
 export function generatingTime(step: OperatorStep, known: KnownRegion, place: StepPlace): Micros {
   if (step.type !== 'AddLearner' || isDownOn(known, step.toStore) || isUnheard(known, place))
     return 0;
@@ -46,7 +49,7 @@ export function generatingTime(step: OperatorStep, known: KnownRegion, place: St
   return Math.floor((2 * known.flow.size) / rate) * 1_000_000;
 }
 
-/** The store that the step gives a replica or the leadership to. */
+/** Returns the store that receives a replica or the leadership in this step, or null if there is none. */
 export const targetOfStep = (step: OperatorStep): StoreId | null =>
   step.type === 'TransferLeader' || step.type === 'AddLearner' ? step.toStore : null;
 

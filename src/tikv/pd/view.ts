@@ -70,7 +70,7 @@ export class ClusterView {
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly broken: readonly string[];
-  /** Returns when the Region was last split. If PD has seen no split of it, this is the time at which PD started. */
+  /** Returns when the Region was last split, or when PD started if PD has not seen it split. */
   readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
   readonly #setbacks: StallRecords;

@@ -1,4 +1,4 @@
-// CheckQuorum and PreVote. (tikv/README.md#ids-in-test-names)
+// Tests CheckQuorum and PreVote. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -145,7 +145,10 @@ describe('pre-votes', () => {
     expect(leaders).toHaveLength(1);
   });
 
-  /** Nodes 1 and 2 use pre-vote, but 3 does not yet. It returns as a candidate of a later term, and then also uses pre-vote. */
+  /**
+   * Simulates a PreVote rollout. Node 3 campaigns without it while isolated, and enables it only after reaching a higher
+   * term.
+   */
   function migrated(): Bench {
     const bench = cluster(3, { preVote: true }, { 3: { preVote: false } });
     bench.campaign(1);

@@ -1,4 +1,4 @@
-// Elections, as the tests of etcd and raft-rs expect them. (tikv/README.md#ids-in-test-names)
+// Tests elections against the expectations of etcd's and raft-rs's tests. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';

@@ -1,4 +1,4 @@
-// Flow control and progress. (tikv/README.md#ids-in-test-names)
+// Tests flow control and progress tracking. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
@@ -9,14 +9,14 @@ import { Progress } from './progress.ts';
 const appends = (messages: readonly Message[]) =>
   messages.filter((m) => m.msgType === 'MsgAppend' && m.to === 2);
 
-/** A leader of {1, 2}, whose peer is still being probed at the first entry. */
+/** Creates the leader of a two-node group, with its follower still in the Probe state at the first entry. */
 function probing(options = {}): BenchNode {
   const node = new BenchNode(1, { voters: [1, 2], ...options });
   node.win();
   return node;
 }
 
-/** A leader of {1, 2} whose peer has everything. */
+/** Creates the leader of a two-node group, with its follower fully caught up. */
 function replicating(options = {}): BenchNode {
   const node = probing(options);
   node.acknowledge(2, 1);

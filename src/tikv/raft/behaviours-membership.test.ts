@@ -1,4 +1,4 @@
-// Membership. (tikv/README.md#ids-in-test-names)
+// Tests membership changes. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -253,7 +253,7 @@ describe('joint configurations', () => {
     const joint = change('Implicit', learn(2));
     raw.proposeConfChange('', joint);
     store2();
-    // It loses its leadership before the change is applied.
+    // The node loses its leadership before the change is applied.
     raw.step(message('MsgAppend', { from: 2, term: raw.raft.term + 1 }));
     raw.applyConfChange(joint);
     raw.advanceApply();

@@ -1,4 +1,4 @@
-// Appends, heartbeats, proposals, one message at a time. (tikv/README.md#ids-in-test-names)
+// Tests the handling of individual appends, heartbeats and proposals. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// RawNode and Ready. (tikv/README.md#ids-in-test-names)
+// Tests RawNode and Ready. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';
@@ -96,7 +96,7 @@ describe('Readys', () => {
     expect(ready).toMatchObject({ messages: [], mustSync: true, committedEntries: [] });
     expect(ready.persistedMessages.map((m) => m.msgType)).toEqual(['MsgAppendResponse']);
     store.append(ready.entries);
-    // Only what is on its own disk is applied.
+    // The node applies only entries that are on its own disk.
     expect(raw.advance(ready).committedEntries.map((e) => e.index)).toEqual([1]);
     raw.advanceApply();
     raw.step(message('MsgHeartbeat', { term: 1, commit: 1 }));
@@ -108,7 +108,7 @@ describe('Readys', () => {
     const node = new BenchNode(1, { voters: [1], learners: [2] });
     node.raw.campaign();
     const ready = node.raw.ready();
-    // Its vote for itself is not on disk yet.
+    // The candidate's vote for itself is not on disk yet, so its request must wait for persistence.
     expect([ready.messages.length, ready.persistedMessages.length]).toEqual([0, 1]);
     node.store.append(ready.entries);
     node.raw.advanceAppendAsync(ready);
@@ -122,7 +122,7 @@ describe('Readys', () => {
 });
 
 describe('the disk is slower', () => {
-  /** The only voter of its group. Its Readys are stored immediately, and become durable later. */
+  /** Creates the leader of a single-voter group. Its Readys are stored immediately, but become durable later. */
   function leader(): { raw: RawNode; store: MemStorage; store1: () => number } {
     const { raw, store } = new BenchNode(1, { voters: [1] });
     const store1 = () => {

@@ -1,4 +1,4 @@
-// Replication and commit. (tikv/README.md#ids-in-test-names)
+// Tests log replication and commit. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -192,7 +192,7 @@ describe('a follower compares', () => {
     const bench = cluster(3, {}, { 1: { log: LEADER, term: 8 }, 2: { log, term: 7 } });
     bench.isolate(3);
     bench.campaign(1);
-    // A third node votes too: the second may have the newer log.
+    // Add a vote from node 3, because node 2 may have the newer log and refuse.
     bench.send(bench.node(1).step(message('MsgRequestVoteResponse', { from: 3, term: 9 })));
     bench.propose(1, '');
     expect(bench.node(1).role).toBe('Leader');

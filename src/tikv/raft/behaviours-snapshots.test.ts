@@ -1,4 +1,4 @@
-// Snapshots. (tikv/README.md#ids-in-test-names)
+// Tests Raft snapshots. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -78,13 +78,13 @@ describe('who gets a snapshot', () => {
 });
 
 describe('who sends it', () => {
-  /** A leader of {1, 2} that starts from a snapshot at 11; entry 12 is its own. */
+  /** Creates the leader of a two-node group, starting from a snapshot at index 11. Entry 12 is its own empty entry. */
   function leader(): BenchNode {
     const node = new BenchNode(1, { snapshot: snapshotAt(11, 11, [1, 2]) });
     node.win();
     return node;
   }
-  /** The same leader, with that snapshot in flight to node 2. */
+  /** Creates a leader whose snapshot at index 11 is in flight to node 2. */
   function sending(): BenchNode {
     const node = leader();
     const peer = node.raw.raft.tracker.mustGet(2);
@@ -191,7 +191,7 @@ describe('who asks for it', () => {
     expect(asked).toMatchObject([
       { msgType: 'MsgAppendResponse', to: 1, reject: true, requestSnapshot: 3, index: 3 },
     ]);
-    // The leader has applied no further: a snapshot at 3 will do, and not one below.
+    // The request needs a snapshot at index 3 or later, so the leader sends none until it has applied that far.
     bench.node(1).store.setApplied(2);
     expect(bench.node(1).step(asked[0] as Message)).toEqual([]);
     expect(bench.node(1).progress(2).pendingRequestSnapshot).toBe(3);

@@ -1,4 +1,4 @@
-// Leader transfer and reads. (tikv/README.md#ids-in-test-names)
+// Tests leader transfer and ReadIndex. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
@@ -194,7 +194,7 @@ describe('reads', () => {
     bench.send([request]);
     expect(states(bench.node(3))).toEqual([[1, 'a']]);
     bench.filter = null;
-    // Meanwhile 2 leads and commits more.
+    // Meanwhile, node 2 becomes the leader and commits more entries.
     bench.isolate(1);
     bench.campaign(2);
     bench.propose(2, 'newer');

@@ -54,7 +54,7 @@ export function campaign(raft: Raft, kind: Campaign): void {
   const pre = kind === 'pre-election';
   if (pre) becomePreCandidate(raft);
   else becomeCandidate(raft);
-  // A pre-vote asks about the next term without entering it.
+  // A pre-vote request carries the next term, but the peer does not advance its own term yet.
   const term = pre ? raft.term + 1 : raft.term;
   if (poll(raft, raft.id, true) !== 'Pending') return;
   const { log } = raft;
@@ -82,8 +82,8 @@ export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost'
   const { tracker } = raft;
   const counted = tracker.votes.has(from);
   const verdict = decide(voteCountOnce, { from, counted }, raft.broken);
-  // The rule is asked twice. Raft's own predicate identifies a voter's first response, which is always recorded. The
-  // verdict also reflects switches and written rules, and decides only whether a duplicate counts as an extra vote.
+  // Record a voter's first response using the original rule. `verdict` may come from a switched-off or user-written rule,
+  // and decides only whether a duplicate counts as an extra vote.
   if (voteCountOnce.holds({ from, counted })) tracker.recordVote(from, granted);
   else if (verdict.holds && granted) tracker.surplusGrants++;
   if (raft.trace) {

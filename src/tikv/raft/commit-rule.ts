@@ -100,8 +100,8 @@ export function maybeCommitAt(
 }
 
 /**
- * The quorum rule without its variant, which accepts exactly half of the voters. The journal marks a commit as broken
- * only if the rule is switched off entirely, so `quorumVerdict` looks for the switches of this copy.
+ * The quorum rule without its faulty variant, which accepts exactly half of the voters. `quorumVerdict` uses this copy
+ * because the journal flags a commit only if the rule is switched off entirely.
  */
 const WITHOUT_VARIANTS: typeof commitQuorum = { ...commitQuorum, variants: {} };
 
@@ -112,7 +112,7 @@ const WITHOUT_VARIANTS: typeof commitQuorum = { ...commitQuorum, variants: {} };
 function quorumVerdict(raft: Raft, index: number): Verdict {
   const { tracker, broken } = raft;
   const { incoming } = tracker.members;
-  // Under a broken rule, the leader may have committed more than a quorum has.
+  // If a rule is switched off, the leader may have committed past the index that a quorum has, so recompute that index.
   const quorumIndex = broken.length === 0 ? index : replicatedIndex(raft, 0, 0);
   const holders = holdersOf(incoming, tracker, index);
   const facts = { index, quorumIndex, holders, voters: incoming.length };

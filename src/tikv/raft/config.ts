@@ -31,7 +31,7 @@ export interface Config {
   readonly maxApplyUnpersistedLogLimit?: number;
   /** Returns an integer in [0, n). It is the only source of randomness. */
   readonly random: (n: number) => number;
-  /** Rules to break, by rule (`raft/vote-log`) or by mutation (`mut:M01`). */
+  /** The rules to switch off, by rule id (`raft/vote-log`) or mutation id (`mut:M01`). */
   readonly broken?: readonly string[];
   /** The Region id that the peer's events carry. */
   readonly region?: number;

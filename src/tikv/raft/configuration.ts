@@ -20,7 +20,7 @@ export interface Membership {
   readonly autoLeave: boolean;
 }
 
-/** `fresh` are the members whose progress starts from zero. */
+/** The result of a membership change. `fresh` lists the members whose replication progress starts from zero. */
 export interface Change {
   readonly to: Membership;
   readonly fresh: readonly number[];
@@ -104,7 +104,7 @@ function votersChanged(from: Membership, to: Draft): number {
   return gone + [...to.incoming].filter((id) => !from.incoming.includes(id)).length;
 }
 
-/** A membership being changed. */
+/** A mutable copy of a membership, to which changes are applied. */
 class Draft {
   readonly incoming: Set<number>;
   readonly #outgoing: readonly number[];

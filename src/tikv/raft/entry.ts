@@ -74,7 +74,10 @@ export function payloadSize(entries: readonly Entry[]): number {
 
 const SLOTS = 256;
 
-/** Memoizes a function for the latest entries, since every replica calls it several times for each. Callers share the results. */
+/**
+ * Memoizes a function of a log entry for the most recent entries, because every replica calls it several times per entry.
+ * Callers share the results.
+ */
 export function onceForEntry<T, E extends { readonly index: number } = Entry>(
   work: (entry: E) => T,
 ): (entry: E) => T {
@@ -90,7 +93,7 @@ export function onceForEntry<T, E extends { readonly index: number } = Entry>(
   };
 }
 
-/** A 32-bit hash of an entry's content. The judges (invariant checkers) compare it instead of the data. */
+/** A 32-bit hash of an entry's content. The invariant checkers compare this hash instead of the data. */
 export const entryDigest = onceForEntry(({ entryType, data }) =>
   digestFrom(entryType === 'EntryNormal' ? 0x811c9dc5 : 0x050c5d1f, data),
 );

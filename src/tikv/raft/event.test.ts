@@ -1,4 +1,4 @@
-// Tests that events only report, and never change behavior.
+// Tests that emitting Raft events never changes the node's behavior.
 
 import { expect, test } from 'vitest';
 import { hashPlain, newHash } from '../../base/hash.ts';

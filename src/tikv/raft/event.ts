@@ -63,7 +63,7 @@ type Happening =
       readonly granted: boolean;
       readonly verdict: Verdict;
     }
-  /** The election timer was reset, or given another length. Both values are in ticks. */
+  /** The election timer was reset, or its timeout was changed. Both values are in ticks. */
   | {
       readonly type: 'raft/timeout-set';
       readonly randomizedElectionTimeout: number;
@@ -89,7 +89,7 @@ type Happening =
     }
   /** A follower deleted conflicting entries, starting at the index `from`. */
   | { readonly type: 'raft/truncated'; readonly from: number }
-  /** A follower rejected entries that do not continue its log. */
+  /** A follower rejected entries that do not follow on from its log. */
   | {
       readonly type: 'raft/append-rejected';
       readonly leader: number;

@@ -38,8 +38,8 @@ export function handleAppend(raft: Raft, message: Message): void {
     // Committed entries are known to match, so the leader can continue after them.
     answer.index = log.committed;
   }
-  // An append from an older term gets here only if a switch or a written rule let it through. The response then carries
-  // that older term, because a newer one would make the sender step down.
+  // An append from an older term gets here only if the term check is switched off or user-written. Respond with that
+  // older term, because a newer one would make the sender step down.
   if (message.term < raft.term) answer.term = message.term;
   answer.commit = log.committed;
   send(raft, answer);
@@ -71,14 +71,15 @@ function mergeEntries(raft: Raft, { index, entries }: Message): void {
   const onlyExtendsLog = firstUnmatched > lastIndex;
   if (onlyExtendsLog) return writeEntries(raft, startingAt(firstUnmatched, entries));
 
-  // Conflicting entries are replaced whatever a switch or a written rule says, so this asks Raft's own predicate.
+  // Always replace conflicting entries, even if the rule is switched off or user-written, by using its original
+  // predicate.
   const lastNew = index + entries.length;
   const facts = { conflict: firstUnmatched, lastNew, lastIndex };
   const hasConflict = appendTruncate.holds(facts);
   if (hasConflict) return replaceLogFrom(raft, firstUnmatched, entries);
 
-  // The log already has every entry in the message, so Raft leaves it alone. The rule is asked again with
-  // `raft.broken`, because a switch or a written rule may still delete the entries that follow the message's.
+  // The log already has every entry in the message, so correct Raft does nothing. But if the rule is switched off or
+  // user-written, it may still truncate the log after the message's last entry.
   if (lastNew < lastIndex && holds(appendTruncate, facts, raft.broken)) cutAfter(raft, lastNew);
 }
 

@@ -14,7 +14,7 @@ export function restoreByForce(raft: Raft, snapshot: RaftSnapshot): void {
   restore(raft, snapshot);
 }
 
-/** Asks for votes in a new term that is higher than `above`. A pre-vote could never succeed, and even a learner may ask. */
+/** Starts an election in a new term higher than `above`, even on a learner. It skips the pre-vote, which could never succeed. */
 export function campaignByForce(raft: Raft, above: number): void {
   if (raft.role === 'Leader' || raft.term < above)
     becomeFollower(raft, Math.max(raft.term, above), 0);
@@ -26,7 +26,10 @@ export function leadByForce(raft: Raft): void {
   win(raft);
 }
 
-/** Commits what this peer and all of `others` have on disk, once that includes entry `least` and one of its own term. */
+/**
+ * Commits the entries that this peer and all of `others` have on disk, provided that they reach index `least` and end in
+ * the current term.
+ */
 export function commitByForce(raft: Raft, others: readonly number[], least: number): void {
   const { log, tracker } = raft;
   const index = Math.min(log.persisted, ...others.map((id) => tracker.indexOf(id)));

@@ -18,7 +18,7 @@ export class Inflights {
     return this.#window;
   }
 
-  /** A smaller window takes effect as acknowledgments come in. */
+  /** Resizes the window. A smaller window takes effect gradually, as acknowledgments arrive. */
   setWindow(window: number): void {
     this.#window = window;
   }

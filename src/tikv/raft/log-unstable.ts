@@ -15,19 +15,19 @@ export class Unstable {
     this.offset = offset;
   }
 
-  /** Returns 0 if the first index has to be read from storage. */
+  /** Returns the first index after the pending snapshot, or 0 if there is none and the caller must ask storage. */
   firstIndex(): number {
     return this.snapshot === null ? 0 : this.snapshot.metadata.index + 1;
   }
 
-  /** Returns 0 if the last index has to be read from storage. */
+  /** Returns the last unstable index, or 0 if nothing is unstable and the caller must ask storage. */
   lastIndex(): number {
     const count = this.entries.length;
     if (count > 0) return this.offset + count - 1;
     return this.snapshot === null ? 0 : this.snapshot.metadata.index;
   }
 
-  /** Returns undefined if the term has to be read from storage. */
+  /** Returns the term at `index`, or undefined if the caller must ask storage. */
   term(index: number): number | undefined {
     if (index >= this.offset) return this.entries[index - this.offset]?.term;
     const metadata = this.snapshot?.metadata;

@@ -1,5 +1,5 @@
-// Shows that each rule is needed, with a scenario that is harmless with the rule and harmful without it. The judges must
-// detect the harm.
+// Shows that each Raft safety rule is needed, with a scenario that is safe with the rule and unsafe without it. The
+// invariant checkers must detect the violation.
 
 import { decide } from '../rules/decide.ts';
 import type { AnyRule } from '../rules/rule.ts';
@@ -31,7 +31,7 @@ const RULES = Object.values<AnyRule>({
   ...membership,
 }).filter((rule) => rule.holds !== undefined);
 
-/** True if harm is done while the rules in `broken` are off. A panic counts as harm. */
+/** Runs a scenario with the rules in `broken` disabled, and returns true if safety is violated or a node panics. */
 type Scenario = (options: BenchOptions) => boolean;
 
 const granted = (node: BenchNode, fields: object): boolean =>
@@ -103,13 +103,13 @@ const BY_RULE: Record<string, Scenario> = {
     }),
   'raft/append-truncate': (o) => {
     const node = new BenchNode(1, { ...o, log: [1, 1, 1], term: 1, commit: 1 });
-    // An empty append that was delayed for a long time.
+    // Deliver an empty append that was delayed for a long time.
     node.step(message('MsgAppend', { term: 1, index: 2, logTerm: 1 }));
     return node.store.lastIndex() < 3;
   },
   'raft/append-commit-bound': (o) => {
     const node = new BenchNode(1, { ...o, log: [1, 1], term: 1 });
-    // Entry 2 was not compared: the leader of term 2 may have another there.
+    // This append does not verify entry 2, so the leader of term 2 may have a different entry at that index.
     node.step(message('MsgAppend', { term: 2, index: 1, logTerm: 1, commit: 2 }));
     return node.committed === 2;
   },
@@ -218,7 +218,7 @@ const BY_RULE: Record<string, Scenario> = {
   },
 };
 
-/** Scenarios for mutations that do something other than make their rule permit everything. */
+/** Scenarios for injected bugs that do more than just disable their rule. */
 const BY_MUTATION: Record<string, Scenario> = {
   'mut:M02': (o) => {
     const newer = { log: [1, 3], term: 3, commit: 2 };

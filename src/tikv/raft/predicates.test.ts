@@ -1,4 +1,4 @@
-// The predicates make Raft's decisions: negating one changes what a peer does.
+// Tests that the rules' predicates really drive Raft's decisions: negating one must change what a peer does.
 
 import { expect, test, vi } from 'vitest';
 import {

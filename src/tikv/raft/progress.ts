@@ -39,15 +39,15 @@ export class Progress {
   matched = 0;
   nextIdx: number;
   state: ProgressState = 'Probe';
-  /** In Probe, true while an append is unanswered. */
+  /** In the `Probe` state, true while an append is unanswered. */
   probeSent = false;
-  /** In Snapshot, the index of the snapshot in flight. */
+  /** In the `Snapshot` state, the index of the snapshot in flight. */
   pendingSnapshot = 0;
   /** The peer asked for a snapshot at or above this index. */
   pendingRequestSnapshot = 0;
   /** True if the peer has responded since the last quorum check. */
   recentActive = false;
-  /** Used only in Replicate. */
+  /** The appends in flight. Used only in the `Replicate` state. */
   readonly inflights: Inflights;
   commitGroupId = 0;
   committedIndex = 0;

@@ -38,8 +38,8 @@ test('groups only hold back', () => {
 });
 
 /**
- * The highest index that both a majority and two groups have. If there are not two groups and some ids have no group, it
- * is the index that all have.
+ * Group commit gives the highest index that is on a majority and in two groups. With fewer than two groups and some peers
+ * ungrouped, it is the index that all peers have.
  */
 test.each([
   ['two groups far ahead: the majority decides', [7, 9, 4], [1, 2, 1], 7],

@@ -61,7 +61,7 @@ describe('the store that tests drive', () => {
 });
 
 describe('the log', () => {
-  /** 4 and 5 are stored, 6 and 7 are not yet. */
+  /** Creates a log with entries 4 and 5 in storage, and entries 6 and 7 still unstable. */
   function halfStored(): RaftLog {
     const store = newMemStorage(snapshotAt(3, 3, [1]));
     store.append(entries([4, 5], 4));

@@ -8,7 +8,7 @@ import type { Message } from './message.ts';
 export interface ReadIndexStatus {
   /** The requester's id for the read. */
   readonly ctx: Bytes;
-  /** The peer that asked, or 0 if requests are told apart by their contexts alone. */
+  /** The id of the requesting peer, or 0 if requests are identified by their context alone. */
   readonly asker: number;
   /** The read's id in heartbeats and their responses, made of the context and a number. */
   readonly token: Bytes;
@@ -52,7 +52,7 @@ export class ReadOnly {
     this.#lastToken = status.token;
   }
 
-  /** The peers that have confirmed the request so far, including `from`. Null if it is not waiting. */
+  /** Records a confirmation from `from`. Returns all peers that have confirmed the request, or null if it is not pending. */
   acknowledge(from: number, token: Bytes): ReadonlySet<number> | null {
     const status = this.#pending.get(token);
     if (status === undefined) return null;

@@ -57,8 +57,8 @@ export const readIndexQuorum: Rule<{
 };
 
 /**
- * A leader treats a request for a read index as a retry only if the same peer already waits with the same id. Each peer
- * numbers its own reads, so otherwise a follower's read could leave the leader's own unanswered. TiKV's ids are random
- * UUIDs, so raft-rs compares the ids alone.
+ * A leader treats a ReadIndex request as a retry only if the same peer already has one pending with the same id. Each
+ * peer numbers its own reads, so a follower's read could otherwise collide with the leader's and leave it unanswered.
+ * TiKV's ids are random UUIDs, so raft-rs compares the ids alone.
  */
 export const readsByPeer: Procedure = { id: 'raft/read-index-by-peer', source: null, edition: 5 };

@@ -66,8 +66,8 @@ function knowsCommitIndex(raft: Raft): boolean {
   const { log, term } = raft;
   const facts = { term, committed: log.committed, committedTerm: log.term(log.committed) };
   if (readIndexOwnTerm.holds(facts)) return true;
-  // Raft's own predicate is asked first, so that a switch or a written rule cannot drop a read that Raft allows. Here
-  // Raft would drop the read, so the rule is asked again with `raft.broken`, which may let the read through.
+  // Correct Raft would drop the read here, but a switched-off or user-written rule may let it through. The original rule
+  // is checked first, so that such a change can never drop a read that Raft allows.
   return readsEarly(raft) || holds(readIndexOwnTerm, facts, raft.broken);
 }
 

@@ -105,9 +105,8 @@ export function takeMessages(
   let maySend = false;
   for (let i = 0; i < msgs.length; i++) {
     const message = msgs[i]!;
-    // Consecutive messages of the same type get the same answer, so the rule is normally asked only once for them. If
-    // any rule is switched off or replaced, each message is checked, because the journal records every answer that a
-    // written rule gives.
+    // Evaluate the rule only once for consecutive messages of the same type. If any rule is switched off or replaced,
+    // evaluate it for every message, because the journal records each result of a user-written rule.
     if (i === 0 || message.msgType !== msgs[i - 1]!.msgType || broken.length > 0) {
       const facts = { message: message.msgType, leader, hardStateChanged };
       maySend = holds(persistBeforeSend, facts, broken);

@@ -12,7 +12,7 @@ export function stepCandidate(raft: Raft, message: Message): void {
   switch (message.msgType) {
     case 'MsgPropose':
       return dropProposal(raft, 'candidate');
-    // This term already has a leader.
+    // A message from a leader shows that this term's election is over, so the candidate becomes a follower.
     case 'MsgAppend':
       becomeFollower(raft, message.term, message.from);
       return handleAppend(raft, message);

@@ -102,8 +102,8 @@ function ignoresVoteRequest(raft: Raft, message: Message): boolean {
 }
 
 /**
- * Handles a message from an older term. Returns false, which drops the message, unless a switch or a written rule lets
- * an append through.
+ * Handles a message from an older term. Returns false to drop it, unless a switched-off or user-written rule accepts an
+ * append.
  */
 function handleStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;

@@ -20,8 +20,8 @@ export interface RaftState {
 }
 
 /**
- * Throws StorageError if it cannot answer. It has the entries from firstIndex() to lastIndex(), and the term before
- * them.
+ * Read access to a peer's stored log: the entries from `firstIndex()` to `lastIndex()`, and the term of the entry before
+ * them. Methods throw `StorageError` if the data is unavailable.
  */
 export interface Storage {
   initialState(): RaftState;
@@ -30,11 +30,14 @@ export interface Storage {
   term(index: number): number;
   firstIndex(): number;
   lastIndex(): number;
-  /** A snapshot at or above `requestIndex` for the peer `to`. */
+  /** Returns a snapshot at or above `requestIndex` for the peer `to`. */
   snapshot(requestIndex: number, to: number): RaftSnapshot;
 }
 
-/** The reference implementation. Its snapshot is at the applied index, with that entry's term and the conf state last set. */
+/**
+ * An in-memory `Storage`, which is the reference implementation. Its snapshots are taken at the applied index, with that
+ * entry's term and the most recently set conf state.
+ */
 export interface MemStorage extends Storage {
   append(entries: readonly Entry[]): void;
   setHardState(hardState: HardState): void;

@@ -132,7 +132,7 @@ export class Tracker implements Acked {
     return isQuorum(this.members, has);
   }
 
-  /** Returns the highest index that a quorum has acknowledged. Switches and written rules do not affect it. */
+  /** Returns the highest index that a quorum has acknowledged. Switched-off and user-written rules do not affect it. */
   committedIndex(): number {
     const { incoming, outgoing } = this.members;
     return this.groupCommit

@@ -27,16 +27,16 @@ export interface PeerChange {
 export type AdminCommand =
   | MergeCommand
   | HashCommand
-  /** Entries up to `compactIndex` are given up. */
+  /** Discards the log entries up to `compactIndex`. */
   | { readonly type: 'compact-log'; readonly compactIndex: number; readonly compactTerm: number }
-  /** None: leave the joint configuration; one: a simple change; two or more: enter a joint configuration. */
+  /** An empty list leaves the joint configuration, one change is a simple change, and more enter a joint configuration. */
   | {
       readonly type: 'change-peer';
       readonly changes: readonly PeerChange[];
       /** In an unsafe recovery, the minimum epoch that the Region has afterward. */
       readonly floor?: RegionEpoch;
     }
-  /** The parts between the keys become Regions of their own; `rightDerive`: the last part keeps the id. */
+  /** Splits the Region at the requested keys. With `rightDerive`, the rightmost part keeps the original id. */
   | {
       readonly type: 'batch-split';
       readonly requests: readonly SplitRequest[];
@@ -49,7 +49,7 @@ export interface SplitOptions {
   readonly keys: readonly Bytes[];
 }
 
-/** A requested change of a store's membership. */
+/** A requested change to a Region's replica on one store. */
 export interface RequestedChange {
   /** `join` adds a new voter, or promotes an existing learner. */
   readonly do: 'join' | 'add-peer' | 'add-learner' | 'promote' | 'demote' | 'remove-peer';
@@ -64,12 +64,12 @@ export type AdminRequest =
   | { readonly type: 'change-peer'; readonly changes: readonly RequestedChange[] }
   | ({ readonly type: 'split' } & SplitOptions)
   | { readonly type: 'consistency-check' }
-  /** A follower asks its leader for a snapshot of everything. */
+  /** Makes a follower request a full snapshot from its leader. */
   | { readonly type: 'request-snapshot' };
 
 /**
- * An empty list leaves the joint configuration, and one change is a simple change. Several enter a joint configuration
- * that another command must leave.
+ * Converts peer changes to a Raft conf change. An empty list leaves the joint configuration, and one change is a simple
+ * change. Several enter a joint configuration, which a later command must leave.
  */
 export function confChangeOf(changes: readonly PeerChange[], context: Bytes): ConfChangeV2 {
   return {

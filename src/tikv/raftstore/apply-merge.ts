@@ -20,7 +20,7 @@ interface Place {
   readonly state: RaftApplyState;
 }
 
-/** Null if the Region has changed since the proposal, so that the entry has no effect. */
+/** Applies a merge command. Returns null, and does nothing, if the Region's epoch has changed since the proposal. */
 export function applyMerge(
   { engines, regionId, state }: Place,
   epoch: RegionEpoch,

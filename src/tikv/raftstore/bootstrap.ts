@@ -12,7 +12,7 @@ export const RAFT_INIT_LOG_TERM = 5;
 
 export const CLUSTER_ID = 1;
 const FIRST_REGION = 1;
-/** Peer ids are offset so that they cannot be mistaken for store ids. */
+/** The offset of the first peer ids, which keeps them from being mistaken for store ids. */
 const FIRST_PEERS = 100;
 
 /** PD allocates ids above this one. */
@@ -37,7 +37,7 @@ export const INITIAL_APPLY_STATE: RaftApplyState = {
   truncatedState: { index: RAFT_INIT_LOG_INDEX, term: RAFT_INIT_LOG_TERM },
 };
 
-/** A peer that a message created has no data until a snapshot arrives. */
+/** The apply state of a peer that was created by a Raft message, and has no data until a snapshot arrives. */
 export const UNINITIALIZED_APPLY_STATE: RaftApplyState = {
   appliedIndex: 0,
   commitIndex: 0,

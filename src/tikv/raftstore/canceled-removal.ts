@@ -1,5 +1,6 @@
-// A forced leader keeps its whole log, but must not apply its own removal, because it may hold the last copy. It cancels
-// that entry with a later one, and commits both together, so every survivor refuses the removal. (TiKV has no such entry.)
+// Cancels a forced leader's own removal during an unsafe recovery. The leader keeps its whole log, but must not apply
+// that entry, because it may hold the last copy of the data. It appends a canceling entry and commits both together, so
+// that every survivor skips the removal. (TiKV has no such entry.)
 
 import { isConfChange, type Entry } from '../raft/entry.ts';
 import type { PeerId } from '../ids.ts';

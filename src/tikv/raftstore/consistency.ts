@@ -8,13 +8,13 @@ import type { Region } from './region.ts';
 
 export type HashCommand =
   | { readonly type: 'compute-hash' }
-  /** The leader's hash after entry `index`. */
+  /** The leader's hash after applying entry `index`. */
   | { readonly type: 'verify-hash'; readonly index: number; readonly hash: number };
 
 export interface Computed {
   readonly index: number;
   readonly hash: number;
-  /** True until the next tick. */
+  /** True from when the hash is computed until the next tick. */
   readonly isNew: boolean;
 }
 
@@ -28,7 +28,7 @@ export type ConsistencyEvent =
     readonly leaderHash: number;
   };
 
-/** `digest` is the fingerprint of the Region's data. */
+/** Hashes a replica's range, epoch and members, together with `digest`, the fingerprint of its data. */
 export function hashOfReplica({ startKey, endKey, epoch, peers }: Region, digest: number): number {
   const hash = hashOfHead(5, [startKey, endKey, [epoch.version, epoch.confVer], digest]);
   hashPlain(hash, peers.map(({ id, role }) => `${id} ${role}`).toSorted());

@@ -7,20 +7,20 @@ import type { Broken } from '../rules/rule.ts';
 import type { RegionError } from './message.ts';
 import { deadlineExceeded } from './rules.ts';
 
-/** Measured from the request's arrival on the store's own clock, so an offset between clocks does not matter. */
+/** A request's time limit, measured from its arrival on the store's own clock, so that clock skew does not matter. */
 export interface Deadline {
   readonly arrivedAt: Micros;
   readonly maxExecutionDuration: Micros;
 }
 
-/** The request was not executed, so the client may repeat it, even if it is a raw write. */
+/** The error for an expired request. The request was not executed, so the client may retry even a raw write. */
 export const DEADLINE_EXCEEDED: RegionError = {
   type: 'ServerIsBusy',
   reason: 'deadline is exceeded',
   backoffMs: 0,
 };
 
-/** The same error for a request that expired while waiting for a latch. TiKV gives one reason for both. */
+/** The error for a request that expired while waiting for a latch. TiKV does not distinguish it from `DEADLINE_EXCEEDED`. */
 export const EXPIRED_AT_LATCH: RegionError = {
   type: 'ServerIsBusy',
   reason: 'deadline is exceeded behind a latch',

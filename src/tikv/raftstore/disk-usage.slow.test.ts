@@ -1,4 +1,4 @@
-// A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
+// Tests a full disk combined with an unresponsive store. Each case also runs with its rule off, to show the failure.
 // @ci
 import { expect, test } from 'vitest';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';

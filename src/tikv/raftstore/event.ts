@@ -218,7 +218,7 @@ export type RaftstoreEvent =
       readonly skipped: readonly RegionId[];
     }
   // Merges
-  /** A replica applied PrepareMerge. It is frozen until `target` takes its keys over, or the merge is rolled back. */
+  /** A replica applied PrepareMerge. It is frozen until `target` takes over its keys or the merge is rolled back. */
   | {
       readonly type: 'raftstore/merge-prepared';
       readonly region: RegionId;

@@ -10,7 +10,7 @@ import type { MessageType } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import type { Peer, Region } from './region.ts';
 
-/** `PreChaos` is a hibernating follower that has begun to suspect that its leader is gone. */
+/** A peer's hibernation state. `PreChaos` is a hibernating follower that suspects that its leader is gone. */
 export type GroupState = 'Ordered' | 'PreChaos' | 'Idle';
 
 export type SavedHibernation = ReturnType<Hibernation['save']>;
@@ -125,8 +125,8 @@ export class Hibernation {
   }
 
   /**
-   * Handles a Raft message, and returns true if it wakes the peer. A heartbeat does not cancel an agreement. A plain
-   * one lets the peer sleep on, and reassures a follower that had begun to doubt its leader.
+   * Handles a Raft message, and returns true if it wakes the peer. A heartbeat does not cancel an agreement to hibernate.
+   * A `plain` heartbeat leaves the peer asleep, and reassures a follower that suspected its leader was gone.
    */
   onMessage(type: MessageType, plain: boolean): boolean {
     if (type === 'MsgHeartbeat' && (plain || !this.asleep)) {

@@ -19,7 +19,10 @@ export function idleTicksOf(peer: PeerFsm, settings: Settings): number {
   return maySleep || hasWork ? 0 : ticksBeforeTimeout(raw.raft);
 }
 
-/** A real tick has to follow before any other input, because it notes that a leader's own disk has kept up. */
+/**
+ * Advances a peer's counters by `count` idle ticks. A real tick must follow before any other input, because only that
+ * records that a leader's own disk has kept up.
+ */
 export function skipTicksOf(peer: PeerFsm, count: number): void {
   countTicks(peer.raw.raft, count);
   if (peer.isLeader) peer.heartbeats.tick(count);

@@ -10,10 +10,10 @@ export type KeySpace = 'raw' | 'txn';
 
 const PREFIXES = { raw: 'r', txn: 'x' } as const;
 
-/** The bound before all versions of a key. */
+/** Encodes a user key as a Region boundary, which sorts before all versions of that key. */
 export const boundOf = (space: KeySpace, key: Bytes): Bytes => encodeBytes(PREFIXES[space] + key);
 
-/** The key of a bound. Null if the bound is the edge of the key space, or lies between the two spaces. */
+/** Decodes a Region boundary into a user key. Returns null for the edge of the key space, or between the two spaces. */
 export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly key: Bytes } | null {
   const decoded = decodeBytes(bound);
   if (decoded === null) return null;
@@ -25,7 +25,7 @@ export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly k
 const endOf = (space: KeySpace): Bytes =>
   encodeBytes(String.fromCharCode(PREFIXES[space].charCodeAt(0) + 1));
 
-/** The bound at the end of a range of keys. The empty key means the end of the key space. */
+/** Encodes the upper bound of a key range. An empty key means the end of the key space. */
 export const upperBoundOf = (space: KeySpace, key: Bytes): Bytes =>
   key === '' ? endOf(space) : boundOf(space, key);
 
@@ -35,8 +35,8 @@ export const boundsOf = (space: KeySpace, { from, to }: BytesRange): Bounds => (
 });
 
 /**
- * Bytes that sort before an encoded bound, but not before any smaller one. The Region that holds them is the one that
- * holds the last key before the bound. (PD: GetPrevRegion)
+ * Returns bytes that sort just before an encoded bound, and not before any smaller bound. Looking them up finds the
+ * Region that holds the last key before the bound. (PD: GetPrevRegion)
  */
 export const justBefore = (bound: Bytes): Bytes =>
   bound.slice(0, -1) + String.fromCharCode(bound.charCodeAt(bound.length - 1) - 1);

@@ -1,4 +1,4 @@
-// A leader's lease: the time until which it may answer reads alone. It counts from when the leader *sent* something
+// A leader's lease, during which it may serve reads without asking a majority. It starts when the leader *sent* a message
 // that a majority then confirmed. It is shorter than any election timeout, so it ends before followers elect another
 // leader on their own. A late MsgTimeoutNow does not wait for that (differences.md#flaws-that-loom-shares-with-tikv).
 // (TiKV: raftstore/src/store/util.rs Lease)
@@ -11,7 +11,7 @@ export type LeaseState = 'valid' | 'suspect' | 'expired';
 export type LeaseBound = { readonly type: 'valid' | 'suspect'; readonly until: Micros };
 
 export class Lease {
-  /** Null if there has been no lease, or it was given up. */
+  /** The end of the lease, or null if the leader has had none or has given it up. */
   bound: LeaseBound | null;
 
   constructor(bound: LeaseBound | null = null) {

@@ -1,4 +1,5 @@
-// Replicas of Regions that no longer exist. pd/leftovers.test.ts has the cases in which PD says that one must stay.
+// Tests the cleanup of replicas whose Region no longer exists. pd/leftovers.test.ts covers the cases in which PD says to
+// keep one.
 // @ci
 import { expect, test } from 'vitest';
 import {

@@ -10,9 +10,9 @@ import { decodeRegion, encodeRegion } from './region-codec.ts';
 import { type Bounds, peerOn, type Region } from './region.ts';
 
 export type MergeCommand =
-  /** Every peer of the source has the log below `minIndex`. The merge holds only for this epoch of `target`. */
+  /** Every peer of the source has the log below `minIndex`. The merge is valid only for this epoch of `target`. */
   | { readonly type: 'prepare-merge'; readonly minIndex: number; readonly target: Region }
-  /** `commit` is the index of the source's PrepareMerge, and `entries` are its log from `minIndex` up to there. */
+  /** `commit` is the index of the source's PrepareMerge, and `entries` is the source's log from `minIndex` to `commit`. */
   | {
       readonly type: 'commit-merge';
       readonly source: Region;
@@ -30,12 +30,12 @@ export interface MergeState {
   readonly commit: number;
 }
 
-/** (util.rs is_sibling_regions) */
+/** Checks whether one Region ends where the other begins. (util.rs is_sibling_regions) */
 export const areAdjacent = (a: Region, b: Region): boolean =>
   a.id !== b.id &&
   ((a.endKey !== '' && a.endKey === b.startKey) || (b.endKey !== '' && b.endKey === a.startKey));
 
-/** Each store has a peer of both Regions, in the same role, or of neither. (util.rs region_on_same_stores) */
+/** Checks that both Regions have their peers on the same stores, in the same roles. (util.rs region_on_same_stores) */
 export const areOnSameStores = (a: Region, b: Region): boolean =>
   a.peers.length === b.peers.length &&
   a.peers.every(({ storeId, role }) => peerOn(b, storeId)?.role === role);
@@ -53,7 +53,10 @@ export function spanning(region: Region, other: Region): Region {
   return { ...region, startKey, endKey };
 }
 
-/** Both epoch counters increase, so no write, split or membership change that was proposed earlier takes effect. */
+/**
+ * Returns the source Region after PrepareMerge. Both epoch counters increase, which invalidates any write, split or
+ * membership change proposed earlier.
+ */
 export function afterPrepare(region: Region): Region {
   const { confVer, version } = region.epoch;
   return { ...region, epoch: { confVer: confVer + 1, version: version + 1 } };
@@ -64,7 +67,7 @@ export const afterRollback = (region: Region): Region => ({
   epoch: { ...region.epoch, version: region.epoch.version + 1 },
 });
 
-/** A merge's version is above those of its Regions, so that PD and clients prefer the result to any of them. */
+/** Returns a version above those of the merged Regions, so that PD and clients prefer the result to any of them. */
 export const mergedVersion = (regions: readonly Region[]): number =>
   Math.max(...regions.map(({ epoch }) => epoch.version)) + 1;
 

@@ -31,14 +31,14 @@ export interface RaftMessage {
     | 'wake-up'
     | 'check-stale-peer'
     | 'check-stale-peer-response'
-    /** `message.index` names the PrepareMerge. */
+    /** A request to roll back a merge. `message.index` is the index of its PrepareMerge entry. */
     | 'want-rollback-merge'
     | 'snapshot-precheck'
     | 'snapshot-precheck-passed'
     | 'snapshot-precheck-refused';
-  /** In a `check-stale-peer-response`, the last members that the sender knew. `regionEpoch` belongs to them. */
+  /** In a `check-stale-peer-response`, the last membership that the sender knew. `regionEpoch` is that membership's epoch. */
   readonly checkPeers?: readonly Peer[];
-  /** The receiving peer has been removed from the Region. `message` is only a placeholder. */
+  /** Tells the receiving peer that it has been removed from the Region. `message` is then only a placeholder. */
   readonly isTombstone?: true;
   /** Set with `isTombstone` if the Region was merged into this target, which may still need the receiver's data. */
   readonly mergeTarget?: Region;
@@ -77,14 +77,17 @@ export interface RequestContext {
   readonly regionId: RegionId;
   readonly regionEpoch: RegionEpoch;
   readonly peer: Peer;
-  /** The term that the client knows; 0 for none. */
+  /** The leader's term as the client knows it, or 0 if unknown. */
   readonly term: number;
   /**
    * How a read may be served. The default is a read index. With `replica`, any peer serves it after asking its leader.
    * With `stale`, any peer serves it alone, up to its safe-ts.
    */
   readonly read?: 'lease' | 'read-index' | 'replica' | 'stale';
-  /** A stale read's timestamp may be in the future, so not even a leader may serve it above its safe-ts. */
+  /**
+   * Set if PD has not confirmed that a stale read's timestamp is in the past. Even a leader must then stay within its
+   * safe-ts.
+   */
   readonly isUnchecked?: true;
 }
 
@@ -96,8 +99,8 @@ export type RawRequest =
   | { readonly type: 'raw-put'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'raw-delete'; readonly key: Bytes }
   /**
-   * At most `limit` pairs with `startKey` ≤ key < `endKey`. In reverse, `endKey` ≤ key < `startKey`, from the end. An
-   * empty upper bound means no end.
+   * Returns up to `limit` pairs with `startKey` ≤ key < `endKey`. A reverse scan covers `endKey` ≤ key < `startKey`, in
+   * descending order. An empty upper bound means unbounded.
    */
   | {
       readonly type: 'raw-scan';
@@ -109,12 +112,12 @@ export type RawRequest =
       readonly keyOnly?: true;
     }
   | { readonly type: 'raw-batch-get'; readonly keys: readonly Bytes[] }
-  /** Sums up the Region's pairs with `startKey` ≤ key < `endKey` (empty: no end). */
+  /** Computes a checksum of the Region's pairs with `startKey` ≤ key < `endKey`. An empty `endKey` means no upper bound. */
   | { readonly type: 'raw-checksum'; readonly startKey: Bytes; readonly endKey: Bytes }
   /** A batch is one log entry, so it is atomic. All of its keys must lie in the Region. */
   | { readonly type: 'raw-batch-put'; readonly pairs: readonly RawPair[] }
   | { readonly type: 'raw-batch-delete'; readonly keys: readonly Bytes[] }
-  /** Removes `startKey` ≤ key < `endKey` (empty: no end), which must lie in the Region. */
+  /** Deletes `startKey` ≤ key < `endKey`, which must lie within the Region. An empty `endKey` means no upper bound. */
   | {
       readonly type: 'raw-delete-range';
       readonly startKey: Bytes;
@@ -122,7 +125,7 @@ export type RawRequest =
       /** Removes transactional keys instead, with all their versions and locks. (kvrpcpb: KvDeleteRange) */
       readonly space?: 'txn';
     }
-  /** Writes `value` where the key's value is `previous` (null: the key does not exist). */
+  /** Writes `value` if the key's current value is `previous`. A null `previous` means that the key must not exist. */
   | {
       readonly type: 'raw-cas';
       readonly key: Bytes;
@@ -135,7 +138,7 @@ export type RawResponse =
   | { readonly type: 'raw-put' }
   | { readonly type: 'raw-delete' }
   | { readonly type: 'raw-scan'; readonly pairs: readonly RawPair[] }
-  /** Only the keys that exist, in the order of the request. */
+  /** `pairs` contains only the keys that exist, in the order of the request. */
   | { readonly type: 'raw-batch-get'; readonly pairs: readonly RawPair[] }
   | {
       readonly type: 'raw-checksum';
@@ -183,7 +186,7 @@ export type RegionError =
   | { readonly type: 'StoreNotMatch'; readonly requested: StoreId; readonly actual: StoreId }
   | { readonly type: 'MismatchPeerId'; readonly requested: number; readonly actual: number }
   | { readonly type: 'ServerIsBusy'; readonly reason: FixedText; readonly backoffMs: number }
-  /** The stores that have no room. */
+  /** `storeIds` lists the stores that are out of disk space. */
   | { readonly type: 'DiskFull'; readonly storeIds: readonly StoreId[] }
   | { readonly type: 'RaftEntryTooLarge'; readonly size: number; readonly limit: number }
   | { readonly type: 'RegionNotInitialized'; readonly regionId: RegionId }
@@ -194,7 +197,7 @@ export type RegionError =
   | { readonly type: 'DataIsNotReady'; readonly regionId: RegionId; readonly safeTs: number }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 
-/** The event that preempted applying a write here, so that the store will never know whether it was committed. */
+/** Why the store could not apply a proposed write, and so will never know whether it was committed. */
 export type WriteDoubt = 'peer-removed' | 'snapshot-installed';
 
 /** A call from a client to a store. The client chooses `id`, and the response repeats it. */

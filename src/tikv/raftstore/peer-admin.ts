@@ -242,7 +242,7 @@ export class PeerAdmin {
     return this.propose({ type: 'change-peer', changes });
   }
 
-  /** A peer that has been silent for twice the longest election timeout counts as lost. */
+  /** Returns how long a peer may be silent before it counts as lost: twice the longest election timeout. */
   #patience(): Micros {
     const ticks = this.#settings['raftstore.raft-election-timeout-ticks'];
     return microsOf(4 * ticks * this.#settings['raftstore.raft-base-tick-interval']);

@@ -8,7 +8,7 @@ type Saved = ReturnType<PeerHeartbeats['save']>;
 
 export class PeerHeartbeats {
   readonly #heard: Map<PeerId, Micros>;
-  /** Counts the leader's ticks. A hibernating leader neither ticks nor sends requests, so its peers are not charged that time. */
+  /** The leader's tick count. It stops during hibernation, so that time does not count as silence from the followers. */
   #ticks: number;
   /** The tick of each peer's last response. Other messages do not count, as a peer that receives nothing still asks for votes. */
   readonly #answered: Map<PeerId, number>;
@@ -19,7 +19,7 @@ export class PeerHeartbeats {
     this.#answered = new Map(saved?.answered);
   }
 
-  /** Called when the peer becomes the leader or the members change. A new member counts as just heard from. */
+  /** Updates the tracked peers after an election win or a membership change. A new member counts as having just responded. */
   follow({ peers }: Region, now: Micros): void {
     for (const id of this.#heard.keys()) {
       if (peers.some((peer) => peer.id === id)) continue;
@@ -52,7 +52,7 @@ export class PeerHeartbeats {
     this.#ticks += count;
   }
 
-  /** A follower has answered an append or a heartbeat, or the leader's own disk has kept up. */
+  /** Records that a follower has answered an append or a heartbeat, or that the leader's own disk has kept up. */
   answered(from: PeerId): void {
     if (this.#answered.has(from)) this.#answered.set(from, this.#ticks);
   }

@@ -115,7 +115,7 @@ export class PeerReads {
       return { type: 'ReadIndexNotReady', reason: 'it is splitting the Region' };
     if (this.#peer.merge.distrustsLease)
       return { type: 'ReadIndexNotReady', reason: 'it is merging the Region' };
-    // Until the leader has committed an entry of its term, Raft would silently drop the request.
+    // Refuse the read until the leader has committed an entry of its term, because Raft would silently drop the request.
     return this.#knowsCommitted() || readsEarly(this.#peer.raw.raft)
       ? null
       : { type: 'StaleCommand' };
@@ -124,7 +124,7 @@ export class PeerReads {
   #replicaProblem(): RegionError | null {
     const { regionId, raw } = this.#peer;
     const { disk, storeId } = this.#options;
-    // A store that is low on space may get no more entries, so the read could wait forever.
+    // Refuse the read on a store that is low on space. It may receive no more entries, so the read could wait forever.
     if (disk.usage !== 'Normal') return { type: 'DiskFull', storeIds: [storeId] };
     if (raw.raft.leaderId !== 0) return null;
     this.#callLeader();

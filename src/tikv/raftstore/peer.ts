@@ -136,7 +136,7 @@ export class PeerFsm extends PeerState {
   persisted(write: number): void {
     if (this.installation?.stage === 'raft' && this.installation.write <= write)
       this.#installStep(exchangeData(this.place(), this.installation));
-    // The store notifies all of its peers, and most of them are not waiting for a write.
+    // Return quickly in the common case, because the store notifies every peer and most are not waiting for a write.
     if (this.unpersisted.length > 0) this.#sendDurable(write);
   }
 
@@ -263,7 +263,7 @@ export class PeerFsm extends PeerState {
 
   /** Starts a read, whose result is queued under `tag`. Returns an error if the read cannot start. */
   read(tag: number, mode: ReadMode, version: number, lockCheck?: Bytes): RegionError | null {
-    // Only this peer wakes up, because a read from the lease does not involve the followers.
+    // Wake only this peer, because a lease read does not involve the followers.
     this.wake('request');
     return this.reads.ask(tag, mode, version, lockCheck);
   }

@@ -11,7 +11,7 @@ const PREFIX = 'r';
 const PLAIN = '\0';
 const DELETED = '\x02';
 
-/** The engine key, without the `z` under which TiKV keeps data. */
+/** Encodes a raw key as an engine key. Unlike TiKV, Loom does not add the `z` prefix for data keys. */
 export const encodeRawKey = memoizeByText((key: Bytes): Bytes => encodeBytes(PREFIX + key));
 
 /** Returns the user's key, or null if the engine key is not a raw one. */

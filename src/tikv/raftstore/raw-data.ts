@@ -16,7 +16,7 @@ export const SCAN_MAX = 10_240;
 export const rawValue = (data: KvSnapshot, key: Bytes): Bytes | null =>
   decodeRawValue(data.get('default', encodeRawKey(key)));
 
-/** The keys of a read that must lie in the Region. The other end of a scan is clipped to it instead. */
+/** Returns the keys of a read that must lie within the Region. The far end of a scan is clipped to the Region instead. */
 export function keysRead(
   request: RawRead | Extract<RawRequest, { type: 'raw-cas' }>,
 ): readonly Bytes[] {
@@ -73,7 +73,7 @@ function* pairsIn(
   }
 }
 
-/** XOR ignores order, so a client can combine the checksums of many Regions. (TiKV: raw_checksum_ranges) */
+/** XORs the checksums of the pairs. Order does not matter, so a client can combine many Regions. (TiKV: raw_checksum_ranges) */
 function checksumOf(pairs: Iterable<RawPair>): RawResponse {
   let sum = 0n;
   let totalKvs = 0;
@@ -108,7 +108,7 @@ export function writesOf(request: Exclude<RawRequest, RawRead>): WriteBatch {
   }
 }
 
-/** The keys that a write may change. */
+/** Returns the range from the lowest to the highest key that a write may change. */
 export function spanOf(ops: WriteBatch): Span {
   const keys = ops.flatMap((op) =>
     op.type === 'delete-range' ? [op.from, must(op.to, 'the end of a deleted range')] : [op.key],

@@ -115,7 +115,7 @@ export type RecoveryEvent =
       /** The terms of the replica’s entries after `applied`. */
       readonly tail: readonly number[];
     }
-  /** A replica stopped being a forced leader, or gave up becoming one. */
+  /** A replica stopped being a forced leader, or stopped trying to become one. */
   | {
       readonly type: 'raftstore/force-ended';
       readonly region: RegionId;

@@ -1,4 +1,5 @@
-// The length of the lease under which a store may delete replicas. PD and the stores must agree on it.
+// Defines the removal lease: how long a store may delete replicas after PD has confirmed that their keys have a live
+// majority. PD and the stores must agree on its length.
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';

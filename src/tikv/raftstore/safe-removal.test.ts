@@ -62,7 +62,7 @@ test.each([[[]], [[RULE]]])(
   },
 );
 
-// PD would not answer while the only voter is down, so that guard is off in both runs.
+// Disable `keep-last-copy` in both runs, because it would stop PD from responding while the only voter is down.
 test.each([[[]], [[RULE]]])(
   'a new peer asks a PD that has not heard of it (off: %j)',
   async (broken) => {

@@ -3,7 +3,7 @@
 
 import type { Rule } from '../rules/rule.ts';
 
-/** The page displays facts of this type as timestamps rather than as plain numbers. */
+/** An alias that makes the UI display a rule's input as a timestamp rather than as a plain number. */
 type Ts = number;
 
 /**

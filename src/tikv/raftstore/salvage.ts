@@ -28,7 +28,7 @@ function opsIn(entries: readonly Entry[], { epoch: first }: Region): KvOp[] {
     });
 }
 
-/** The part of a change that lies in the Region, or null. */
+/** Clips a write operation to the Region. Returns null if no part of it lies inside. */
 function within(op: KvOp, region: Region): KvOp | null {
   if (op.type !== 'delete-range') return regionHolds(region, op.key) ? op : null;
   const { startKey, endKey } = region;

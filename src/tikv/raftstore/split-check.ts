@@ -59,7 +59,7 @@ function keysBy(
     current += weight;
     if (current > split && keys.length < batch) {
       keys.push(pair[1]);
-      // The pair at which a part begins belongs to that part.
+      // Count the pair at the split key toward the new part.
       current = before === split ? weight : 0;
     }
     if (keys.length >= batch && current + split >= max) break;

@@ -44,7 +44,7 @@ export function validSplitKeys(region: Region, keys: readonly Bytes[]): Bytes[] 
   return valid;
 }
 
-/** All parts in key order, each with its new epoch, or the reason why the split is not possible. */
+/** Returns the Regions that a split produces, in key order and with their new epoch, or the reason why it is not possible. */
 export function regionsAfterSplit(
   region: Region,
   requests: readonly SplitRequest[],

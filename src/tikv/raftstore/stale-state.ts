@@ -6,18 +6,21 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
 import type { Peer, Region } from './region.ts';
 
-/** `MaybeLeaderMissing` is for an uninitialized peer or a learner, whose Region may have a leader after all. */
+/**
+ * How long a peer has lacked a leader, by severity. `MaybeLeaderMissing` applies to uninitialized peers and learners,
+ * whose Region may have a leader after all.
+ */
 export type StaleState = 'Valid' | 'MaybeLeaderMissing' | 'LeaderMissing' | 'ToValidate';
 
 export type SavedStaleState = ReturnType<StaleCheck['save']>;
 
 export class StaleCheck {
-  /** On the node's own clock. It is null if the peer is the leader or has just heard from one. */
+  /** When the silence from the leader began, on the node's own clock. Null if the peer leads or has just heard from a leader. */
   #silentSince: Micros | null;
   /** The newest members that the peer has heard of, and their conf_ver. */
   #confVer: number;
   #peers: readonly Peer[];
-  /** The `conf_ver` of the first message to this peer, in which it was a member. 0 before any. */
+  /** The `conf_ver` of the first message sent to this peer, at which it must have been a member. 0 until one arrives. */
   #memberIn: number;
   /** Whether the peer has asked PD, and has not heard from a leader since. */
   hasAskedPd: boolean;
@@ -38,7 +41,7 @@ export class StaleCheck {
     if (this.#memberIn === 0) this.#memberIn = confVer;
   }
 
-  /** Whether a description of the Region may be from before this peer was added, so that its absence proves nothing. */
+  /** Checks whether a description of the Region may be older than this peer, in which case not being listed proves nothing. */
   mayPredate({ epoch }: Region): boolean {
     return epoch.confVer < this.#memberIn;
   }
@@ -67,7 +70,7 @@ export class StaleCheck {
     return promotable ? 'LeaderMissing' : 'MaybeLeaderMissing';
   }
 
-  /** Returns the peers to ask. */
+  /** Returns the other peers that this peer can ask whether it is still a member. */
   others(me: Peer, { epoch, peers }: Region): Peer[] {
     this.told(epoch.confVer, peers);
     return this.#peers.filter(({ id }) => id !== me.id);

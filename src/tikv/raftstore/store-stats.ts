@@ -11,7 +11,7 @@ const FREE_PERCENT: Readonly<Record<DiskFullness, number>> = {
 };
 
 interface Disk {
-  /** With 0, the capacity is the size of the disk, which is unknown until it fills up. */
+  /** The configured capacity in bytes. 0 means the whole disk, whose size is unknown until it fills up. */
   readonly capacity: number;
   readonly usage: DiskFullness;
 }

@@ -11,9 +11,12 @@ export interface OldestLock {
 }
 
 export type Stall =
-  /** `new-leader` has applied no entry of its term. `changed` means that leader or epoch changed during the round. */
+  /**
+   * `new-leader` means that the leader has applied no entry of its term. `changed` means that the leader or epoch changed
+   * during the round.
+   */
   | { readonly type: 'new-leader' | 'merging' | 'recovering' | 'changed' }
-  /** Too few voters confirmed the leader before the next round. The others disagreed, or did not answer. */
+  /** Too few voters confirmed the leader before the next round. The others disagreed or did not answer. */
   | {
       readonly type: 'unconfirmed';
       readonly disagreed: readonly StoreId[];
@@ -21,7 +24,10 @@ export type Stall =
     };
 
 export type ResolvedTsEvent =
-  /** A leader promised that a replica with entry `index` has every commit up to `ts`. `lock` kept that below PD’s time. */
+  /**
+   * A leader promised that any replica that has applied entry `index` has every commit up to `ts`. `lock` is the lock, if
+   * any, that held `ts` below PD’s timestamp.
+   */
   | {
       readonly type: 'resolved-ts/resolved';
       readonly region: RegionId;

@@ -13,7 +13,10 @@ import type { OldestLock } from './event.ts';
 export const older = (a: OldestLock | null, b: OldestLock | null): OldestLock | null =>
   a === null || (b !== null && b.startTs < a.startTs) ? b : a;
 
-/** Only a prewrite of data counts. A pessimistic lock must be prewritten before its transaction gets a commit timestamp. */
+/**
+ * Finds the oldest Put or Delete lock in a range. Pessimistic locks are ignored, because they must still be prewritten
+ * before their transaction gets a commit timestamp.
+ */
 export function oldestStoredLock(data: KvSnapshot, range: Bounds): OldestLock | null {
   let oldest: OldestLock | null = null;
   for (const [encoded, record] of data.range('lock', range.startKey, range.endKey || null)) {
@@ -28,8 +31,8 @@ export const oldestMemoryLock = (table: ReadonlyMap<Bytes, Lock>): OldestLock | 
   [...table].map(([key, { startTs }]) => ({ key, startTs, isInMemory: true })).reduce(older, null);
 
 /**
- * Computes the value that a store reports to PD. Its lowest safe-ts leaves out the replicas that have none yet, so their
- * locks count instead.
+ * Computes the minimum resolved timestamp that a store reports to PD. Replicas that have no safe-ts yet contribute their
+ * oldest lock instead.
  */
 export function minResolvedTs(store: Store): number {
   const starts = store

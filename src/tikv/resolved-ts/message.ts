@@ -5,13 +5,13 @@ import type { PeerId, RegionId } from '../ids.ts';
 import type { ResolvedState } from '../raftstore/read-progress.ts';
 import type { RegionEpoch } from '../raftstore/region.ts';
 
-/** A claim to lead one Region. */
+/** A store's claim that it leads one Region, which the receiver is asked to confirm. */
 export interface LeaderInfo {
   readonly regionId: RegionId;
   readonly peerId: PeerId;
   readonly term: number;
   readonly epoch: RegionEpoch;
-  /** What this leader resolved in an earlier round, if anything. */
+  /** The timestamp and index that this leader resolved in an earlier round, or null if there is none. */
   readonly state: ResolvedState | null;
 }
 

@@ -1,5 +1,6 @@
-// Evaluates rules. A rule's own predicate normally decides, but the rule may be switched off, missing from the node's
-// edition, or replaced by an expression that a user wrote. This file applies those overrides.
+// Evaluates the engine's rules, its named yes-or-no decisions. A rule's own predicate normally decides, but the rule may
+// be switched off, missing from the node's engine version (edition), or replaced by an expression that a user wrote. This
+// file applies those overrides, which are listed in `broken`.
 
 import type { FactValue } from '../../base/flat-rule.ts';
 import type { AnyRule, Broken, Rule, Verdict } from './rule.ts';
@@ -22,10 +23,10 @@ export const holds = <Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: B
 export const isOn = (rule: AnyRule, broken: Broken): boolean =>
   switchOf(rule, broken) === undefined;
 
-/** Returns true if a switch reversed the verdict. This does not work for `txn` and `mvcc` rules (see `overridden`). */
+/** Checks whether switching the rule off reversed this verdict. Does not work for `txn` and `mvcc` rules (see `overridden`). */
 export const wasOverruled = ({ facts }: Verdict): boolean => facts['broken'] === true;
 
-/** Whether a written expression decides even while the rule is switched off. Otherwise, the switch does. */
+/** Checks whether a user's expression takes precedence over switching the rule off, which is true only for Raft rules. */
 export const expressionWins = ({ id }: Pick<AnyRule, 'id'>): boolean => id.startsWith('raft/');
 
 /**
@@ -50,7 +51,7 @@ function overridden<Facts>(
   return overruled(rewritten(rule, verdict, broken), answer);
 }
 
-/** Replaces the verdict's answer with the switch's, and adds `broken: true` if the two differ. */
+/** Sets the verdict's result to that of the switched-off rule, and adds `broken: true` if this changes it. */
 const overruled = (verdict: Verdict, answer: boolean): Verdict =>
   verdict.holds === answer
     ? verdict

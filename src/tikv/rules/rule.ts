@@ -20,13 +20,13 @@ export type MutationId = `mut:${string}`;
 export type Predicate<Facts> = (facts: Facts) => boolean;
 
 interface Declaration {
-  /** Journals and commands contain the id, so it never changes. */
+  /** The rule's id. It must never change, because journals and commands contain it. */
   readonly id: string;
   /** Where a paper describes the rule, such as `Raft §5.4.1`. */
   readonly paper?: string;
   /** Where TiKV makes the same decision, or null if only Loom does. */
   readonly source: SourcePlace | null;
-  /** The edition that added the rule. Recordings of earlier editions run with it switched off. */
+  /** The engine version that added the rule. Recordings from earlier versions run with the rule switched off. */
   readonly edition?: number;
   /** The numbered bug that has the same effect as switching this rule off. */
   readonly mutation?: MutationId;
@@ -64,7 +64,7 @@ export interface ExerciseLink<Facts> {
 
 export interface ExerciseQuestion {
   readonly facts: FlatFacts;
-  /** The right answer to the simpler question, if it can differ from the rule's verdict. */
+  /** The correct answer to the exercise's simplified question, if it can differ from the rule's verdict. */
   readonly tikvSays?: boolean;
   /** True if a yes from the student is ignored, because the engine says no for a reason that the exercise omits. */
   readonly ignoresYes?: boolean;

@@ -27,7 +27,7 @@ export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserve
 
 const decoded = new WeakMap<WriteBatch, readonly MvccEvent[]>();
 
-/** Replicas in one thread share an entry's batch, so it is decoded once for all of them. */
+/** Decodes a batch into events and caches them, because replicas in the same thread share the batch. */
 function sharedEvents(ops: WriteBatch): readonly MvccEvent[] {
   const events = decoded.get(ops) ?? eventsOfBatch(ops);
   if (events.length > 0) decoded.set(ops, events);
@@ -80,7 +80,7 @@ function commitContent(writes: readonly WriteWritten[]): TxnContent {
   return content('commit', keysOf(writes), startTs, commitTs);
 }
 
-/** A reader that pushes a lock rewrites it with a higher min_commit_ts than a prewrite would set. */
+/** Describes a batch that writes locks. A reader's push is recognized by a min_commit_ts higher than a prewrite would set. */
 function lockContent(locks: readonly LockWritten[]): TxnContent {
   const [first] = locks as [LockWritten];
   const { startTs, minCommitTs, lockType, forUpdateTs, useAsyncCommit } = first;

@@ -20,7 +20,7 @@ export function newConcurrencyManager(maxTs: Ts = 0): ConcurrencyManager {
   return { maxTs, lockTable: new Map() };
 }
 
-/** Ignores `TS_MAX`, which is not a real read timestamp but means "the latest". */
+/** Returns max_ts after a read at `ts`. `TS_MAX` is ignored, because it means "the latest" and is not a real timestamp. */
 export function raisedMaxTs(maxTs: Ts, ts: Ts): Ts {
   return ts === TS_MAX ? maxTs : Math.max(maxTs, ts);
 }

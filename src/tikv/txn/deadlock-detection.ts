@@ -20,7 +20,7 @@ export interface DeadlockRequest {
 export interface DeadlockResponse {
   readonly type: 'deadlock-response';
   readonly token: number;
-  /** Null if the responding store does not lead the first Region. */
+  /** The deadlock that was found, or null if the responding store does not lead the first Region. */
   readonly deadlock: Deadlock | null;
 }
 
@@ -76,7 +76,7 @@ export class DeadlockDetection {
     return this.#firstRegion !== null;
   }
 
-  /** A transaction on this store has started or stopped waiting. */
+  /** Tells the deadlock detector that a transaction on this store has started or stopped waiting. */
   detect(request: DetectRequest): void {
     if (this.#isLeader) {
       const deadlock = this.#find(request);

@@ -28,7 +28,7 @@ export type TxnError =
   | { readonly kind: 'AlreadyExist'; readonly key: Bytes; readonly existingStartTs: Ts }
   | {
       readonly kind: 'TxnLockNotFound';
-      /** There is no rollback record either, so any record of the transaction's outcome here has been garbage collected. */
+      /** Set if there is no rollback record either, meaning that any record of the outcome has been garbage collected. */
       readonly hasNoRecord?: true;
       readonly startTs: Ts;
       readonly commitTs: Ts;
@@ -140,7 +140,7 @@ type PlainOf<T> = T extends number
 /** An error in the form that the journal stores, with `TS_MAX` written as "max". */
 export type PlainTxnError = PlainOf<TxnError>;
 
-/** A deep copy in which 2^64 − 1 is written "max". */
+/** Makes a deep copy in which `TS_MAX` (2^64 − 1) is replaced by "max". */
 export function plainOf<T>(value: T): PlainOf<T> {
   return plainValue(value) as PlainOf<T>;
 }

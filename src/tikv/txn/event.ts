@@ -95,7 +95,7 @@ export type TxnEvent =
       readonly found: number;
       readonly deleted: number;
     }
-  /** The highest timestamp that a read on this store may have used went up. */
+  /** The store raised its max_ts, the highest timestamp at which it may have served a read. */
   | { readonly type: 'txn/max-ts-raised'; readonly from: PlainTs; readonly to: PlainTs }
   /** A command waits for a latch that another command holds. */
   | { readonly type: 'txn/latch-awaited'; readonly command: number; readonly behind: number }

@@ -10,7 +10,7 @@ import type { Store } from '../raftstore/store.ts';
 import type { TxnKvResponse } from './message.ts';
 import type { UnsafeDestroyRangeRequest } from './request.ts';
 
-/** A call that waits for its write to become durable. No log could repeat that write after a power loss. */
+/** A call that is answered only once its write is durable, because no Raft log could replay that write after a power loss. */
 export interface GcTask {
   readonly client: NodeId;
   readonly call: number;

@@ -22,11 +22,11 @@ export interface Waiter {
   readonly deadline: number;
 }
 
-/** The rest of a queue is woken a little later, so that the first one has a chance. */
+/** A pending wake-up of a key's remaining waiters. It is delayed so that the first waiter has a chance to get the lock. */
 interface DelayedWake {
   readonly key: Bytes;
   readonly at: number;
-  /** Later requests are not included. */
+  /** Only waiters with a lower token are woken, which excludes those that arrived after the release. */
   readonly beforeToken: number;
   readonly released: ReleasedLock;
 }

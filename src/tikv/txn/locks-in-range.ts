@@ -7,7 +7,7 @@ import type { EncodedRange } from '../mvcc/scanner.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 import type { Work } from './work.ts';
 
-/** `range` is in engine keys. A lock in memory hides one on disk. */
+/** Yields the locks in a range of engine keys. A lock in memory takes precedence over one on disk. */
 export function* locksInRange(work: Work, range: EncodedRange): Generator<KeyLock> {
   const memory = [...work.context.pessimisticLocks]
     .map(([key, lock]) => ({ encoded: encodeKey(key), key, lock }))

@@ -57,7 +57,7 @@ export class MaxTsSync {
     return 'won';
   }
 
-  /** If this store leads the Region, it needs a fresh timestamp as a new leader does. */
+  /** Gets a fresh timestamp from PD for a Region that this store leads, as if it had just become the leader. */
   syncAgain(regionId: RegionId): void {
     const led = this.#led.get(regionId);
     if (led === undefined) return;
@@ -65,7 +65,7 @@ export class MaxTsSync {
     this.#ask();
   }
 
-  /** A retry keeps the call's id, so whichever answer arrives first counts. */
+  /** Sends the pending timestamp requests to PD. A retry reuses the call id, so an answer to any attempt is accepted. */
   #ask(): void {
     const open = [...this.#led.values()].filter(({ call }) => call !== 0);
     for (const { call } of open) this.#askTimestamp(call);
@@ -87,8 +87,8 @@ export class MaxTsSync {
       const from = this.#concurrency.maxTs;
       const to = raisedMaxTs(from, timestamp);
       this.#concurrency.maxTs = to;
-      // With another field order, this event would share its shape with `raft/appended`, whose `from` V8 would then box
-      // like a timestamp.
+      // Keep this field order. Otherwise V8 would give the event the same hidden class as `raft/appended`, and box that
+      // event's `from` as it does a timestamp.
       if (to > from) events.push({ type: 'txn/max-ts-raised', from, to, region });
     }
     return events;

@@ -37,7 +37,7 @@ export function splitOff(table: PessimisticLocks, isOf: (key: Bytes) => boolean)
   return off;
 }
 
-/** The locks as operations of a batch. */
+/** Converts locks to puts for a write batch. */
 export function lockOps(locks: readonly KeyLock[]): KvOp[] {
   return locks.map(({ key, lock }) => ({
     type: 'put',
@@ -47,7 +47,7 @@ export function lockOps(locks: readonly KeyLock[]): KvOp[] {
   }));
 }
 
-/** Keeps the locks in memory, all or none; false if they have to be written. */
+/** Adds all the locks to the in-memory table, or none. Returns false if they must be written to disk instead. */
 export function keepInMemory(table: PessimisticLocks, locks: readonly KeyLock[]): boolean {
   const added = locks.filter(({ key }) => !table.locks.has(key)).length;
   if (table.status !== 'Normal' || table.locks.size + added > table.limit) return false;
@@ -73,7 +73,7 @@ export function markLeaving(table: PessimisticLocks, batch: WriteBatch): void {
   for (const key of touched(table, batch)) table.leaving.add(key);
 }
 
-/** Removes those marks after the batch has been abandoned. */
+/** Undoes `markLeaving` after the batch has been abandoned. */
 export function unmarkLeaving(table: PessimisticLocks, batch: WriteBatch): void {
   for (const key of touched(table, batch)) table.leaving.delete(key);
 }

@@ -14,7 +14,7 @@ export function pessimisticRollback(
   for (const key of request.keys) {
     const lock = work.reader.loadLock(key);
     if (lock?.type !== 'Pessimistic' || lock.startTs !== request.startTs) continue;
-    // A later lock of the same transaction belongs to a later statement.
+    // Keep a lock with a higher for_update_ts, because a later statement of the transaction took it.
     if (lock.forUpdateTs > request.forUpdateTs) continue;
     work.txn.unlock(key, lock, 0);
     unlocked.push(key);

@@ -1,5 +1,5 @@
 // The rules for the order of a transaction's steps, and of garbage collection. No single store sees all of these steps,
-// so it is mainly the clients that ask these rules. The model check asks them too.
+// so it is mainly clients that evaluate these rules. The model checker uses them too.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rule } from '../rules/rule.ts';

@@ -13,7 +13,7 @@ export type PessimisticAction = 'SkipPessimisticCheck' | 'DoPessimisticCheck' | 
 export interface Mutation {
   readonly op: MutationOp;
   readonly key: Bytes;
-  /** Empty for all but Put and Insert. */
+  /** The value to write. It is empty for every operation except Put and Insert. */
   readonly value: Bytes;
   readonly assertion: Assertion;
   readonly pessimisticAction: PessimisticAction;
@@ -57,7 +57,7 @@ export interface CleanupRequest {
   readonly type: 'cleanup';
   readonly key: Bytes;
   readonly startTs: Ts;
-  /** With 0, the lock's time to live is not checked. */
+  /** The current timestamp, used to check the lock's TTL. 0 skips that check. */
   readonly currentTs: PlainTs;
 }
 
@@ -240,7 +240,7 @@ const READ_ONLY: readonly string[] = [
   'mvcc-get-by-start-ts',
 ];
 
-/** Commands that change nothing need no latches. */
+/** Checks whether a command is read-only, and therefore needs no latches. */
 export function isReadOnly(request: TxnRequest): boolean {
   if (request.type === 'resolve-lock') return request.keys === null;
   return READ_ONLY.includes(request.type);

@@ -18,7 +18,7 @@ export type TxnStatus =
   | 'LockNotExistDoNothing'
   | 'PessimisticRollBack';
 
-/** kvproto's word for what CheckTxnStatus did. */
+/** The action that CheckTxnStatus took, under kvproto's names. */
 export type TxnStatusAction =
   | 'NoAction'
   | 'TTLExpireRollback'
@@ -43,7 +43,7 @@ export type KvPair =
 
 export interface MvccInfo {
   readonly lock: Lock | null;
-  /** Newest first. */
+  /** The key's write records, newest first. */
   readonly writes: readonly { readonly commitTs: Ts; readonly write: Write }[];
   readonly values: readonly { readonly startTs: Ts; readonly value: Bytes }[];
 }
@@ -65,7 +65,10 @@ export interface RefusedResponse {
 export type TxnResponse =
   | RefusedResponse
   | WaitResponse
-  /** 0: no async commit, or fallen back from it; no one-phase commit. */
+  /**
+   * `minCommitTs` is 0 unless async commit was used without falling back. `onePcCommitTs` is 0 unless it committed in one
+   * phase.
+   */
   | { readonly type: 'prewrite'; readonly minCommitTs: Ts; readonly onePcCommitTs: Ts }
   | { readonly type: 'commit'; readonly commitTs: Ts }
   | { readonly type: 'rollback' }

@@ -20,7 +20,7 @@ export function rollback(work: Work, request: RollbackRequest): CommandOutput {
 
 export function cleanup(work: Work, request: CleanupRequest): CommandOutput {
   const { key, currentTs } = request;
-  // A commit may never overwrite the protected rollback that is written here.
+  // Raise max_ts so that no later commit can use this timestamp and overwrite the protected rollback written here.
   work.raiseMaxTs(request.startTs);
   const done = cleanupKey(work, key, { currentTs: tsOf(currentTs), protect: true });
   if (!done.ok) return reject(work, request.type, { keys: [key], error: done.error });

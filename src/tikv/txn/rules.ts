@@ -153,7 +153,7 @@ export const selfRolledBack: Rule<{
   foundTs: Ts;
   /** The type of the record that was found on the key. */
   foundType: WriteType;
-  /** True if the record is another transaction's commit that also stands for a rollback at the same timestamp. */
+  /** True if the record is another transaction's commit that also represents a rollback at the same timestamp. */
   hasOverlappedRollback: boolean;
 }> = {
   id: 'txn/self-rolled-back',

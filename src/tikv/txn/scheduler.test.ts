@@ -1,4 +1,5 @@
-// Latches, waits, wake-ups, deadlocks and locks in memory, with batches held until the test applies them.
+// Tests the scheduler's latches, lock waits, wake-ups, deadlocks and in-memory locks. Write batches are held until the
+// test applies them.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';

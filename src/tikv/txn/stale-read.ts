@@ -1,5 +1,6 @@
-// A store's side of a stale read. At or below its safe-ts, any replica answers from its own data, without a message.
-// (TiKV: raftstore/src/store/worker/read.rs, check_stale_read_safe; worker/check_leader.rs, get_range_safe_ts)
+// Handles stale reads on a store. At or below its safe-ts, any replica serves a read from its own data, without
+// contacting the leader. (TiKV: raftstore/src/store/worker/read.rs, check_stale_read_safe; worker/check_leader.rs,
+// get_range_safe_ts)
 
 import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
 import { boundOf, upperBoundOf } from '../raftstore/key-space.ts';

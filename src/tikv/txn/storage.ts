@@ -331,7 +331,7 @@ export class TxnStorage {
     if (due !== null) this.#sink.timer(WAIT_TIMER, Math.max(due, this.#sink.now + 1));
   }
 
-  /** Asks the raftstore for a snapshot, once the command holds its latches, unless it got them too late. */
+  /** Requests a snapshot for a command that holds its latches, unless its deadline passed while it waited for them. */
   #requestSnapshot(task: number): void {
     const { cookie, request, hasWaited } = commandOf(this.#scheduler, task);
     const { context, deadline } = this.#owner(cookie);

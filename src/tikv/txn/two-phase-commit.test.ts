@@ -143,7 +143,7 @@ describe('rollback', () => {
     expect(store.recordsOf('k')).toEqual(['Delete 25→30', 'Put 10→20']);
     store.mustCleanup('k', 20);
     expect(store.recordsOf('k')).toEqual(['Delete 25→30', 'Put 10→20 R fence 30']);
-    // The newer version is collected, and the older does not come back.
+    // Garbage-collect the newer version, and check that the older one does not reappear.
     store.engine.write([{ type: 'delete', cf: 'write', key: appendTs(encodeKey('k'), 30) }]);
     expect(store.mustGet('k', 29)).toBe('v');
     expect(store.mustGet('k', 40)).toBeNull();

@@ -1,5 +1,5 @@
-// TxnHeartBeat extends the life of a transaction's primary lock while its owner is alive. Invariant: a time to live only
-// grows. (TiKV: src/storage/txn/commands/txn_heart_beat.rs)
+// TxnHeartBeat extends the TTL of a transaction's primary lock while its owner is alive. Invariant: the TTL only grows.
+// (TiKV: src/storage/txn/commands/txn_heart_beat.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import type { TxnError } from './error.ts';

@@ -67,7 +67,7 @@ class World {
     this.txns.push({ key, kind, startTs, cookie, isOver: kind === 'one-phase' });
   }
 
-  /** Commits a transaction that is prewritten. */
+  /** Commits one of the transactions whose prewrite has finished. */
   #goOn(n: number): void {
     const ready = this.txns.filter(
       ({ isOver, cookie }) => !isOver && this.store.answers.get(cookie ?? 0)?.type === 'prewrite',
@@ -81,7 +81,7 @@ class World {
     this.store.submit({ type: 'commit', keys: [txn.key], startTs: txn.startTs, commitTs });
   }
 
-  /** Reads that the records contradict. */
+  /** Finishes all transactions, and counts the earlier reads that disagree with the final data. */
   contradicted(): number {
     this.store.applyAll();
     for (let n = 0; n < this.txns.length; n++) this.#goOn(0);

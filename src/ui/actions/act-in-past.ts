@@ -1,6 +1,6 @@
-// Wraps the session for the views. While the user views the past, a command or console line applies to the moment on the
-// screen, and starts a new history there if it changes anything. `window.lab` uses the unwrapped session, which acts in
-// the present.
+// Wraps the session so that users can act while viewing the past. A command or console line then applies at the time on
+// screen, and branches off a new history if it changes anything. `window.lab` uses the unwrapped session, which always
+// acts in the present.
 
 import type { Act, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -11,7 +11,7 @@ import { isFollowing } from './playground.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 import { wallClock, type Cancel } from '../clock/wall-clock.ts';
 
-/** A playground's response, along with the command's record, arrives within this time. */
+/** The longest that a playground (a cluster hosted outside this tab) takes to respond to a command and send its record. */
 const ANSWER_MS = 5000;
 let actedAt = -Infinity;
 
@@ -20,16 +20,16 @@ export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS
 
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileViewing(session, source);
-  /** A second action must wait for the first, because it belongs to the history that the first one starts. */
+  /** Queues the actions, because each must run in the history that the previous one may have branched off. */
   let turn: Promise<unknown> = Promise.resolve();
   let acts = 0;
-  /** Returns null if the action applies to the present. */
+  /** Applies the action at the past time on screen. Returns null without acting if the present is shown. */
   const inPast = (act: Act): Promise<RunAnswer | null> => {
     acts += 1;
     const acting = turn.then(async () => {
       const cut = cutOf(source);
       if (cut === null) return null;
-      // Leaving a playground has a notice of its own.
+      // Skip the history notice when branching off a playground cluster, because leaving it shows its own notice.
       const isCopy = isFollowing(session.state());
       const { answer, switched } = await session.histories.actAt(cut, act);
       if (switched !== null && !isCopy) noteSwitch(session, 'begun', switched);
@@ -57,10 +57,10 @@ export function actingInPast(session: Session, source: WorldSource): Session {
   };
 }
 
-/** How long the playhead must rest before the moment is prepared. */
+/** How long the playhead must stay still before the simulation is replayed up to it in the background. */
 const REST_MS = 120;
 
-/** Users look at a moment before they act on it, which leaves enough time to replay up to it in advance. */
+/** Replays up to the past time on screen while the user is still looking, so that acting there feels immediate. */
 function prepareWhileViewing(session: Session, source: WorldSource): void {
   let seen: WorldSource['looking'] = null;
   let cancel: Cancel | undefined;
@@ -70,7 +70,7 @@ function prepareWhileViewing(session: Session, source: WorldSource): void {
     if (cut === null) return;
     if (isBusy) return void (cancel = wallClock.after(REST_MS, prepare));
     isBusy = true;
-    // A failure is shown as the page's phase.
+    // Ignore errors here, because the session's phase already reports them on the page.
     session.histories
       .prepare(cut)
       .finally(() => (isBusy = false))
@@ -88,7 +88,7 @@ export function cutOf({ looking }: WorldSource): Cut | null {
   return looking === null ? null : { at: looking.at, records: looking.records };
 }
 
-/** Whether the line means the same whichever moment is on the screen. */
+/** Checks whether a console line, such as `help`, does the same thing whatever time is on screen. */
 async function isTimeless(line: string): Promise<boolean> {
   const { readLine } = await import('../../lab/console/console.ts');
   const read = readLine(line, { nodes: [], regions: [], value: () => ({ problem: '' }) });

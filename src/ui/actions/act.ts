@@ -11,7 +11,7 @@ import { selectionCloser } from './close-selection.ts';
 import { logIssued } from './command-log.ts';
 import { challengeRefusal } from '../state/lesson/referee-store.ts';
 
-/** The user's own perspective, which must still hide the secret rule of a true story. */
+/** Options for describing the user's own commands, without naming the broken rule that an incident case study keeps secret. */
 const userPerspective = (): Perspective => ({
   actor: 'you',
   isRuleSecret: isCaseOpen(useScene.getState()),
@@ -43,7 +43,7 @@ export async function actAll(
   setup: readonly Command[] = [],
 ): Promise<void> {
   const all = [...setup, ...commands];
-  // Half of an action would only use up a challenge's budget.
+  // Check all the commands up front, because a half-finished action would waste the challenge's budget.
   const refusal =
     all.length > 1 && challengeRefusal(all, useScene.getState().live?.source.looking?.records);
   if (refusal) return showStatus('', refusal, true);

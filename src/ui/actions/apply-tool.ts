@@ -1,5 +1,5 @@
-// Handles clicks on entities by applying the active tool or selecting the entity. A tool is deactivated after one use,
-// unless it is locked or Shift is held.
+// Handles clicks on entities (nodes, links, messages and so on) by applying the active tool or selecting the entity. A
+// tool is deactivated after one use, unless it is locked or Shift is held.
 
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -52,13 +52,13 @@ export function applyTool(live: Live, target: Entity, keep = false): boolean {
   return true;
 }
 
-/** Whether a node counts as one end of a link, and not as the target itself. */
+/** Checks whether a clicked node should be taken as one end of a link, rather than as the tool's target. */
 export function needsLinkEnd(tool: Tool, end: NodeId | null): boolean {
   const targets = toolTargets(tool);
   return targets.includes('link') && (end !== null || !targets.includes('store'));
 }
 
-/** Selects an entity. Selecting a message stops time, so that it does not arrive while selected. */
+/** Selects an entity. Selecting a message pauses the simulation, so that the message is not delivered meanwhile. */
 export function selectEntity({ session, source }: Live, entity: Entity): void {
   if (entity.type === 'message') session.stop();
   // Only stores hold replicas, so selecting a client or PD does not change the Region in focus.
@@ -71,7 +71,7 @@ export function selectEntity({ session, source }: Live, entity: Entity): void {
 /** Handles a click on an entity by applying the active tool, or else selecting the entity. */
 export function clickEntity(live: Live, entity: Entity, keep = false): void {
   if (applyTool(live, entity, keep)) return;
-  // An active tool would hide the selection.
+  // Deactivate the tool, which would otherwise hide the selection.
   if (isOnBench(routeNow())) setViewer(NO_TOOL);
   selectEntity(live, entity);
 }
@@ -86,7 +86,7 @@ export function openForm(
   useFormRequest.setState({ isWanted: true, verb, pair });
 }
 
-/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to Now. */
+/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to its “Now” tab. */
 export function cancel(): void {
   const { tool, selection } = useViewer.getState();
   if (tool === 'drop') closeSide('messages');

@@ -1,5 +1,5 @@
-// Slows playback and steps by transaction while the bank example is shown. These settings, and the prefilled client form,
-// are reset when its accounts leave the picture.
+// Slows playback and makes the step button advance by transaction while the bank-transfer example is shown. These
+// settings and the prefilled client form are reset once its accounts are no longer displayed.
 
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -15,7 +15,7 @@ export function applyBankPace(session: Session): void {
   session.setSpeed(SPEED);
 }
 
-/** Keeps any speed or step kind that the user has chosen in the meantime. */
+/** Restores the default speed and step kind when the bank example closes, unless the user has changed them meanwhile. */
 export function followBankPace(session: Session): void {
   useViewer.subscribe(({ pinned }, before) => {
     if (pinned.length > 0 || before.pinned.length === 0) return;

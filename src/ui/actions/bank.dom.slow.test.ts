@@ -22,7 +22,7 @@ test('the bank opens two accounts, and suggests one transfer and then two at onc
   expect(await page.newCommands()).toEqual(['move 30 ann bob as B', 'c2: move 30 ann bob as C']);
   expect(page.lab.status().playing).toBe(false);
 
-  // Only 10 is left in ann, so the money goes back.
+  // ann has only 10 left, so the next transfer goes from bob to ann.
   await page.run('wait 5s');
   await page.press('m');
   expect((await page.newCommands()).join()).toMatch(/^move 30 bob ann/);

@@ -1,4 +1,4 @@
-// Clears the selection after a command, so that the side panel shows the command's result in the headline and story.
+// Clears the selection after a command, so that the side panel goes back to narrating what the command caused.
 
 import type { Command } from '../../sim/command.ts';
 import { isPhoneNow } from '../components/use-size.ts';
@@ -12,11 +12,11 @@ const staysSelected = ({ type, isInList }: Selection, command: Command): boolean
 
 function isStillSelected(before: Selection): boolean {
   const now = useViewer.getState().selection;
-  // A sample key is selected again when the command's setup changes its kind.
+  // Compare keys by name, because converting a sample key between raw and transactional replaces the selection object.
   return now === before || (now?.type === 'key' && before.type === 'key' && now.key === before.key);
 }
 
-/** Returns a function to call once the command is accepted. It keeps anything that was selected in the meantime. */
+/** Returns a function that clears the selection once a command is accepted, unless the user has selected something else. */
 export function selectionCloser(): (command: Command) => void {
   const { selection } = useViewer.getState();
   return (command) => {

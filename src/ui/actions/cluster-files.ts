@@ -14,7 +14,7 @@ export async function saveRecording(session: Session): Promise<void> {
 export async function startOver(session: Session, filled?: true): Promise<void> {
   const done = await session.clusters.startOver(filled);
   const text = t('The cluster started over with the same seed.');
-  // Untranslated: it stands in for a console line.
+  // Untranslated: this is shown as a console line.
   reportResult('start over', done, text);
   if (!done.ok || session.state().cluster?.canUndo !== true) return;
   const undo = { label: t('Undo start over'), run: () => void undoStartOver(session) };

@@ -1,4 +1,5 @@
-// Tracks which screen of the user's own cluster “Your cluster” leads to, and syncs the workbench's view with the URL.
+// Tracks which screen the “Your cluster” link opens, and keeps the view shown in the workbench (the screen with all
+// tools) in sync with the URL.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
@@ -30,10 +31,10 @@ export function chooseScreen(screen: ClusterScreen['screen']): void {
   navigate({ screen });
 }
 
-/** `open-traffic.ts` follows the route, and opens the cluster. */
+/** Goes to the Traffic view. `open-traffic.ts` reacts to the new route by opening its cluster. */
 export const goToTraffic = (): void => navigate({ screen: 'bench', traffic: true });
 
-/** Returns to the workbench as this tab left it, with its view or the bank. */
+/** Returns to the workbench in the view that this tab last showed, which may be the bank example. */
 export function openWorkbench(): void {
   rememberTools(true);
   navigate(last.screen === 'first' ? { screen: 'bench' } : last);
@@ -53,7 +54,7 @@ export function showNotOpened(name: string, reason: string): void {
   showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
 }
 
-/** Closes Why or What if and shows a notice, because the URL names something that this run does not have. */
+/** Closes the “Why?” or “What if” view with an error, when the URL refers to something that this run does not contain. */
 export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
   const route: Route = { ...routeNow(), [layer]: undefined };
   replaceRoute(route.screen === 'first' ? { ...route, screen: 'bench' } : route);
@@ -74,7 +75,7 @@ export function followClusterScreen(): void {
   note();
 }
 
-/** Keeps the stage's view and the URL in sync. It starts once the cluster runs, because opening one resets the view. */
+/** Keeps the selected view and the URL in sync. Waits until the cluster runs, because opening a cluster resets the view. */
 export function followViews(session: Session): void {
   const toStage = (): void => {
     const route = routeNow();

@@ -8,14 +8,14 @@ import type { Consequences } from '../../projections/explanations/triggers/conse
 
 export interface CommandLogEntry {
   readonly id: number;
-  /** Each lesson has a session of its own, which the log must not keep alive. */
+  /** The session that received the command. The reference is weak, so that the log does not keep old lessons' sessions alive. */
   readonly givenIn: WeakRef<Session>;
   readonly line: string;
   /** Null while the line is running. */
   readonly answer: RunAnswer | null;
   /** The result as text. */
   readonly words: string;
-  /** The history in which the command ran. In any other, its record and operation have different numbers. */
+  /** Identifies the timeline branch in which the command ran. Its record and operation numbers are valid only there. */
   readonly history: object | null;
   /** The command's first effects, as far as they are known. */
   readonly caused: Pick<Consequences, 'own' | 'lines' | 'done'> | null;
@@ -70,7 +70,8 @@ export function logLine(
 
 /** Logs a command that a control has just issued, as if its line had been typed. */
 export function logIssued(session: Session, line: string, result: IssueResult): void {
-  // A command's records reach the page before its answer does, and the next command's come later.
+  // The newest command record is this command's, because its records arrive before its response and the next command's
+  // after.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
   const answered = logLine(session, line);

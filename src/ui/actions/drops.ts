@@ -1,4 +1,5 @@
-// Defines what drag and drop does in the picture: money moves between keys, and replicas move between stores.
+// Defines drag and drop in the cluster diagram: dropping a key on another transfers money, and dropping a replica on a
+// store moves it.
 
 import { t } from '../../language/translate.ts';
 import { isAlive, leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -28,7 +29,7 @@ export interface DropAction {
   readonly run: ((live: Live) => void) | null;
 }
 
-/** Returns null if there is nothing to show, such as over the dragged entity itself. */
+/** Returns what dropping `dragged` on `onto` would do, or null if `onto` is not a drop target. */
 export function dropOf(world: World, dragged: DraggedEntity, onto: Entity): DropAction | null {
   if (dragged.type === 'key')
     return onto.type === 'key' && !isSameEntity(dragged, onto)
@@ -64,7 +65,7 @@ interface ReplicaMove {
 const storeId = (node: NodeId): number => parseNodeId(node)?.number ?? 0;
 const refused = (words: string): ReplicaMove => ({ words, request: null });
 
-/** A replica moves to a store that has none. A leader hands its leadership to a store that has one. */
+/** Plans a replica drop: moves the replica to a store that has none, or transfers leadership to a store that has one. */
 export function replicaMove(
   world: World,
   { store: from, region }: DraggedReplica,

@@ -7,7 +7,7 @@ import type { Entity } from '../state/selection/viewer-store.ts';
 const ENTITY_SELECTOR =
   '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';
 
-/** The live cluster's entity at an element. Menus, tools and drags all use this, so none acts on a detached picture. */
+/** Like `entityAt`, but ignores diagrams detached from the live cluster, so that menus, tools and drags cannot act on them. */
 export const targetOf = (element: EventTarget | null): [Entity, Element] | null =>
   element instanceof Element && element.closest('.detached-stage') ? null : entityAt(element);
 
@@ -29,5 +29,5 @@ export function entityAt(element: EventTarget | null): [Entity, Element] | null 
   return region === undefined ? null : [{ type: 'region', region: Number(region) }, found];
 }
 
-/** The most recently used element. A view may draw an entity several times, such as a key on every store. */
+/** The element that the user last interacted with. It is tracked because a view may draw the same entity several times. */
 export const touched: { current: Element | null } = { current: null };

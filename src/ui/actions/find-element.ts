@@ -7,7 +7,7 @@ import { targetOf } from './entity-element.ts';
 const having = (name: string, value: string | number): string =>
   `[data-${name}="${CSS.escape(String(value))}"]`;
 
-/** The best match comes first. */
+/** Returns CSS selectors for the entity's elements, best match first. */
 function selectorsOf(entity: Entity): string[] {
   switch (entity.type) {
     case 'node':

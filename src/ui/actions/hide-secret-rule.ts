@@ -1,5 +1,5 @@
-// Redacts console output while the broken rule of a true story is secret. The lab knows nothing about stories and would
-// name the rule.
+// Redacts console output during a true story (a case study of a real incident), in which the student must work out which
+// rule is broken. The console knows nothing about stories and would name the rule.
 
 import { readLine } from '../../lab/console/console.ts';
 import { verbIn } from '../../lab/console/line-verb.ts';
@@ -13,7 +13,7 @@ import { citationLines } from '../../projections/topics/rules/source-words.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../tikv/rules/switches.ts';
 
-/** All names are hidden, because a single name missing from a list would stand out. */
+/** Matches every rule name. Hiding only the broken rule would give it away as the one missing from a list. */
 const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')})(?![\\w/-])`, 'g');
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
@@ -37,7 +37,7 @@ export async function hideSecretRule(
   answer: RunAnswer,
   world: World,
 ): Promise<RunAnswer> {
-  // A line that cannot be parsed gets only examples, which reveal nothing about this cluster.
+  // Leave parse errors unredacted, because they contain only generic examples.
   if (!answer.ok)
     return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
   if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;

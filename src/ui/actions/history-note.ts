@@ -1,4 +1,4 @@
-// Shows the notice that the cluster has switched to another history, with a button to go back.
+// Shows a notice when the cluster switches to another history (a branch of its timeline), with a button to go back.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Switched } from '../../lab/histories/histories.ts';
@@ -13,7 +13,8 @@ import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 type SwitchKind = 'begun' | 'opened' | 'undone';
 
 function undoneWords({ left, dropped, undoneStep }: Switched): string {
-  // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
+  // Omit the undone command while the broken rule is secret. Only its text is stored, so we cannot tell if it names the
+  // rule.
   if (isCaseOpen(useScene.getState())) return t('Undone. It never happened.');
   return paragraph([
     t('Undone: {line}. It never happened.', { line: undoneStep ?? left.undone ?? '' }),

@@ -1,5 +1,5 @@
-// Pauses traffic when the user is inactive, before it drains the battery or fills the storage. It stops time instead of
-// issuing a command, so the history is unchanged and resumes with its queues intact.
+// Pauses simulated traffic when the user is inactive, before it drains the battery or fills the storage. It pauses the
+// clock instead of issuing a command, so the run is unchanged and resumes with its queues intact.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -18,7 +18,7 @@ const INPUT_EVENTS = [
 ];
 const TOPIC = 'idle-traffic';
 
-/** Other loads are not stopped, because scripts rely on them running for as long as requested. */
+/** Checks that all running loads are endless traffic. Other loads must not be paused, because scripts expect them to finish. */
 function hasOnlyEndlessTraffic({ clients }: World): boolean {
   const loads = Object.values(clients).flatMap(({ load }) => load?.load ?? []);
   return (

@@ -19,7 +19,7 @@ export function clientToAsk(world: World): NodeId | undefined {
 
 export const noClient = (): string => t('This needs a client, and none is running.');
 
-/** Inside a transaction, a transfer cannot begin, and `put` and `get` would miss a raw key. */
+/** Explains why no client is free, if so. Inside a transaction, a client can neither start a transfer nor reach raw keys. */
 export function ifNoFreeClient(world: World): string | undefined {
   const client = clientToAsk(world);
   if (client === undefined) return noClient();
@@ -28,13 +28,16 @@ export function ifNoFreeClient(world: World): string | undefined {
     : undefined;
 }
 
-/** The keys that can take part in a transfer, in order. A raw sample can, because the transfer converts it first. */
+/**
+ * Returns the sorted keys that can serve as accounts. Raw sample keys count, because a transfer first makes them
+ * transactional.
+ */
 export const accountNames = (world: World): Bytes[] =>
   keysAfterConversion(world)
     .flatMap(({ space, key, value }) => (space === 'txn' && isBalance(value) ? key : []))
     .toSorted();
 
-/** Why a key cannot take part in a transfer. */
+/** Explains why a key cannot take part in a transfer, or returns undefined if it can. */
 export function ifNoAccount(world: World, { key, space }: KeyEntity): string | undefined {
   const name = shown(key);
   if (space === 'raw' && !world.samples.raw.includes(key))

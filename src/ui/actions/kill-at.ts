@@ -19,7 +19,7 @@ import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
-/** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
+/** Returns the accounts for the transfer in which the client will be killed. If empty, it is killed in its next commit. */
 export function accountsFor(
   world: World,
   client: NodeId,
@@ -41,10 +41,10 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   const line = `kill ${client} at ${step}`;
   const keys = accountsFor(world, client, pinsNow());
   const { transfers } = bankOf(world, source.shownAt(), keys);
-  // Close the panel, because the headline reports the result.
+  // Close the panel, because the headline above the cluster reports the result.
   setViewer({ selection: null, panelOpen: false });
   if (isChallengeOpen(useScene.getState())) {
-    // Every command costs the student an action, so nothing is cleaned up automatically.
+    // Do not clean up automatically in a challenge, where every command counts against the student's budget.
     if (!isAlive(world, client))
       return showStatus(
         line,
@@ -57,7 +57,7 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   }
   const { answer } = await runLine(session, line);
   if (!answer.ok) return undefined;
-  // A transfer that is in progress may still reach that step.
+  // Start a transfer only if none is in progress, because a running one may still reach the step.
   if (source.live.clients[client]?.open.length === 0) await startTransfer(live, client, keys);
   return session.play();
 }

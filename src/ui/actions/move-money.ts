@@ -18,7 +18,7 @@ interface Direction {
   readonly back: boolean;
 }
 
-/** The direction of the next transfer, or null unless there are two accounts. */
+/** Returns the direction of the next transfer, or null if there are fewer than two accounts. */
 function directionOf({ accounts, isMoney }: Bank): Direction | null {
   const [first, second] = accounts;
   if (first === undefined || second === undefined || !isMoney) return null;

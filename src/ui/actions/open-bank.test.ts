@@ -1,4 +1,4 @@
-// Opening the bank from a cluster that holds data, on the real engine.
+// Tests opening the bank demo from a cluster that already holds data, on the real engine.
 
 import { expect, test } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
@@ -22,7 +22,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     useNotices.setState({ notices: [] });
     let lab = await labOf(7, { clients: 1 });
     await runAll(lab, ['wait 3s', ...lines, 'wait 1s']);
-    // As on the page, the new cluster's world arrives only with the answer to the next call.
+    // As on the real page, the new cluster's state arrives only with the response to the next call.
     const source = { live: lab.world };
     const session = {
       state: () => ({
@@ -63,7 +63,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   },
 );
 
-// At these instants, PD moves a leader of its own accord while the bank opens.
+// At these start times, PD's balancing moves a leader while the bank is opening.
 test('each account has a leader of its own once the bank is open', async () => {
   for (const ms of [9946, 10_220]) {
     const lab = await labOf(7, { clients: 1 });

@@ -29,7 +29,7 @@ import { runSetup } from './run-setup.ts';
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
-/** The bank has no controls to press while it is being set up. */
+/** Whether the bank example is still being set up, during which it shows no controls. */
 export const useOpening = create(() => ({ isOpening: false }));
 
 export async function openBank(live: Live): Promise<void> {
@@ -41,7 +41,7 @@ export async function openBank(live: Live): Promise<void> {
   }
 }
 
-/** The bank opens on the workbench, from any screen. */
+/** Opens the bank example on the workbench, from any screen. */
 export function goToBank(live: Live): void {
   chooseScreen('bank');
   void openBank(live);
@@ -50,7 +50,7 @@ export function goToBank(live: Live): void {
 /** Handles a new `?bank` URL. Back, Forward and a reload show the existing bank without setting anything up. */
 export async function openBankAddress(live: Live): Promise<void> {
   rememberTools(true);
-  // The cluster's contents are unknown until it has a leader.
+  // Wait for a leader first, because the cluster's contents are unknown until it has one.
   await live.session.run(WAIT_FOR_LEADER);
   await openBank(live);
 }
@@ -72,7 +72,7 @@ async function open({ session, source }: Live): Promise<void> {
     if (!made.ok) return showStatus('', made.reason, true);
     showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
-  // `source.live` is the previous cluster's world until this cluster has answered a request.
+  // Wait for a response first, because until then `source.live` still describes the previous cluster.
   const led = (await session.run(WAIT_FOR_LEADER)) as RunAnswer;
   if (!led.ok) return showStatus('', led.reason, true);
   setViewer({ selection: null, region: null });
@@ -97,7 +97,7 @@ async function fill(live: Live): Promise<string | null> {
   const problem =
     (await run(...clients, ...opened, quiet, ...split, settled)) ??
     (await run(...spreadLeaders(world()), settled, ...readsOf(world()), settled));
-  // PD uses slightly stale counts, so it may have moved the other leader to the same store.
+  // Spread the leaders again, because PD acts on slightly stale counts and may have put both on one store.
   return problem ?? run(...spreadLeaders(world()), settled);
 }
 
@@ -111,7 +111,7 @@ function spreadLeaders(world: World): string[] {
     : [`transfer-leader r${region} ${free} at ${other}`];
 }
 
-/** Each client reads once, so that it knows where the Regions are from then on. */
+/** Returns one read per client, to warm up the clients' Region caches. */
 const readsOf = (world: World): string[] =>
   Object.keys(world.clients).map(
     (client) => `${client === 'c1' ? '' : `${client}: `}read ${ACCOUNTS.join(' ')}`,

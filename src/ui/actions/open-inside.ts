@@ -1,4 +1,4 @@
-// Opens the Inside view of a replica. On the workbench this adds a browser history entry, so Back undoes it.
+// Opens the “Inside” view of a replica. On the workbench this adds a browser history entry, so the Back button undoes it.
 
 import type { RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
@@ -8,7 +8,7 @@ import { isSameEntity } from '../state/selection/entities.ts';
 import { setViewer, type InsideRequest, type KeyEntity } from '../state/selection/viewer-store.ts';
 import { targetOf, touched } from './entity-element.ts';
 
-/** The view fills in any omitted fields, and then completes the URL. */
+/** Opens the “Inside” view, which picks defaults for any omitted fields and writes them to the URL. */
 export function lookInside({
   region,
   ...inside
@@ -19,7 +19,7 @@ export function lookInside({
   setViewer({ view: 'inside', inside, selection: null, ...(region && { region }) });
 }
 
-/** A key that was picked on a replica's card opens that replica. */
+/** Opens the “Inside” view at a key. If the key was clicked on a replica's card, that replica is shown. */
 export function lookAtRows(entity: KeyEntity): void {
   const [picked, tile] = touched.current?.isConnected ? (targetOf(touched.current) ?? []) : [];
   const card = isSameEntity(picked, entity) ? targetOf(tile?.parentElement ?? null)?.[0] : null;

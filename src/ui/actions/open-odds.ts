@@ -22,13 +22,13 @@ let asked: { readonly visit: string; readonly run: OddsRun } | null = null;
 export const oddsRunFor = (visit: string): OddsRun | null =>
   asked?.visit === visit ? asked.run : null;
 
-/** The chart names the run's commands, which would give away the rule of an unsolved true story. */
+/** Whether the Odds page may open. Its chart lists the commands, which would reveal the answer to an unsolved case study. */
 export const canAskOdds = (scene: SceneState): boolean => !isCaseOpen(scene);
 
 async function open(session: Session, outcome: string | undefined): Promise<void> {
   const from = useNavigation.getState();
   const scene = useScene.getState();
-  // A scene pauses when the user leaves it, but the user's own cluster would keep running behind the chart.
+  // Pause the user's own cluster, which would keep running behind the chart. Lessons pause by themselves.
   if (scene.live === null) session.stop();
   const [text, { readRecording }, { writeLink }] = await Promise.all([
     session.exportRecording(),
@@ -47,6 +47,6 @@ async function open(session: Session, outcome: string | undefined): Promise<void
   asked = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
 }
 
-/** If no outcome is specified, the page uses the most severe one in the run. */
+/** Opens the Odds page. `outcome` defaults to the most severe one in the run. */
 export const openOdds = (session: Session, outcome?: string): void =>
   void open(session, outcome).catch(reportFailure);

@@ -30,7 +30,7 @@ export async function openRecording(
   if (!done.ok) return done;
   if (routeKindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
   reportResult(openLine(name), done, t('The recording runs in its own cluster.'));
-  // A warning about the file matters more than the confirmation that it opened.
+  // Bring any new warnings about the file back to the front, since they matter more than the confirmation.
   const isNew = ({ topic, text: words }: PageNotice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === words);
   noticesNow().filter(isNew).forEach(showNotice);
@@ -38,7 +38,7 @@ export async function openRecording(
   return done;
 }
 
-/** The client program is not in the file, so if time kept running, it would appear to have died mid-call. */
+/** Opens a playground run paused. Its client program is not in the file, and would seem to die mid-call if time ran on. */
 async function openedAtItsEnd(session: Live['session'], text: string): Promise<Done> {
   const { playing } = session.state();
   session.stop();
@@ -47,7 +47,7 @@ async function openedAtItsEnd(session: Live['session'], text: string): Promise<D
   return done;
 }
 
-// Untranslated: it stands in for a console line.
+// Untranslated: this is shown as a console line.
 const openLine = (name: string): string => `open ${name}`;
 
 /** Runs a script to completion in a separate thread. */

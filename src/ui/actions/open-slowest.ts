@@ -1,4 +1,4 @@
-// Opens the trace of one second's slowest request, or says why there is none.
+// Opens the trace of the slowest request in a given second of traffic, or explains why there is none.
 
 import { t } from '../../language/translate.ts';
 import { explainTrace } from '../../projections/explanations/why/explained-trace.ts';

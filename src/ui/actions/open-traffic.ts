@@ -1,5 +1,5 @@
-// Switches between the user's cluster and the Traffic cluster (a cluster under load). Navigating opens the cluster that
-// the route names. Otherwise the URL follows the cluster, because a menu, link or program may open another one.
+// Switches between the user's cluster and the Traffic cluster (a cluster under load). Navigation opens the cluster that
+// the route names. Conversely, the URL is updated when a menu, link or program opens another cluster.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -72,7 +72,7 @@ function switchTo(live: Live, toTraffic: boolean, isDue = (): boolean => true): 
 }
 
 function offerStart({ session, source }: Live): void {
-  // The first command is the one that started the traffic.
+  // Skip the notice for a fresh cluster, whose only command is the one that started the traffic.
   if (source.live.deeds.list.length === 1) return;
   showNotice({
     text: t('This cluster goes on from your last visit.'),
@@ -96,7 +96,7 @@ export function followTraffic(live: Live): void {
     whenRunning(session, () => hasTraffic(session) && offerStart(live));
   onVisit((navigation) => {
     const toTraffic = needsTraffic(navigation);
-    // On page load, the first call to the session already opens the cluster that the URL names.
+    // Skip the switch during page load, because the session then opens the URL's cluster by itself.
     if (toTraffic === null || session.state().cluster === null) return;
     switchTo(live, toTraffic, () => isCurrent(navigation.visit));
   });

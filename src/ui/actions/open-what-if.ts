@@ -13,7 +13,7 @@ interface WhatIfRequest {
   readonly question: string | null;
 }
 
-/** The last question that a control asked. It is stored here because the URL cannot hold its title. */
+/** The last “What if” question opened from a button or menu. It is stored here because the URL cannot hold its title. */
 export const useWhatIfRequest = create<{ readonly asked: WhatIfRequest | null }>()(() => ({
   asked: null,
 }));

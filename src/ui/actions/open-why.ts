@@ -1,5 +1,5 @@
-// Opens and closes the Why panel, which explains the causes of an event. While it is open, time is paused and the picture
-// shows one step of the explanation.
+// Opens and closes the “Why?” panel, which explains the causes of an event. While it is open, time is paused and the
+// cluster diagram shows one step of the explanation.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
 import type {
@@ -27,7 +27,7 @@ import { wallClock } from '../clock/wall-clock.ts';
 import { onCommand } from './on-command.ts';
 import { showWithTrace } from './open-trace.ts';
 
-/** The state of the open Why panel, including what to restore on closing. It carries over to follow-up questions. */
+/** The state of the open “Why?” panel, including what to restore on closing. It carries over to follow-up questions. */
 interface WhyContext {
   readonly live: Live;
   readonly visit: string;
@@ -40,18 +40,18 @@ interface WhyContext {
 }
 
 let context: WhyContext | null = null;
-/** The index of the answer's most recently selected step. The user may since have moved to another time. */
+/** The index of the explanation's most recently selected step. The user may since have moved to another time. */
 let chosen: number | null = null;
 
-/** Opens the Why panel to explain `about` at the time being shown. It defaults to the current selection. */
+/** Opens the “Why?” panel to explain `about`, by default the current selection, at the time being shown. */
 export const askWhy = (
   live: Live,
   about: WhyTarget | null = useViewer.getState().selection,
 ): void => openWhy(live, about);
 
 /**
- * Pauses the simulation and opens the Why panel to explain `about`. `step` is the index of the answer's step to show
- * first, and defaults to the step with the first symptom.
+ * Pauses the simulation and opens the “Why?” panel to explain `about`. `step` is the index of the explanation's step to
+ * show first, and defaults to the one with the first symptom.
  */
 export function openWhy(live: Live, about: WhyTarget | null, step?: number): void {
   if (about === null)
@@ -85,7 +85,7 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
   };
 }
 
-// The answer holds translated text, so it must be rebuilt when the language changes. Showing a step has moved the
+// Rebuild the explanation when the language changes, because it holds translated text. Showing a step has moved the
 // playhead, so first return to the time at which the question was asked.
 onLanguageChange(() => {
   const about = useWhy.getState().open?.about;
@@ -105,7 +105,7 @@ export function showWhyStep(index: number): void {
   if (routeNow().why !== undefined) setMode({ whyStep: index + 1 });
 }
 
-/** Closes the Why panel and opens the Election figure, paused at the given election. */
+/** Closes the “Why?” panel and opens the election diagram, paused at the given election. */
 export function showElection({ region, at }: ElectionLink): void {
   if (context === null) return;
   const { source } = context.live;
@@ -132,7 +132,7 @@ function mark({ steps, trace }: WhySummary, current: number | null): void {
 }
 
 /**
- * Installs listeners that close the Why panel when the user moves on, for example by navigating or running a command.
+ * Installs listeners that close the “Why?” panel when the user moves on, for example by navigating or running a command.
  * They also highlight the selected step only while the playhead is on it. Returns a function that removes them.
  */
 function watch({ source }: Live, summary: WhySummary, op: number | null): () => void {
@@ -167,17 +167,14 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
   };
 }
 
-/**
- * Whether this key press is an Esc that should close the Why panel. An open menu or dialog, an active tool and a
- * selection all take priority.
- */
+/** Whether this key press is an Esc that should close the “Why?” panel. Menus, dialogs, tools and selections take priority. */
 function isEscapeFor(event: KeyboardEvent): boolean {
   const { selection, tool } = useViewer.getState();
   if (event.key !== 'Escape' || event.defaultPrevented || isInside(event, FIELDS)) return false;
   return selection === null && tool === null;
 }
 
-/** Closes the Why panel, returns to the present, and resumes the simulation if it was playing before. */
+/** Closes the “Why?” panel, returns to the present, and resumes the simulation if it was playing before. */
 export function closeWhy(): void {
   if (context === null) return;
   const { live, visit, wasPlaying, focus, stop } = context;

@@ -1,5 +1,6 @@
-// Plays and pauses time on a page that mirrors a playground (a cluster that outside programs connect to). Views that
-// pause briefly affect only this tab. Only a deliberate pause reaches the playground, because programs depend on it.
+// Plays and pauses time on a page that mirrors a playground (a cluster that outside programs connect to). Automatic
+// pauses affect only this tab. Only an explicit pause is sent to the playground, because it also stalls the connected
+// programs.
 
 import { isStorageRefusing } from '../../browser/protocol/protocol.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';

@@ -1,4 +1,4 @@
-// Shows the calls of an outside program when its saved run is opened.
+// Shows an external program's RPC calls when a run saved from a playground is opened.
 
 import { create } from 'zustand';
 import type { World } from '../../projections/state/world.ts';
@@ -20,7 +20,10 @@ export function isPlaygroundRun(text: string): boolean {
 /** The end time of the most recently opened playground run. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/** Opens a playground run on its calls, and a Traffic run on its charts. The user's stored choice of screen is unchanged. */
+/**
+ * Switches to the workbench to show a playground run's calls or a Traffic run's charts, without changing the user's saved
+ * screen preference.
+ */
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });

@@ -57,7 +57,7 @@ export function openPuzzleText(text: string): Done {
   return kept;
 }
 
-/** A `typed` file is saved as it is, with its comments. */
+/** Downloads the puzzle as YAML. If `typed` is given, that text is saved verbatim to preserve the author's comments. */
 export const savePuzzle = (puzzle: Puzzle, typed?: string): void =>
   download(typed ?? writePuzzleText(puzzle), `${puzzle.id}.yaml`, 'application/yaml');
 

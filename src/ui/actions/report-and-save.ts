@@ -26,7 +26,7 @@ export async function undoStartOver(session: Session): Promise<void> {
 export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
   const read = await session.clusters.history(cluster, key);
   if (read.ok) return download(read.text, `history-${key}.loom.json`);
-  // Untranslated: it stands in for a console line.
+  // Untranslated: this is shown as a console line.
   return showStatus('save the history', read.reason, true);
 }
 

@@ -16,7 +16,10 @@ export interface ReturnOffer {
   readonly recording?: string | null;
 }
 
-/** Call this before switching, because an in-memory cluster is then lost and only its recording can restore it. */
+/**
+ * Builds the button that returns to the current cluster. Call it before switching, which discards an in-memory cluster
+ * unless its recording was saved.
+ */
 export async function returnOffer(session: Session): Promise<ReturnOffer> {
   const { phase, cluster, storage } = session.state();
   if (cluster === null || isLockedOut(phase)) return { buttons: [], warning: null };
@@ -50,7 +53,7 @@ export async function withReturnOffer(session: Session, open: () => Promise<Done
   const before = noticesNow().map(({ topic }) => topic);
   const done = await open();
   if (!done.ok || !warning || !recording) return done;
-  // A warning about what was opened stays in front.
+  // Keep any new warning about the opened cluster in front of this notice.
   const givesWay = noticesNow().some(({ topic }) => topic !== undefined && !before.includes(topic));
   const { commands } = JSON.parse(recording) as Pick<Recording, 'commands'>;
   if (commands.some(({ mark }) => !mark?.isOpening)) showNotice({ ...warning, givesWay });

@@ -42,7 +42,7 @@ export function toggleKind(kind: EventCategory): void {
   useRunUntil.setState({ kinds: next });
 }
 
-/** For example, `election or answer`, or `notable event` if all kinds are selected. */
+/** Names the selected event kinds, such as `election or answer`, or `notable event` if all are selected. */
 function kindWords(kinds: readonly EventCategory[]): string {
   if (kinds.length === 0 || kinds.length === EVENT_CATEGORIES.length) return t('notable event');
   const words = EVENT_CATEGORIES.filter(({ id }) => kinds.includes(id)).map(({ id }) =>
@@ -96,7 +96,7 @@ export function lookAtPrevious({ session, source }: Live): void {
   return source.lookBack.toRecord(found.n);
 }
 
-/** A shorter run would be over before the user could read the notice. */
+/** Delays the progress notice, so that it does not flash up during short runs. */
 const NOTICE_DELAY_MS = 400;
 
 /** Runs until the expression is true or the user cancels. `kind`, if set, replaces the expression in notices. */

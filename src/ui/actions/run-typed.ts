@@ -42,7 +42,7 @@ export async function runTyped(
   return answer;
 }
 
-/** The topic keeps the command's own notice from replacing the warning. It closes on the next line or screen. */
+/** Shows a warning until the next line or screen. It has its own topic, so that the command's notice does not replace it. */
 function warn(text: string): void {
   showNotice({ topic: WARNING, text });
   const stop = useNavigation.subscribe(({ visit }, before) => {
@@ -52,7 +52,10 @@ function warn(text: string): void {
   });
 }
 
-/** A typed unsafe recovery does not start at once. The page first shows what would be lost and asks to confirm. */
+/**
+ * Returns the unsafe recovery that a typed line requests, if any, so that the page can show the data loss and ask for
+ * confirmation.
+ */
 function recoveryIn(line: string, world: World): ViewerState['recovery'] {
   const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;

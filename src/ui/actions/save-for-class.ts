@@ -1,4 +1,4 @@
-// Saves all of Loom as one file, for people who have no server to open it from.
+// Saves the whole app as a single HTML file, for classes that have no server to host it.
 
 import { errorText } from '../../base/assert.ts';
 import { classFile, type ClassContent } from '../../grading/class-file.ts';

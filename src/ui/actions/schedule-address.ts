@@ -23,7 +23,7 @@ import type { RouteTo } from '../navigation/route.ts';
 
 export type ScheduleRoute = RouteTo<'schedule'>;
 
-/** The source of a schedule without steps. */
+/** The URL's `source` value for an empty schedule. */
 export const BLANK = 'new';
 
 function pageEdition(): number {
@@ -33,7 +33,7 @@ function pageEdition(): number {
     : NEWEST_EDITION;
 }
 
-/** The returned text has not been validated yet. An empty source means the first example. */
+/** Reads the schedule's unvalidated text and mode from the route. An empty source means the first example. */
 export function writtenAt({ source, mode: named }: ScheduleRoute): Read<WrittenPlan> {
   const mode = MODES.find((each) => each === named);
   if (named !== undefined && mode === undefined)
@@ -49,7 +49,7 @@ export function writtenAt({ source, mode: named }: ScheduleRoute): Read<WrittenP
   return { ok: true, text, mode: mode ?? 'optimistic', edition: pageEdition() };
 }
 
-/** An unchanged example gets a short URL. */
+/** Returns the route fields for a schedule. An unmodified example is referred to by name, to keep the URL short. */
 export function placeOfSchedule(written: WrittenPlan): Pick<ScheduleRoute, 'source' | 'mode'> {
   const { text, mode, edition, without } = written;
   const name = text === '' ? BLANK : SCHEDULE_EXAMPLES.find((each) => each.text === text)?.id;

@@ -1,15 +1,15 @@
-// Jumps back to a past moment that the page mentions.
+// Jumps back to a past time, such as that of an event in a list.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 
-/** Stops time and shows that moment in the picture. */
+/** Pauses the simulation and shows the cluster as it was at `at`. */
 export function showMoment({ session, source }: Live, at: Micros): void {
   session.stop();
   source.lookBack.to(at);
-  // On a phone the list covers the picture.
+  // On a phone, close the panel too, because it covers the cluster diagram.
   if (document.documentElement.dataset['layout'] !== 'phone') return;
   setViewer({ panelOpen: false });
   closeSheet();

@@ -17,7 +17,7 @@ test('R kills the leader and brings it back; of several the last one first; the 
   await runAll(lab, ['restart s1', 'restart s3', "wait until {leader('r1')}", 'wait 3s']);
   expect(now()?.type).toBe('kill');
   await runAll(lab, ['pause s2', 'destroy s1']);
-  // A destroyed node does not come back by itself, and a paused node counts as up.
+  // The toggle does not restart a destroyed node, and treats a paused node as running.
   expect(now('s2')).toEqual({ type: 'kill', node: 's2' });
   expect(now('pd1')).toEqual({ type: 'kill', node: 'pd1' });
 });

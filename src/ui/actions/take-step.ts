@@ -18,12 +18,12 @@ import { isFollowing } from './playground.ts';
 import { runLine } from './tools.ts';
 
 async function run({ session }: Live, line: string): Promise<boolean> {
-  // A playground keeps running regardless, and a paused tab would miss the response.
+  // Do not pause when following a playground, which keeps running anyway, or this tab would miss the response.
   if (!isFollowing(session.state())) session.stop();
   return (await runLine(session, line, { keepsSelection: true })).answer.ok;
 }
 
-/** Each column shows what its client is still waiting for, so hitting the time limit needs no notice. */
+/** Runs until the clients settle. A timeout needs no notice, because the table shows what each client is waiting for. */
 const settle = ({ session }: Live): Promise<unknown> => session.run('settle within 8s');
 
 export async function takeStep(live: Live, client: NodeId, step: ManualStep): Promise<void> {

@@ -43,7 +43,7 @@ const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
     means: t('Cuts its power. Its memory is gone, and its disk stays.'),
   }),
   pause: () => ({
-    // A plain “Pause” stops time.
+    // The label includes "node", because “Pause” alone means pausing the simulation.
     word: t('Pause node'),
     icon: 'freeze',
     key: 'F',

@@ -1,5 +1,5 @@
-// Sends commands to the session on behalf of buttons, keys and touches. The story panel reports every command that
-// reaches the journal, so this file only shows refusals and other answers.
+// Sends commands to the session on behalf of buttons, keys and touches. The narration panel already reports every
+// accepted command, so this file shows only rejections and other responses.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -25,7 +25,7 @@ export { act, actAll, issueLogged } from './act.ts';
 
 export interface LineOptions {
   readonly keepsSelection?: boolean;
-  /** The caller shows the answer, so no notice repeats it. */
+  /** Suppresses the notice, because the caller displays the response itself. */
   readonly showsAnswer?: boolean;
 }
 
@@ -88,7 +88,7 @@ const answerLineOf = (line: string, answer: RunAnswer): ConsoleResult => ({
 
 function answerWords(answer: RunAnswer): string {
   if (!answer.ok && answer.kind === 'cannot-try') {
-    // The notice may stay on the screen after the reason no longer applies, so it includes the time.
+    // Include the time, because the notice may stay on screen after the reason no longer applies.
     const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
     return paragraph([when, answer.reason]);
   }

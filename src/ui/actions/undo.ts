@@ -28,7 +28,7 @@ export async function undoAction(session: Session, given: GivenAt): Promise<void
   return noteDone(session, 'undone', await session.histories.undo(given));
 }
 
-/** Runs the current notice's Undo if it has one, or else undoes the latest command or the last Start over. */
+/** Runs the current notice's undo action if it has one, or else undoes the latest command or the last “Start over”. */
 export async function undoNewest({ session }: Live): Promise<void> {
   const undo = transientNotice()?.undo;
   if (undo !== undefined) {

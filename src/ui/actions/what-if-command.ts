@@ -12,18 +12,22 @@ import { isSetup } from '../../sim/mark.ts';
 export interface WhatIfSubject {
   readonly at: Micros;
   readonly command?: Command;
-  /** The title for omitting that command, if the default does not fit. */
+  /** The title of the scenario that omits this command, if the default title does not fit. */
   readonly question?: string;
 }
 
-/** The index of the chosen command, or else of the last fault up to that time. It is −1 if all commands are setup. */
+/**
+ * Returns the index of the chosen command, or else of the last fault up to that time. Returns −1 if there are only
+ * automatic setup commands.
+ */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
   const matchers: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),
-    // A client killed at a commit step is marked at the time it dies, not when the kill was scheduled.
+    // Match a kill to its `kill-at` command, because the timeline marks when the client died, not when the kill was
+    // scheduled.
     ({ command: each }) =>
       command?.type === 'kill' && each.type === 'kill-at' && each.node === command.node,
-    // A true story knows which command it means, but not when it was issued.
+    // Fall back to ignoring the time, because an incident case study names the command but not when it was issued.
     (timed) => equalPlain(timed.command, command),
     ({ command: each }) =>
       each.type !== 'power-cut' &&

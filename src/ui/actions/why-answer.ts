@@ -1,4 +1,4 @@
-// Turns the user's selection into a query for the Why panel, and returns the explanation.
+// Turns the user's selection into a query for the “Why?” panel, and returns the explanation.
 
 import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -39,7 +39,7 @@ function subjectOf(selection: WhyTarget, world: World, region: RegionId): WhySub
   }
 }
 
-/** Returns the id of the selected operation, or null. Of all that `why` explains, only operations can go in the URL. */
+/** Returns the id of the selected operation, or null. Operations are the only “Why?” subjects that can be stored in the URL. */
 export const operationIn = (selection: WhyTarget): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
@@ -73,7 +73,7 @@ export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   return lag.isLate ? joined(safeTs, answer) : joined(answer, safeTs);
 }
 
-/** Appends the second answer's reasons and steps to the first answer. */
+/** Merges two explanations by appending the second one's reasons and steps to the first. */
 function joined(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
   const more = chain.filter((step) => !first.chain.some(({ n }) => n === step.n));
   return { ...first, reasons: [...first.reasons, ...reasons], chain: [...first.chain, ...more] };

@@ -45,12 +45,12 @@ function WithSlides({ live }: { live: Live }) {
   );
 }
 
-/** Renders the open scene, or else the user's cluster. */
+/** Renders the open lesson or challenge, or else the user's cluster. */
 function ActiveCluster({ live }: { live: Live }) {
   const scene = useScene((state) => state.live);
   const { route, visit } = useNavigation();
   const failure = useViewer((viewer) => viewer.failure);
-  // The user's own cluster must not be shown while a scene's thread is still starting.
+  // Show a loading page while a lesson's worker starts, so that the user's own cluster does not flash up.
   if (scene === null && routeKindOf(route) === 'scene' && failure === null) return <Starting />;
   return (
     <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>

@@ -8,7 +8,7 @@ import { linkFile } from '../platform/link-file.ts';
 import { atStartup, setLinker } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
-/** The script in index.html has chosen the language. If it fails to load, the page falls back to English and says so. */
+/** Loads the language that the script in index.html chose. On failure, the page falls back to English and says so. */
 async function loadLanguage(): Promise<void> {
   const { language = 'en' } = document.documentElement.dataset;
   if (language === 'en') return;
@@ -23,7 +23,7 @@ async function headStart(language: Promise<void>): Promise<OpenedSession | null>
   return hasEarlyScreen() ? openSession(openingQuery(), '', { filled: true }) : null;
 }
 
-/** A font that hangs must not hold up the page. */
+/** The longest wait for the font, so that a stalled download cannot block the page. */
 const FONT_WITHIN_MS = 1500;
 
 const fontLoaded = (): Promise<unknown> =>
@@ -50,10 +50,10 @@ async function boot(): Promise<void> {
   return startPage(opening);
 }
 
-// The check in index.html sets this in a browser that is too old.
+// The check in index.html sets `unusable` if the browser is too old.
 if (document.documentElement.dataset['unusable'] === undefined)
   boot().catch((error: unknown) => {
-    // The early screen would cover the error advice in index.html.
+    // Remove the static placeholder screen, which would cover the error advice in index.html.
     removeEarlyScreen();
     reportError(error);
   });

@@ -1,4 +1,5 @@
-// A dialog for copying by hand. It shows preselected text that could not be copied, or a link or embed code with advice.
+// A dialog for copying manually. It shows preselected text when automatic copying fails, and links or embed code with
+// advice on sharing them.
 
 import { useEffect, useRef, useState } from 'react';
 import { paragraph, t } from '../../language/translate.ts';
@@ -57,7 +58,7 @@ function Content({ text: original, about, link, copied, isFileOnly }: ContentPro
   const copySelection = async () => {
     field.current?.focus();
     field.current?.select();
-    // The older command copies a selection even where there is no Clipboard API.
+    // Try the legacy `execCommand` first, because it works even without the Clipboard API.
     if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(plain);
   };
   const notCopied =

@@ -17,14 +17,14 @@ async function open(live: Live, files: FileList): Promise<void> {
   else await takeFile(live, file);
 }
 
-/** `live` is the user's own cluster. */
+/** Opens files dropped anywhere on the page. `live` is the user's own cluster. */
 export function listenToDrops(live: Live): void {
   const onDrag = (event: DragEvent): void => {
     // Untranslated: this is the browser’s name for a type of data.
     if (event.dataTransfer?.types.includes('Files') !== true) return;
     // The gradebook and the text editors handle drops themselves.
     if (event.defaultPrevented) return;
-    // Otherwise the browser would show the file in place of Loom.
+    // Stop the browser from navigating to the dropped file.
     event.preventDefault();
     if (event.type === 'drop') void open(live, event.dataTransfer.files);
   };

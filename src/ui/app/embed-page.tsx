@@ -14,7 +14,7 @@ import { setExtras } from '../views/cluster/use-extras.ts';
 import { TEST_HOOKS } from './test-hooks.ts';
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
-/** The script in index.html has already set a theme if the address names one. */
+/** Follows the system color scheme, unless the script in index.html has set a theme from the URL. */
 function followTheme(): void {
   const { dataset } = document.documentElement;
   const fixed = dataset['theme'];

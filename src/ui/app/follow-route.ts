@@ -1,12 +1,12 @@
-// Loads whatever the current route refers to: a lesson, an assignment or handed-in work. The code for each is loaded on
-// demand.
+// Loads whatever the current route refers to: a lesson, an assignment or a student's submission. The code for each is
+// loaded on demand.
 
 import { isCurrent, onVisit, redirect, type Navigation } from '../navigation/navigate.ts';
 import { hasThread } from '../actions/lesson/scene-threads.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
-/** The history entries whose link is already in the gradebook, so that Back does not add the same work again. */
+/** The browser history entries whose submission is already in the gradebook, so that going back does not add it again. */
 const graded = new Set<string>();
 
 async function open(navigation: Navigation): Promise<void> {
@@ -31,7 +31,7 @@ async function open(navigation: Navigation): Promise<void> {
       return addLink(`?${route.query}`, route.link);
     }
     case 'run':
-      // The URL does not contain the run, so if its thread is gone, fall back to the table.
+      // The URL does not contain the run, so if its worker is gone, return to the teacher's list of submissions.
       if (by !== 'control' && !hasThread(visit))
         redirect({ screen: 'teachers', page: route.table });
       return undefined;

@@ -9,7 +9,10 @@ const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */
 const VISITS_MAX = 50;
 
-/** Render this after the page and in the same `Loading`, so that the page exists when the effect runs. */
+/**
+ * Saves and restores scroll positions. Render it after the page and inside the same `Loading`, so that the page exists
+ * when its effect runs.
+ */
 export function KeepScroll({ visit }: { readonly visit: string }): null {
   useLayoutEffect(() => {
     const stored = readLocal('sessionStorage', KEY)?.[visit];

@@ -6,7 +6,7 @@ import { openPage } from '../../testing/dom/open-page.ts';
 const shift = (key: string): string => `{Shift>}${key}{/Shift}`;
 const alt = (key: string): string => `{Alt>}${key}{/Alt}`;
 
-/** S1 is the leader. */
+/** Opens the workbench with S1 as the leader. */
 async function openBench(): Promise<DomPage> {
   const page = await openPage('?bench&seed=1&storage=memory');
   await page.run('wait 1s');

@@ -15,7 +15,7 @@ import { routeKindOf } from '../navigation/route.ts';
 const MOVES_BY_ARROWS =
   '[role="slider"], [role="tree"], [role="grid"], [role="tablist"], [role="radiogroup"], [role="toolbar"], [role="feed"], .event-rows';
 
-/** Whether a key belongs to the element that has the focus. */
+/** Checks whether the focused element handles this key itself. */
 function isTaken(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement) && !(target instanceof SVGElement)) return false;
   if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]:not(svg)') !== null)
@@ -37,7 +37,7 @@ const fetchTable = async (): Promise<Table> =>
 /** Returns a shortcut's handler, or null if there is none. A key pressed before the table has loaded runs afterward. */
 function handlerOf(live: Live, shortcut: string): (() => void) | null {
   if (table === null) {
-    // While loading is stalled, drop the key, or Try again would run every key pressed in the meantime.
+    // Drop the key while loading is stalled, or “Try again” would run every key pressed in the meantime.
     if (isStalled()) return null;
     fetchTable()
       .then(() => handlerOf(live, shortcut)?.())
@@ -50,7 +50,7 @@ function handlerOf(live: Live, shortcut: string): (() => void) | null {
 
 /** Listens until the returned function is called. */
 export function listenToClusterKeys(live: Live): () => void {
-  // If this fails, the first key tries again and reports it.
+  // Ignore a failed prefetch. The first key press retries the load and reports any error.
   afterFirstScreen(fetchTable).catch(() => undefined);
   const stopSpace = listenToKeys('time', (event) =>
     // Space in a dialog must not start the cluster behind it.

@@ -11,13 +11,13 @@ import { useNavigation } from '../navigation/navigate.ts';
 const POPUPS = '[role="dialog"], [role="menu"]';
 // Untranslated: this is a selector.
 const HEADINGS = ':is(h1, h2):not(.top-bar *, .unseen *)';
-/** Browsers do not all report that a focused element was removed, and the next screen may arrive much later. */
+/** The DOM changes that trigger a focus check, since not all browsers fire an event when a focused element is removed. */
 const CHANGES = {
   subtree: true,
   childList: true,
   attributeFilter: ['disabled', 'hidden', 'inert', 'class'],
 };
-/** How long a panel has to move focus somewhere better before it is restored. */
+/** The delay before focus is restored, which gives a panel time to move it somewhere better. */
 const WAIT_MS = 150;
 
 /**
@@ -25,7 +25,10 @@ const WAIT_MS = 150;
  * dialog or to navigate, and a click resets it. It outlives the listeners, which can be restarted.
  */
 let trail: readonly HTMLElement[] | null = null;
-/** The trail of the control that got the last Enter. The palette and screen readers reach a control without Tab. */
+/**
+ * The control that last received Enter, and its ancestors. This covers palette and screen reader users, who may never
+ * press Tab.
+ */
 let entered: readonly HTMLElement[] | null = null;
 
 const trailOf = (event: Event): HTMLElement[] =>
@@ -33,7 +36,7 @@ const trailOf = (event: Event): HTMLElement[] =>
 
 const isLost = (): boolean => document.activeElement === document.body;
 
-/** Focuses a heading, because it tells the user where they are and a second Enter on it triggers nothing. */
+/** Restores lost focus, usually to the nearest heading, which tells the user where they are and ignores a second Enter. */
 function restore(): void {
   if (trail === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS)) return;
   const [last, ...ancestors] = trail;
@@ -68,10 +71,10 @@ export function restoreLostFocus(): Cancel {
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
     if (key === 'Enter' && !isLost()) entered = trailOf(event);
-    // A dialog such as New cluster can change the screen without a navigation.
+    // Treat Enter in a dialog like a navigation, because a dialog such as “New cluster” can change the screen.
     if (key === 'Enter' && isInside(event, '.dialog')) arrive();
     if (key !== 'Tab' || isInPopup(target)) return;
-    // Tab may move focus out of the page, and focus must not be pulled back then.
+    // Forget the last focused element, so that focus is not pulled back if Tab moves it out of the page.
     trail = [];
     observe();
   };

@@ -50,7 +50,7 @@ import { asWork } from '../../browser/protocol/pending-work.ts';
 
 declare global {
   interface Window {
-    /** For the demo kit, which ships with the page. */
+    /** Lets Playwright demo scripts control the page. */
     loomRemote?: () => Promise<Remote>;
   }
 }
@@ -71,7 +71,8 @@ async function openPage(headStart: HeadStart): Promise<Session> {
     const { waitForStaticPage } = await import('./static-page.ts');
     return waitForStaticPage();
   }
-  // All packages on a learning platform share one origin, and would compete for the stored cluster.
+  // Use in-memory storage in a SCORM package, because all packages on a learning platform share one origin and its stored
+  // cluster.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
   const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficOptions() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
@@ -83,14 +84,17 @@ async function openPage(headStart: HeadStart): Promise<Session> {
 }
 
 let sharedCode: Promise<unknown> | undefined;
-/** Every screen except the early one waits for these. If a download fails, only the styles are awaited. */
+/**
+ * Loads the code and styles that every screen except the static placeholder needs. If a download fails, only the styles
+ * are awaited.
+ */
 const loadCommon = (): Promise<unknown> =>
   (sharedCode ??= Promise.all([
     import('../styles.ts'),
     settledOrStalled(loadDeferredParts().catch(reportFailure)),
   ]));
 
-/** A page that animates on a slow machine may never be idle. */
+/** The longest wait for an idle callback, because an animating page on a slow machine may never be idle. */
 const IDLE_WITHIN_MS = 300;
 
 const idle = (): Promise<void> =>
@@ -109,7 +113,7 @@ async function draw(live: Live, render: () => void): Promise<void> {
 }
 
 async function start(root: Root, headStart: HeadStart): Promise<void> {
-  // Until the page is drawn, there is no notice that could offer Try again.
+  // Show a stalled download as a full page, because there are no notices to offer “Try again” before the first render.
   const stopWatching = useUpdates.subscribe(({ isStalled }) => {
     if (!isStalled) return;
     removeEarlyScreen();
@@ -124,10 +128,10 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
       replaceRoute({ ...routeNow(), screen: 'bench' });
     if (!hasEarlyScreen()) {
       removeEarlyScreen();
-      // `draw` reports it if this fails.
+      // Ignore errors here, because `draw` awaits the same promise and reports them.
       loadCommon().catch(() => undefined);
     }
-    // The tools load while the cluster starts.
+    // Prefetch the workbench's code while the cluster starts.
     if (isOnBench(routeNow()))
       tryOnce(() => import('../screens/workbench/bench.tsx')).catch(() => undefined);
     const session = await openPage(headStart);
@@ -174,7 +178,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
 
 export function startPage(headStart: HeadStart): void {
   const root = document.getElementById('root');
-  // The check in index.html sets this in an old browser.
+  // The check in index.html sets `outdated` to a warning if the browser is old.
   const { outdated } = document.documentElement.dataset;
   if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
   followLanguage();

@@ -19,7 +19,7 @@ function removeLink(): void {
     replaceRoute({ ...route, moment: undefined });
 }
 
-/** The session has already opened the initial link. This handles links pasted into the address bar later. */
+/** Opens run links that are pasted into the address bar later. The session has already opened the initial one. */
 export function followLinks(session: Session, source: WorldSource): void {
   const arrive = (): void => {
     showCallsIfAny(source);

@@ -126,7 +126,7 @@ const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
   gradebook: <Gradebook />,
 };
 
-/** Returns null for a screen that shows a cluster. */
+/** Returns the page for a route, or null for a screen that shows a cluster. */
 function pageOf(route: Route): ReactNode {
   switch (route.screen) {
     case 'course':
@@ -213,7 +213,7 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   );
 }
 
-/** A plan's slides outlive each lesson's cluster, so they wrap the screen that shows it. */
+/** Wraps a lesson in a workshop's slides. They sit outside the screen so that they stay mounted when its cluster changes. */
 export function SlidesAround({
   route,
   children,

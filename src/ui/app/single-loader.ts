@@ -1,5 +1,5 @@
 // The entry point of the single-file build, inlined as a classic script in place of the page's script tags.
-// Untranslated file: the languages are in the archive, which could not be used if these sentences are shown.
+// Untranslated file: its messages appear only when the archive that holds the translations is unusable.
 
 import { openArchive } from '../../browser/single/open-archive.ts';
 import { removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
@@ -34,13 +34,13 @@ async function start(): Promise<void> {
     for (const address of addresses) await import(/* @vite-ignore */ address);
   } catch (error) {
     document.querySelector('.late')?.replaceChildren(advice);
-    // The early screen would cover the error message.
+    // Remove the static placeholder screen, which would cover the error message.
     removeEarlyScreen();
     reportError(error);
   }
 }
 
-// The archive comes after this script, so that a truncated file can still report the problem.
+// Wait for the archive, which is placed after this script so that even a truncated file can show an error.
 addEventListener('DOMContentLoaded', () => {
   if (document.documentElement.dataset['unusable'] === undefined) void start();
 });

@@ -1,5 +1,5 @@
-// Describes the picture for screen readers. It presents the cluster as lists, and announces the headline at most once a
-// second.
+// Describes the cluster diagram for screen readers. It presents the cluster as lists, and announces the headline at most
+// once a second.
 
 import { memo, useEffect, useEffectEvent, useState } from 'react';
 import { visibleTransactions } from '../../projections/topics/transactions/visible-txns.ts';
@@ -71,8 +71,8 @@ export const Spoken = memo(function Spoken() {
   const description = useModel(describeCluster);
   const isInScene = useInScene();
   const userActs = useIsUserActing();
-  // Skip the headline on the first screen, in presentation mode and during a lesson's script. Each of those announces
-  // its own text to screen readers.
+  // Do not announce the headline on the start screen, in presentation mode or during a lesson's script, which announce
+  // their own text.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
   const isAnnouncing = hasHeadline && userActs;
   return (
@@ -84,7 +84,7 @@ export const Spoken = memo(function Spoken() {
       {description.transactions.length > 0 && (
         <ul aria-label={t('Transactions')}>{items(description.transactions)}</ul>
       )}
-      {/* One broken link seldom changes the headline, so nothing else would announce it. */}
+      {/* Announce link changes here, because a single broken link seldom changes the headline. */}
       <div aria-live={isAnnouncing ? 'polite' : undefined}>
         {description.links.length > 0 && (
           <ul aria-label={t('Links')}>{items(description.links)}</ul>
@@ -124,7 +124,7 @@ function Sampled() {
   return items(messages);
 }
 
-/** A digit selects a store without moving the focus, so nothing else would announce it. */
+/** Announces the selected node, because the digit shortcuts select a store without moving the focus. */
 function SpokenSelection() {
   const node = useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
   return (

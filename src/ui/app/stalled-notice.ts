@@ -1,4 +1,4 @@
-// Shows a notice with Try again while the page is waiting on a download that has failed.
+// Shows a notice with a “Try again” button while the page is waiting on a download that has failed.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';

@@ -57,7 +57,7 @@ async function nameOf(route: Route): Promise<string | null> {
 
 async function showTitle(): Promise<void> {
   const route = routeNow();
-  // A screen whose code cannot be loaded reports that itself.
+  // Ignore load failures here, because the screen reports them itself.
   const name = await nameOf(route).catch(() => null);
   // Untranslated: Loom is a name.
   if (route === routeNow()) document.title = name === null ? 'Loom' : t('{name} · Loom', { name });

@@ -3,7 +3,7 @@
 import { chooseLanguage } from '../platform/language.ts';
 import { settled } from '../state/settled.ts';
 
-/** The UI does not offer the pseudo-language, so tests have to select it here. */
+/** Includes `chooseLanguage` because tests need the pseudo-language, which the UI does not offer. */
 export const TEST_HOOKS = { settled, chooseLanguage };
 
 declare global {

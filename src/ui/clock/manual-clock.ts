@@ -12,7 +12,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Takes its frames from `real`, and starts at that clock's time, so that running animations do not jump. */
+/** Creates a manual clock that takes its animation frames from `real` and starts at its time, so that animations do not jump. */
 export function manualClock(real: PageClock): ManualClock {
   let now = Math.ceil(real.now());
   const origin = real.date() - now;
@@ -24,7 +24,7 @@ export function manualClock(real: PageClock): ManualClock {
     now: () => now,
     date: () => Math.floor(origin + now),
     after(ms, run) {
-      // Such a timer only yields to other tasks, so it must not wait for the clock to move.
+      // Use the real clock for a zero delay, which only yields to other tasks and must not wait for the next `advance`.
       if (ms <= 0) return real.after(0, run);
       const timer = { at: now + ms, run };
       timers.add(timer);

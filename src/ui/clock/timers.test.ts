@@ -35,7 +35,7 @@ test('a manual clock runs each timer at its own time, and none that was canceled
 test('postponed work that is hurried is pending, and runs once', async () => {
   const run = vi.fn();
   const canceled = vi.fn();
-  // Other test files share this process, and may have left work behind.
+  // Count from a baseline, because other test files share this process and may have left tasks pending.
   expeditePostponed();
   const others = pendingTasks();
   postpone(500, run);

@@ -1,10 +1,10 @@
-// Timer functions built on `wallClock.after`. They differ in whether the page counts as settled while they wait.
-// (architecture.md#the-clock-and-pending-work)
+// Timer functions built on `wallClock.after`. They differ in whether they count as pending work, which tests and demos
+// wait for through `settled`. (architecture.md#the-clock-and-pending-work)
 
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 import { wallClock, type Cancel } from './wall-clock.ts';
 
-/** Repeats `run` until it is canceled. The page can settle between two runs. */
+/** Repeats `run` until canceled. The wait between runs does not count as pending work. */
 export function every(ms: number, run: () => void): Cancel {
   const tick = (): void => {
     cancel = wallClock.after(ms, tick);
@@ -16,7 +16,7 @@ export function every(ms: number, run: () => void): Cancel {
 
 const polls = new Set<() => void>();
 
-/** Like `every`, for code that polls the DOM. The page settles only after the poll has seen the last change. */
+/** Like `every`, but `settled` also runs `check`, so that code polling the DOM sees the last change. */
 export function poll(ms: number, check: () => void): Cancel {
   const stop = every(ms, check);
   polls.add(check);
@@ -30,7 +30,7 @@ export function pollNow(): void {
   for (const check of polls) check();
 }
 
-/** Continues an action after the tasks that are already waiting. Until then, it is pending work. */
+/** Runs `run` after the tasks that are already queued. Until then, it counts as pending work. */
 export function inNextTask(run: () => void): Cancel {
   const end = beginWork('task');
   const cancel = wallClock.after(0, () => {
@@ -43,7 +43,7 @@ export function inNextTask(run: () => void): Cancel {
   };
 }
 
-/** Each function here ends the delay of one piece of postponed work. */
+/** One callback per postponed task, which skips the rest of its delay. */
 const expediters = new Set<() => void>();
 
 /** Delays work that must eventually happen, usually to save effort. `settled` cuts the delay short. */
@@ -64,7 +64,7 @@ export function postpone(ms: number, run: () => void): Cancel {
   return cancel;
 }
 
-/** Turns all postponed work into pending work. */
+/** Schedules all postponed work to run in the next task. */
 export function expeditePostponed(): void {
   for (const expedite of expediters) expedite();
 }

@@ -1,5 +1,5 @@
-// The page's only source of real time, timers and animation frames. Video recording and tests can replace it. The
-// cluster's virtual time is separate, and belongs to the session.
+// The page's only source of real time, timers and animation frames, so that video recording and tests can replace them.
+// The cluster's virtual time is separate, and belongs to the session.
 
 export type Cancel = () => void;
 
@@ -33,7 +33,7 @@ export let wallClock: PageClock = {
   },
 };
 
-/** Timers that are already set stay on the clock that set them. */
+/** Replaces the page's clock. Timers that are already running stay on the old one. */
 export function replaceClock(clock: PageClock): void {
   wallClock = clock;
 }

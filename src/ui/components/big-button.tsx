@@ -6,7 +6,7 @@ import { Icon, type IconName } from './icon.tsx';
 interface Props extends ComponentProps<'button'> {
   readonly isPrimary?: boolean | undefined;
   readonly icon?: IconName | undefined;
-  /** An arrow after the words shows that the button leads onward. */
+  /** Adds an arrow after the label, to show that the button leads to another page or step. */
   readonly hasArrow?: boolean;
 }
 

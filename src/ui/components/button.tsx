@@ -5,7 +5,10 @@ import { Hint } from './hint.tsx';
 import { Icon, type IconName } from './icon.tsx';
 
 interface ButtonProps extends ComponentProps<'button'> {
-  /** `small`, `primary`, `danger`, `bare` or `plain`, also several; or `text`, `chip` or `link` alone. (components/controls.css) */
+  /**
+   * One or more of `small`, `primary`, `danger`, `bare` and `plain`, or exactly one of `text`, `chip` and `link`.
+   * (components/controls.css)
+   */
   readonly look?: string;
   readonly icon?: IconName | undefined;
   readonly iconSize?: number;
@@ -24,7 +27,7 @@ const ALONE: Readonly<Record<string, string>> = {
 
 export function Button(props: ButtonProps) {
   const { look = '', icon, iconSize, hint, shortcut, className = '', children, ...rest } = props;
-  // Untranslated: these are classes.
+  // Untranslated: these are CSS class names.
   const looks = ALONE[look] ?? `button ${look.replace(/\w+/g, 'button-$&')}`;
   const button = (
     <button

@@ -1,4 +1,4 @@
-// What Loom's text editors share: undo, the usual keys, completion, and Mod-Enter to run the text.
+// The CodeMirror extensions that all of Loom's editors share: undo, standard keys, completion, and Mod-Enter to run.
 
 import { autocompletion, completionKeymap, type CompletionSource } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';

@@ -1,6 +1,6 @@
-// Defers components that every screen uses but the first screen can briefly do without. They load with the full style
-// sheet, right after the first screen and before any other renders. `extras.ts`, `picture-tools.ts` and `tour-parts.tsx`
-// list them. The event list is one of them, and catches up on the records that it missed.
+// Defers loading components that every screen uses but the start screen can briefly do without, such as the event list,
+// which catches up on the records that it missed. They load with the full style sheet, right after the start screen and
+// before any other screen renders. `extras.ts`, `picture-tools.ts` and `tour-parts.tsx` list them.
 
 import { createElement, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { create } from 'zustand';

@@ -1,16 +1,16 @@
-// The browser's own form controls, with their labels. Each reports its new value rather than an event.
+// Renders labeled native form controls. Each one passes its new value to `onChange`, rather than an event.
 
 import type { ChangeEvent, ComponentProps, InputHTMLAttributes, ReactNode } from 'react';
 
 interface Labeled {
   readonly label: string;
-  /** The class of the label, which holds the control. */
+  /** The class of the `<label>` that wraps the control. */
   readonly className?: string;
 }
 
 interface TextFieldProps
   extends Labeled, Omit<InputHTMLAttributes<HTMLElement>, 'onChange' | 'className'> {
-  /** A field with rows takes several lines. */
+  /** If set, the field is a textarea with this many rows. */
   readonly rows?: number;
   readonly wrap?: 'off';
   readonly onChange?: (text: string) => void;
@@ -32,7 +32,7 @@ export function TextField({
   );
 }
 
-/** A text to copy by hand. Focusing the field selects all of it. */
+/** A read-only field for copying text manually. Focusing it selects all of the text. */
 export const CopyField = ({ label, text }: { label: string; text: string }): ReactNode => (
   <label className="desk-field">
     {label}
@@ -46,7 +46,7 @@ export const CopyField = ({ label, text }: { label: string; text: string }): Rea
   </label>
 );
 
-/** A value and its words, or a heading and the options below it. */
+/** An option's value and label, or a heading with a group of options. */
 export type SelectOption =
   | readonly [value: string | number, words: string]
   | { readonly heading: string; readonly options: readonly SelectOption[] };
@@ -65,7 +65,7 @@ export const Options = ({ of }: { of: readonly SelectOption[] }): ReactNode =>
   );
 
 interface SelectProps extends Omit<ComponentProps<'select'>, 'onChange'> {
-  /** These come before any children. */
+  /** The options, rendered before any children. */
   readonly options: readonly SelectOption[];
   readonly onChange: (value: string) => void;
 }
@@ -92,7 +92,7 @@ interface CheckboxProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   readonly onChange: (checked: boolean) => void;
 }
 
-/** Its children are its label. */
+/** A checkbox that uses its children as its label. */
 export const Checkbox = ({ className, onChange, children, ...rest }: CheckboxProps): ReactNode => (
   <label className={className}>
     <input type="checkbox" onChange={({ target }) => onChange(target.checked)} {...rest} />

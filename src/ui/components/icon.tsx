@@ -76,7 +76,7 @@ export type IconName = keyof typeof PATHS;
 
 const FILLED: readonly IconName[] = ['play'];
 
-/** The icon is decorative, because the control that contains it has its own accessible name. */
+/** Renders an icon, hidden from screen readers because the surrounding control has its own accessible name. */
 export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
   return (
     <svg
@@ -123,5 +123,5 @@ export function Logo({ size = 22 }: { size?: number }) {
   );
 }
 
-/** The six dots on anything that can be dragged, in a box of 8 by 14. They need a stroke with round caps. */
+/** The six-dot drag handle, in an 8 by 14 box. It must be stroked with round caps. */
 export const GRIP_PATH = 'M1.5 2v0M6.5 2v0M1.5 7v0M6.5 7v0M1.5 12v0M6.5 12v0';

@@ -22,7 +22,7 @@ export function holdLazyParts(until: Promise<unknown>): void {
   held = until.finally(() => (isHeld = false));
 }
 
-/** A visible part must show an error, not a blank, while the styles wait for Try again. */
+/** Throws if lazy loading is blocked by a failed download, so that a visible component shows an error instead of a blank. */
 async function failIfStalled(): Promise<void> {
   if (!isStalled()) await settledOrStalled(held);
   if (isHeld) throw new NotLoaded();
@@ -31,7 +31,7 @@ async function failIfStalled(): Promise<void> {
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
   held.then(() => tryOnce(load));
 
-/** React's `lazy` caches its error, so each failed part registers a function here that recreates it. */
+/** Callbacks that recreate the lazy components that failed to load, because React's `lazy` caches its error. */
 const resets: (() => void)[] = [];
 
 export function forgetFailedParts(): void {
@@ -65,8 +65,8 @@ export function lazily<Name extends string, Module extends Record<Name, unknown>
     });
   let Lazy = newLazy();
   function LazyPart(props: object): ReactNode {
-    // `lazy` renders a blank at first even if its module is loaded. The choice is fixed, because changing the component
-    // type would lose its state.
+    // Bypass `lazy` if the module is already loaded, to avoid a blank first render. Decide only once, because changing
+    // the component type would reset its state.
     const [Part] = useState(() => loaded ?? Lazy);
     return createElement(Part, props);
   }
@@ -81,6 +81,6 @@ export function prefetch(...parts: readonly unknown[]): void {
 }
 
 export async function fetchTheRest(): Promise<void> {
-  // A part that fails here is fetched again when it is shown, and reports the error then.
+  // Ignore failures here. A component is fetched again when it is shown, and reports the error then.
   for (const load of loads) await inBackground(load).catch(() => undefined);
 }

@@ -1,5 +1,5 @@
 // An error and Suspense boundary for one part of the page. If the part fails to load or render, only its area shows an
-// error, with Try again. While its code is loading, the part counts as pending work.
+// error and a “Try again” button. While its code loads, it counts as pending work, which tests wait for.
 
 import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';
@@ -24,7 +24,7 @@ interface State {
 
 const failedBoundaries = new Set<Loading>();
 
-/** Parts share their files, so this retries everything that has failed. */
+/** Retries every failed download and error boundary, because components share their chunks. */
 export function tryAgain(): void {
   retryDownloads();
   for (const place of failedBoundaries) place.reset();
@@ -41,7 +41,7 @@ function Stall(): null {
 /** A `failed` handler for a part that has no area of its own on screen. */
 export const reportInNotice = (): ReactNode => <Stall />;
 
-/** React may keep a fallback for some time after the code has arrived, so counting the import is not enough. */
+/** Counts as pending work while a Suspense fallback is mounted, since React may keep it after the import has finished. */
 function Pending({ children }: { readonly children: ReactNode }): ReactNode {
   useLayoutEffect(() => beginWork('part'), []);
   return children;

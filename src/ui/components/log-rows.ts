@@ -18,7 +18,10 @@ export const EVERYTHING: LogFilter = { families: null, node: null, region: null,
 const isEverything = ({ families, node, region, text }: LogFilter): boolean =>
   families === null && node === null && region === null && text.trim() === '';
 
-/** A client's line belongs to no single Region, so it passes for each one that its operation needs. */
+/**
+ * Returns a filter for one Region. A client's line has no Region of its own, so it matches every Region that its
+ * operation uses.
+ */
 function regionTest(
   lines: readonly ListLine[],
   region: RegionId | null,

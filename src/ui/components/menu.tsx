@@ -28,7 +28,7 @@ export function Menu({ opener, root, isBeside = false, ...content }: MenuProps) 
           collisionPadding={8}
           {...content}
           onCloseAutoFocus={(event) => {
-            // An entry may have opened a field, such as the palette's, which has to keep the focus.
+            // Do not refocus the menu button if the chosen item has focused an input, such as the palette's.
             if (document.activeElement instanceof HTMLInputElement) event.preventDefault();
             else content.onCloseAutoFocus?.(event);
           }}

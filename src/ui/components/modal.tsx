@@ -13,7 +13,7 @@ interface ModalProps {
   /** The description shown below the title. */
   readonly about?: string;
   readonly className?: string;
-  /** The name of its button in the corner. Null leaves that out, for a window with buttons of its own. */
+  /** The accessible name of the close button. Null omits the button, for a dialog that has its own. */
   readonly closes?: string | null;
   readonly onOpenAutoFocus?: (event: Event) => void;
   readonly onCloseAutoFocus?: (event: Event) => void;

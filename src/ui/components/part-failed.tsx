@@ -8,7 +8,7 @@ import { Button } from './button.tsx';
 export interface PartSlot {
   /** The part's area in the screen's grid. */
   readonly area?: string;
-  /** The part is a control in a bar, which has room for only a button. */
+  /** Whether the failed component sits in a toolbar, which has room only for the retry button. */
   readonly isSmall?: boolean;
   /** Closes the part, if it is an overlay such as a dialog or menu. */
   readonly onClose?: () => void;
@@ -21,7 +21,7 @@ interface Props extends PartSlot {
   readonly retry: () => void;
 }
 
-/** A native dialog needs no downloaded code. */
+/** Opens a native `<dialog>`, which works even when the dialog library could not be downloaded. */
 function showModal(dialog: HTMLDialogElement): () => void {
   dialog.showModal();
   return () => dialog.close();
@@ -53,7 +53,7 @@ export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props
   );
   if (onClose === undefined) return message;
   return (
-    // The page's key handlers look for this role.
+    // The role is explicit because the page's key handlers look for the attribute.
     <dialog
       role="dialog"
       className="floating part-dialog"

@@ -3,10 +3,10 @@
 
 import { unbreakablePieces, WIDE } from '../../language/line-breaks.ts';
 
-/** A longer phrase would leave much of a narrow line empty. */
+/** The maximum characters in an unbreakable phrase. A longer one would leave much of a narrow line empty. */
 const PHRASE_MAX = 5;
 
-/** The browser's segmenter wrongly splits these: “next” or “previous” with a measure word, and some Raft terms. */
+/** Words that `Intl.Segmenter` wrongly splits: “next” or “previous” with a measure word, and some Raft terms. */
 const COMPOUNDS = /[上下]一(?:任期|[任个次条步轮])|[多少]数派|时间戳|客户端/gu;
 
 let segmenter: Intl.Segmenter | undefined;

@@ -11,7 +11,7 @@ interface Options {
   readonly anchor: 'top' | 'newest';
 }
 
-/** Give `box` and `onScroll` to the scrolling element, and render the rows from `from` up to `to`. */
+/** Virtualizes a list. Attach `box` and `onScroll` to the scrolling element, and render the rows in [from, to). */
 export function useRowWindow<Box extends HTMLElement>(count: number, options: Options) {
   const { anchor } = options;
   const rowHeight = options.row * typeScale();

@@ -12,13 +12,13 @@ const TAGS: Readonly<Record<string, Tag>> = {
   kbd: (content) => <kbd>{content}</kbd>,
 };
 
-/** The chunks of a sentence never move, so they are passed as children, which need no keys. */
+/** Joins the chunks by passing them as separate children, so that React needs no keys for them. */
 const joined = (chunks: readonly ReactNode[]): ReactNode =>
   createElement(Fragment, null, ...chunks);
 
 /**
- * The same as `t`, for a message with `<strong>`, `<code>` or `<kbd>`, or with a value that is an element. A function
- * among the values is a tag of that name.
+ * Like `t`, but supports `<strong>`, `<code>` and `<kbd>` tags and React elements as values. A function value defines a
+ * custom tag of that name.
  */
 export function sentence(
   message: string,

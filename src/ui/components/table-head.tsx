@@ -1,4 +1,4 @@
-// The row that names a table's columns.
+// Renders a table's header row.
 
 import type { ReactNode } from 'react';
 

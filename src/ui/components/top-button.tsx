@@ -1,4 +1,4 @@
-// A button of the top bar. A phone has room only for its icon.
+// A top bar button. On a phone it shows only its icon.
 
 import type { ComponentProps } from 'react';
 import { Button } from './button.tsx';

@@ -1,5 +1,5 @@
-// Follows a drag by mouse, pen or finger, from the press of the primary button to its release. An element that a finger
-// may drag also needs `touch-action` in its styles, or the browser scrolls instead and cancels the drag.
+// A hook that tracks a mouse, pen or touch drag from press to release. An element that can be dragged by touch also needs
+// a `touch-action` style, or the browser scrolls instead and cancels the drag.
 
 import { useEffect, useLayoutEffect, useRef, type PointerEvent as PressEvent } from 'react';
 
@@ -22,13 +22,13 @@ export interface DragPointer<E extends Element = Element> {
 }
 
 interface DragOptions<E extends Element, State> {
-  /** Until the pointer has moved this many pixels, the press is left to be a click, and `onMove` is not called. */
+  /** The distance in pixels that the pointer must move before the press becomes a drag and `onMove` is called. */
   readonly threshold?: number;
   /** Only movement along this axis counts toward the threshold. */
   readonly axis?: 'x' | 'y';
-  /** False lets the elements under the pointer keep getting its events. */
+  /** Whether to capture the pointer. If false, the elements under it keep receiving its events. */
   readonly captures?: boolean;
-  /** Returns what the other callbacks need to know about this press, or null to ignore it. Aborting cancels the drag. */
+  /** Returns the drag's state for the other callbacks, or null to ignore the press. Aborting `gesture` cancels the drag. */
   readonly onStart?: (event: PressEvent<E>, gesture: AbortController) => State | null;
   readonly onMove: (pointer: DragPointer<E>, state: State) => void;
   /** Not called if the drag is canceled. */
@@ -37,7 +37,7 @@ interface DragOptions<E extends Element, State> {
   readonly onEnd?: () => void;
 }
 
-/** Returns the handler for `onPointerDown`. A drag always calls the callbacks of the latest render. */
+/** Returns the handler for `onPointerDown`. A drag always uses the callbacks from the latest render. */
 export function useDrag<E extends Element = Element, State = void>(
   options: DragOptions<E, State>,
 ): (event: PressEvent<E>) => void {
@@ -55,7 +55,7 @@ export function useDrag<E extends Element = Element, State = void>(
     if (state === null) return;
     const { signal } = gesture;
     signal.addEventListener('abort', () => latest.current.onEnd?.());
-    // Capturing also sends the click to this element, so it waits until the press cannot be a click on a child.
+    // Capture the pointer only once the press is a drag, because capturing would steal the click from a child element.
     const capture = (): void => {
       if (captures && currentTarget.isConnected) currentTarget.setPointerCapture(pointerId);
     };

@@ -5,7 +5,7 @@ import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Size } from './use-size.ts';
 import { throttled } from '../clock/timers.ts';
 
-/** No picture is laid out for less space than this. Above the `ROOMY` size, it is scaled up. */
+/** The smallest size for which a diagram is laid out. With more space than `ROOMY`, it is scaled up. */
 const MIN_SIZE: Size = { width: 360, height: 340 };
 const ROOMY: Size = { width: 900, height: 500 };
 
@@ -13,7 +13,7 @@ const SHRINK = 0.93;
 const SHRINKS_MAX = 14;
 const CHECK_AFTER_MS = 100;
 
-/** A figure does not scroll as a whole, but a long verdict can overflow it. */
+/** Checks whether an element needs scrolling. Figures count too, because a long summary line can overflow them. */
 const overflows = (element: Element): boolean =>
   (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
   (element.matches('figure') || getComputedStyle(element).overflow.includes('auto'));

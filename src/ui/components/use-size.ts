@@ -62,22 +62,22 @@ function kindNow() {
   const height = innerHeight / type;
   return {
     phone: isPhoneNow(),
-    /** The course map is vertical, because four chapters do not fit side by side. */
+    /** Whether to draw the course map vertically, because its four chapters do not fit side by side. */
     verticalRoad: width < 1240,
-    /** Bars use short labels, and columns drop their margins. */
+    /** Whether bars use short labels and columns drop their margins. */
     narrow: width < 1240,
     /** A lesson's text, picture and events fit side by side. */
     threeColumns: width >= 1400,
-    /** The timeline omits its axis. */
+    /** Whether the window is so short that the timeline omits its axis. */
     low: height < 720,
-    /** The panel has no room for inspector and legend at once. */
+    /** Whether the side panel is too short to show both the inspector and the legend. */
     lowPanel: height < 900,
   };
 }
 
 export type ScreenKind = ReturnType<typeof kindNow>;
 
-/** The result changes only when the window crosses a breakpoint. */
+/** Returns the current breakpoints, and rerenders only when the window crosses one. */
 export function useScreenKind(): ScreenKind {
   const kind = useSyncExternalStore(
     (listener) => {

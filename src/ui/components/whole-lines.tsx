@@ -8,13 +8,13 @@ import { throttled } from '../clock/timers.ts';
 const REST_MS = 150;
 
 /** These elements have an outline or a drawing, so they are shown completely or not at all. */
-// Untranslated: it is a selector.
+// Untranslated: this is a CSS selector.
 const UNBREAKABLE = '.button, .chip, .why-number,  svg, input, select';
 
-// Untranslated: it is a selector.
+// Untranslated: this is a CSS selector.
 const CONTROLS = 'a, button, input, select, summary';
 
-/** Anything taller stays partly visible, because covering it would leave a large gap. */
+/** The tallest element that is hidden when cut off. Covering anything taller would leave a large gap. */
 const TALLEST_COVERED = 72;
 
 /** The height of the bottom strip, where an arrow indicates more content. */
@@ -36,7 +36,10 @@ function crossed(parent: Node, y: number): DOMRect[] {
   });
 }
 
-/** The nearest height to `y`, toward the box's middle, that crosses no line. Clearing one line can cut its neighbor. */
+/**
+ * Returns the nearest position to `y`, toward the box's middle, that cuts no line. It loops because avoiding one line can
+ * cut another.
+ */
 function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
   const inward = edge === 'top' ? Math.min : Math.max;
   let clear = y;
@@ -47,14 +50,14 @@ function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): numbe
   }
 }
 
-/** The covers pass pointer events through, so that a swipe can start on them, but hidden controls must not get clicks. */
+/** Marks the controls hidden under a cover, so that they get no clicks. Covers pass pointer events through to allow swiping. */
 function markCovered(box: HTMLElement, isCovered: (place: DOMRect) => boolean): void {
   const controls = [...box.querySelectorAll(CONTROLS)];
   const covered = controls.map((control) => isCovered(control.getBoundingClientRect()));
   controls.forEach((control, i) => control.toggleAttribute('data-covered', covered[i]));
 }
 
-/** A click on the lower cover, which has the arrow, scrolls the hidden lines to the top. */
+/** Scrolls down by one page when the user clicks the bottom strip with the arrow. */
 function turnPage(frame: HTMLElement, box: HTMLElement, event: MouseEvent): void {
   if (!frame.hasAttribute('data-more')) return;
   if (event.target instanceof Element && event.target.closest(CONTROLS)) return;
@@ -122,7 +125,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
   }, [ref]);
 }
 
-/** Fills a flex column. Props are passed to the scrolling box. */
+/** A scrolling box that fills a flex column and hides partly visible lines. Props are passed to the scrolling element. */
 export function WholeLines({ className = '', ...box }: ComponentProps<'div'>) {
   const ref = useRef<HTMLDivElement>(null);
   useWholeLines(ref);

@@ -79,7 +79,7 @@ const source = (config: EditorOptions) => (context: CompletionContext) => {
   };
 };
 
-/** CodeMirror's own light colors are in no CSS layer, so they would win over our style sheet. */
+/** Overrides CodeMirror's colors in a theme, because its unlayered defaults would beat our layered style sheet. */
 const COLORS = EditorView.theme({
   '.cm-gutters': { border: '0', backgroundColor: 'var(--raised)', color: 'var(--muted)' },
   '.cm-content': { caretColor: 'var(--ink)' },

@@ -1,5 +1,5 @@
-// A picture's handle: a pill with a grip. Pointer, finger and arrow keys move it from one value to the next.
-// With only two values it is a switch, which a click, Enter or Space flips.
+// A draggable pill in a diagram, which a pointer or the arrow keys move between discrete values. With only two values, it
+// is a switch that a click, Enter or Space toggles.
 
 import { least } from 'd3';
 import { useRef, useState, type HTMLAttributes, type KeyboardEvent, type ReactNode } from 'react';
@@ -9,10 +9,10 @@ import { CLICK_THRESHOLD, useDrag, type DragPointer } from '../components/use-dr
 import { segmentLength, type Box, type Point } from './geometry.ts';
 
 export interface HandleState<Value> {
-  /** A lesson's name for the handle. */
+  /** The name by which a lesson refers to this handle. */
   readonly name?: string;
   readonly values: readonly Value[];
-  /** With null, the handle is at its first value. */
+  /** The current value. Null means the first of `values`. */
   readonly value: Value | null;
   readonly label: (value: Value) => string;
   readonly move: (value: Value) => void;
@@ -20,7 +20,7 @@ export interface HandleState<Value> {
 
 export interface HandlePlacement<Value> {
   readonly held: HandleState<Value>;
-  /** Where the pill's middle is for a value, measured from the corner of its parent element. */
+  /** Returns the pill's center for a value, relative to the corner of its parent element. */
   readonly spot: (value: Value) => Point;
   /** If set, the pill rests here and applies a value only when it is dropped on one or Enter is pressed. */
   readonly home?: Point | undefined;
@@ -32,9 +32,9 @@ interface HandleProps<Value> extends HandlePlacement<Value>, HTMLAttributes<HTML
   readonly narrow: boolean;
   /** The pill stays between 0 and this width, even if its position is near the edge. */
   readonly within: number;
-  /** Page Up and Page Down move this many values. Without it they are left to a presenter's remote. */
+  /** How many values Page Up and Page Down move by. If omitted, those keys pass through to a presentation clicker. */
   readonly pageStep?: number;
-  /** A text field after the label, which takes the focus. Its text changes the width, so the pill begins at its spot. */
+  /** An optional text field after the label, which takes the focus. The pill is then left-aligned, because its width varies. */
   readonly field?: ReactNode;
 }
 
@@ -43,7 +43,7 @@ export const handleSize = (label: string, narrow: boolean) => ({
   height: narrow ? 32 : 38,
 });
 
-/** The box of the pill at its present value. It stays between 0 and `within`. */
+/** Returns the pill's box at its current value, clamped horizontally between 0 and `within`. */
 export function handleBox<Value>(
   { held, spot }: HandlePlacement<Value>,
   narrow: boolean,
@@ -56,7 +56,7 @@ export function handleBox<Value>(
   return { x, y: point.y - height / 2, width, height };
 }
 
-/** The pointer's place in the dragged element's parent, in the picture's units. */
+/** Returns the pointer's position within the dragged element's parent, in drawing units. */
 function pointOf({ currentTarget, clientX, clientY }: Omit<DragPointer, 'hasMoved'>): Point {
   const parent = currentTarget.parentElement ?? currentTarget;
   const { x, y, width } = parent.getBoundingClientRect();
@@ -64,7 +64,7 @@ function pointOf({ currentTarget, clientX, clientY }: Omit<DragPointer, 'hasMove
   return { x: (clientX - x) / scale, y: (clientY - y) / scale };
 }
 
-/** Options for `useDrag` that report which of the spots is nearest to a thing that is dragged away from `start`. */
+/** Returns `useDrag` options that call `go` with the index of the snap point nearest to an item dragged from `start`. */
 export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: number) => void) => ({
   onStart: (press: Omit<DragPointer, 'hasMoved'>) => ({
     start,
@@ -74,7 +74,7 @@ export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: numb
   onMove(pointer: DragPointer, began: { start: Point; pressed: Point; spots: Point[] }): void {
     const { x, y } = pointOf(pointer);
     const to = { x: began.start.x + x - began.pressed.x, y: began.start.y + y - began.pressed.y };
-    // The picture may rescale during a drag, so the spots stay as they were unless one has come or gone.
+    // Keep the snap points from the start of the drag, since the diagram may rescale, unless their number has changed.
     const now = spotsOf();
     const spots = now.length === began.spots.length ? began.spots : now;
     go(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);
@@ -103,7 +103,8 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
   const wasDragged = useRef(false);
   const onPointerDown = useDrag({
     ...dragAmong(point, () => [...values.map(spot), ...(home === undefined ? [] : [home])], go),
-    // A press that does not move must still flip a switch, or place a field's caret. Sideways it selects text.
+    // Use a threshold so that a click still toggles a switch or places a field's caret. A horizontal drag in a field
+    // selects text.
     threshold: isSwitch || !isSlider ? CLICK_THRESHOLD : 0,
     ...(!isSlider && { axis: 'y' }),
     onRelease: ({ hasMoved }) => {
@@ -112,7 +113,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
     },
     onEnd: () => setAim(null),
   });
-  // A tap's click fires after the finger lifts. If the pill had already moved, the click would hit the track below it.
+  // Toggle on click rather than on release, or the pill would move away and the click would hit the track below it.
   const onClick = (): void => {
     if (isSwitch && !wasDragged.current) flip();
     wasDragged.current = false;
@@ -120,7 +121,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     rest.onKeyDown?.(event);
     if (event.defaultPrevented) return;
-    // Where the values run down the picture, the keys that point down lead to the next ones.
+    // Reverse the vertical keys if the values run from top to bottom, so that Down moves the handle down.
     const up = spot(values.at(-1) as Value).y > (home ?? spot(values[0] as Value)).y ? -1 : 1;
     const step = {
       ArrowUp: up,

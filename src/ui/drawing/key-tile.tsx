@@ -6,13 +6,13 @@ import { Icon } from '../components/icon.tsx';
 
 interface PadlockProps {
   readonly isPrimary?: boolean | undefined;
-  /** The lock is only in the log so far. */
+  /** Whether the lock is in the Raft log but not yet applied. */
   readonly isLogged?: boolean | undefined;
   /** The lock's transaction is decided, so it no longer blocks anyone. */
   readonly isOpen?: boolean | undefined;
 }
 
-/** Placed at the top right corner of the nearest positioned ancestor. */
+/** A padlock icon at the top right corner of the nearest positioned ancestor. */
 export const Padlock = ({ isPrimary, isLogged, isOpen }: PadlockProps): ReactNode => (
   <span
     className="padlock"

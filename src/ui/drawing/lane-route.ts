@@ -1,5 +1,5 @@
-// Routes a message's lane between two boxes: straight if possible, and otherwise the shortest path around the other
-// boxes.
+// Computes the lane (path) that a message follows between two boxes: straight if possible, and otherwise the shortest
+// route around the other boxes.
 
 import {
   along,
@@ -36,7 +36,7 @@ function cutBefore(lane: Lane, box: Box): Lane {
   return lane;
 }
 
-/** Falls back to a straight line if no path avoids the other boxes. */
+/** Returns a path between two boxes that avoids the others, or a straight line if there is none. */
 function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
@@ -90,7 +90,7 @@ function pathTo(end: number, points: readonly Point[], from: readonly number[]):
   return path;
 }
 
-/** Points along the four edges, slightly inset. */
+/** Returns the candidate endpoints of a path: points along the box's four edges, slightly inset. */
 function portsOf(box: Box): Point[] {
   const inner = grown(box, -5);
   return PORTS.flatMap((part) => [

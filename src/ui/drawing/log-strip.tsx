@@ -14,14 +14,14 @@ export const LogStrip = ({ density, className, ...rest }: StripProps): ReactNode
 
 export interface LogCellProps extends HTMLAttributes<HTMLElement> {
   readonly state: EntryState | 'undone';
-  /** A term's tone fills the cell. Any other tone replaces the color of the state. */
+  /** A color that overrides the state's. The color of a Raft term fills the whole cell. */
   readonly tone?: string | undefined;
   readonly label?: ReactNode;
   /** The note is a second line inside the cell. */
   readonly note?: ReactNode;
   /** The caption appears above the cell, so the picture must leave a line free for it. */
   readonly caption?: ReactNode;
-  /** A cell that can be selected or clicked is a button. */
+  /** If this or `onClick` is set, the cell is rendered as a button. */
   readonly isSelected?: boolean | undefined;
 }
 
@@ -33,7 +33,7 @@ export function LogCell(props: LogCellProps): ReactNode {
       type={Tag === 'button' ? Tag : undefined}
       className={`log-entry ${className ?? ''}`}
       data-state={state}
-      // The legend explains the colors of states, which a tone replaces.
+      // Omit the legend's marker when `tone` is set, because the cell then does not use its state's color.
       data-mark={tone ? undefined : state === 'disk' ? 'on-disk' : state}
       data-tone={tone}
       aria-pressed={isSelected}

@@ -1,4 +1,4 @@
-// The frame of the figures and of the pictures of keys. A picture is drawn in units of its own, and scaled as a whole.
+// The frame around explanatory figures and key diagrams. Each is drawn in its own units and scaled as a whole.
 
 import type { ComponentProps, ReactNode } from 'react';
 import type { ViewProps } from './view-props.ts';
@@ -17,7 +17,7 @@ export const PictureFrame = ({ view, className, style, ...rest }: FrameProps): R
   />
 );
 
-/** The part of a picture that scrolls. It takes the focus, so that the keyboard can scroll it too. */
+/** The scrollable part of a picture. It is focusable so that the keyboard can scroll it too. */
 export const ScrollArea = ({ className = '', ...rest }: ComponentProps<'div'>): ReactNode => (
   <div className={`picture-scroll ${className}`} role="group" tabIndex={0} {...rest} />
 );

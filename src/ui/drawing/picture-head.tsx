@@ -10,7 +10,7 @@ interface Props {
   readonly title?: ReactNode;
   /** A short, muted description after the title. */
   readonly about?: string | undefined;
-  /** The picture keeps its top left corner free, so the title needs no row. */
+  /** Puts the title in the diagram's empty top left corner instead of in its own row. */
   readonly isInCorner?: boolean;
   readonly children?: ReactNode;
 }

@@ -38,7 +38,7 @@ export class Placer {
     this.#taken.push(...boxes);
   }
 
-  /** Places the first choice that fits. Shifting it in from the side of the area is a last resort. */
+  /** Places the first of the label variants that fits. As a last resort, a position is shifted sideways into the area. */
   place<Choice extends Size>(
     choices: readonly Choice[],
     positions: Positions,
@@ -88,7 +88,7 @@ export const beside =
 const distance = ({ x, y, width, height }: Box, to: Point): number =>
   Math.hypot(Math.max(x - to.x, 0, to.x - x - width), Math.max(y - to.y, 0, to.y - y - height));
 
-/** Positions in an area that avoid what is taken, nearest to a point first and at most `reach` away from it. */
+/** Returns candidate positions inside `area` that avoid other labels, nearest to `near` first and at most `reach` away. */
 export const inside =
   (area: Box, near: Point = centreOf(area), reach = Infinity): Positions =>
   ({ width, height }, taken) => {
@@ -101,7 +101,7 @@ export const inside =
       clamped(near.y - height / 2, height, area.y, area.height),
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
     ]);
-    // A label is easier to match with its point if the two are at the same height.
+    // Penalize vertical distance, because a label is easier to match with a point at the same height.
     const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
     return [...ys]
       .flatMap((y) => xs.map((x) => ({ x, y, width, height })))

@@ -8,7 +8,7 @@ import { capital, commas } from '../../projections/state/format.ts';
 const inWindow = (world: World, { inflight }: PeerProgress): string =>
   `${inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`;
 
-/** `Replicate, 2 in flight` · `Probe, waiting` · `Snapshot to 40` */
+/** Summarizes a follower's progress, such as `Replicate, 2 in flight`, `Probe, waiting` or `Snapshot to 40`. */
 export function progressWords({ state, paused, inflight, pendingSnapshot }: PeerProgress): string {
   if (state === 'snapshot') return t('Snapshot to {index, number}', { index: pendingSnapshot });
   if (state === 'probe') return paused ? t('Probe, waiting') : capital(state);

@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 
 interface Props extends ComponentProps<'div'> {
-  /** The tone colors the whole box, and not only its border. */
+  /** Whether to color the whole box rather than only its border. */
   readonly isFilled?: boolean;
 }
 

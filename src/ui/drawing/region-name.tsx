@@ -5,7 +5,7 @@ import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 interface Props extends ComponentProps<'span'> {
-  /** One of the `rowNames` of its bounds, such as “from kim on”, or a button with that name. */
+  /** The key range in words, such as “from kim on”, or a button with that text. */
   readonly keys: ReactNode;
   readonly region: RegionId;
   readonly isStacked?: boolean;

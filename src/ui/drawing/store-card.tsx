@@ -12,7 +12,7 @@ interface Props extends ComponentProps<'div'> {
   readonly look: StoreCardStyle;
   /** Whether the card is a whole node in the cluster picture, such as the column behind a store's replicas. */
   readonly isNode?: boolean;
-  /** A card inside a store's column has no name, because the column has it. */
+  /** The store's name. It is omitted for a replica's card inside a column that already shows it. */
   readonly name?: string;
   /** Text after the name, such as “leader” or “down”. */
   readonly words?: ReactNode;

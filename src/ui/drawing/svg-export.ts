@@ -64,7 +64,10 @@ const isClear = (color: string): boolean => /^rgba\(.*, 0\)$|\/ 0\)$/.test(color
 
 let paints: CanvasRenderingContext2D | null = null;
 
-/** Drawing programs support `rgb()`, but not the color spaces in which mixed colors are computed. */
+/**
+ * Converts a computed style value for export. Mixed colors become `rgba()`, because drawing programs lack the newer color
+ * spaces.
+ */
 function plainValue(value: string): string {
   if (!/^(color|oklab|oklch)\(/.test(value))
     return value.replace(/^url\("?[^#]*(#[^")]*)"?\)/, 'url($1)');
@@ -76,12 +79,12 @@ function plainValue(value: string): string {
   return `rgba(${r}, ${g}, ${b}, ${+(alpha / 255).toFixed(3)})`;
 }
 
-/** `outer` is the style that the copy inherits. */
+/** Copies an SVG element with its computed styles, omitting those that it inherits from `outer`. */
 function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration | null): void {
   const style = getComputedStyle(shape);
   if (style.display === 'none' || style.opacity === '0' || shape.matches(OMITTED)) return;
   if (shape instanceof SVGForeignObjectElement) {
-    // HTML is measured on the screen, so its copy undoes the transforms around it.
+    // Invert the surrounding transforms, because HTML content is measured in screen coordinates.
     const undone = DOMMatrix.fromMatrix(shape.getScreenCTM() ?? undefined).inverse();
     const group = add(parent, 'g', { transform: matrixText(undone) });
     for (const child of shape.children) copyElement(child, group);
@@ -113,7 +116,7 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
     else if (child instanceof Element) copyShape(child, copy, style);
 }
 
-/** SVG has no attribute for the style of digits. */
+/** Returns the font's numeral settings as inline CSS, because SVG has no attribute for them. */
 const digitStyleOf = (style: CSSStyleDeclaration): string =>
   `font-variant-numeric: ${style.fontVariantNumeric}; font-feature-settings: ${style.fontFeatureSettings}`;
 
@@ -205,7 +208,7 @@ function copyElement(element: Element, parent: Element): void {
   if (element instanceof SVGSVGElement) return copyShape(element, parent, null);
   const style = getComputedStyle(element);
   if (!(element instanceof HTMLElement) || element.matches(OMITTED)) return;
-  // This clip path marks content that is only for screen readers.
+  // Skip hidden elements, including screen-reader-only content, which is marked by this clip path.
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return;
   const box = element.getBoundingClientRect();
   const scale =
@@ -261,7 +264,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
   add(svg, 'rect', { ...boxOf(box), fill: getComputedStyle(part).getPropertyValue('--paper') });
   clips = 0;
   copyElement(part, svg);
-  // Fill patterns are defined once for the whole page.
+  // Copy in the fill patterns that the picture uses, because they are defined elsewhere on the page.
   const used = new Set(
     Array.from(svg.outerHTML.matchAll(/url\(#([\w-]+)\)/g), ([, id]) => `#${id}`),
   );

@@ -2,7 +2,7 @@
 
 import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
-/** The line keeps its height while the sentence is hidden, so that the picture does not jump when it appears. */
+/** Renders the summary sentence. The line keeps its height while empty, so that the diagram does not jump when it appears. */
 export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (

@@ -16,7 +16,7 @@ export interface ViewProps {
   readonly isPresented?: boolean;
 }
 
-/** A view's text form describes the cluster at one question of a lesson. */
+/** The props of a view's text-only form, which describes the cluster at one of a lesson's questions. */
 export interface TextProps {
   readonly question: HandoutQuestion;
   readonly scene: Scene;

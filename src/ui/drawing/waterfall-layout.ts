@@ -13,7 +13,7 @@ export interface DrawnSpan<S> extends Pick<
 > {
   /** Defaults to the row's path in the tree, such as `6.2`. */
   readonly id?: string;
-  /** A wait is colored by its cost. */
+  /** The kind of cost that a wait represents, which determines its color. */
   readonly cost?: SpanCost | null;
   /** If set, the span is an instant, and is drawn like a mark. */
   readonly tone?: WaterfallMark['tone'];
@@ -93,10 +93,10 @@ export function ticksOf(
   return ticks;
 }
 
-/** More lines of labels would push the rows out of sight. */
+/** The maximum number of label rows above the axis. More would push the spans out of sight. */
 const LANES_MAX = 3;
 const LABEL_GAP = 12;
-/** Two labels on opposite sides of one instant fit in one line. */
+/** The gap between a side-aligned label and its mark, wide enough for two labels on opposite sides to share a row. */
 const SIDE_GAP = 7;
 
 export interface PlacedMark extends WaterfallMark {

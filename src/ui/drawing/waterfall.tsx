@@ -58,7 +58,7 @@ const isWait = (cost: SpanCost | null | undefined): cost is SpanCost =>
 const waitsIn = ({ cost, children }: AnySpan): SpanCost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);
 
-/** Retries take the color of their first wait. */
+/** Returns the key for a span's color. A wait or a group of retries is colored by the first thing that it waited for. */
 function colorKeyOf(span: AnySpan): SpanKind | SpanCost {
   const { kind } = span;
   if (kind !== 'wait' && kind !== 'retries') return kind;
@@ -71,9 +71,9 @@ export interface WaterfallProps<S> {
   /** The tree's accessible name. */
   readonly label: string;
   readonly spans: readonly S[];
-  /** A span outside the domain gets a row, but no bar. */
+  /** The time range of the axis. A span outside it gets a row but no bar. */
   readonly domain: Domain;
-  /** The axis origin. It defaults to the start of the domain, and 0 shows the cluster's clock. */
+  /** The time that the axis labels as zero. Defaults to the start of `domain`. Pass 0 to show the cluster's clock. */
   readonly zero?: Micros;
   readonly marks?: readonly WaterfallMark[];
   /** A component that draws a line at the time being shown. */
@@ -89,7 +89,7 @@ export interface WaterfallProps<S> {
   readonly timeOf?: (span: S) => string;
 }
 
-/** The chart scrolls internally, so its parent only has to limit its height. */
+/** Renders a waterfall chart. It scrolls internally, so its parent only has to limit its height. */
 export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
   const { label, spans, domain, zero = domain[0], marks = [], selected = null } = props;
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
@@ -251,7 +251,7 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
 interface CostPart {
   readonly cost: SpanCost;
   readonly label: string;
-  /** Only its ratio to the other parts' sizes matters. */
+  /** The part's size, relative to the other parts. */
   readonly size: number;
   /** The size as displayed, such as `20 ms` or `93%`. */
   readonly shown: string;
@@ -291,7 +291,7 @@ export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
   );
 }
 
-/** The total of each cost in a trace. */
+/** Renders a trace's total time per cost as one stacked bar. */
 export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace: Trace }>) {
   if (trace.to === trace.from) return null;
   const parts = timedParts(trace).map((part) => ({ ...part, size: part.time }));

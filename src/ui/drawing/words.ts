@@ -16,7 +16,7 @@ export function stopwatch(micros: Micros): string {
   return `${seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(1)}${NBSP}s`;
 }
 
-/** Returns a suffix such as `, use read` if the other key space holds the key that was read, and otherwise nothing. */
+/** Returns a hint such as `, use read` if a key was not found but exists in the other key space (raw or transactional). */
 export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | 'unseen'>): string =>
   unseen.length === 0 ? '' : t(', use {verb}', { verb: isRaw(request) ? 'read' : 'get' });
 
@@ -36,6 +36,6 @@ export const servedWord = ({ served }: Operation): string | null =>
 const BOUND =
   / [=+−] |\b(?:[Tt]erm|[Ee]ntry|Region|[Oo]peration) (?=\d)|(?<=任期|日志|第) (?=\d)|(?<=\d) (?=m?s\b)/g;
 
-/** Inserts non-breaking spaces inside a pair, and between a number and its word. Only line wrapping is affected. */
+/** Uses non-breaking spaces within short phrases such as `a = 1` and `term 9`, so that they do not wrap. */
 export const unbroken = (text: string): string =>
   text.replace(BOUND, (bound) => bound.replaceAll(' ', NBSP));

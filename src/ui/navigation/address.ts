@@ -16,7 +16,7 @@ import {
 const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 
 /** The parameters that a route owns. All others, such as `host`, belong to the page and survive navigation. */
-// Untranslated: these are parameters of the address.
+// Untranslated: these are URL parameters.
 export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
   ...'course operators teachers plan run scene step question say rule answer experiment task'.split(

@@ -82,7 +82,7 @@ function followFocus(): void {
   addEventListener('focusin', onFocus, { capture: true });
 }
 
-// Untranslated: it is a selector.
+// Untranslated: this is a CSS selector.
 const TEXT_FIELDS =
   'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable="true"]';
 
@@ -105,7 +105,7 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
  */
 export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
   listenToKeys('player', (event) =>
-    // Untranslated: it is a selector.
+    // Untranslated: this is a CSS selector.
     isFreeSpace(event) && !isInside(event, `[role="dialog"]:not(${own})`) ? toggle : null,
   );
 
@@ -131,13 +131,13 @@ export const watchKeys = (listener: (event: KeyboardEvent) => void, signal: Abor
 export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   ctrlKey || metaKey || altKey;
 
-/** The keys that a presenter's remote sends, and the direction of each. */
+/** The keys that a presentation clicker sends, and the direction of each. */
 export const PAGE_KEYS: Readonly<Record<string, 'next' | 'prev'>> = {
   PageDown: 'next',
   PageUp: 'prev',
 };
 
-/** Turns pages by those keys, until the returned function is called. */
+/** Calls `turn` on Page Up and Page Down, until the returned function is called. */
 export const listenToPageKeys = (turn: (way: 'next' | 'prev') => void): (() => void) =>
   listenToKeys('talk', (event) => {
     const way = PAGE_KEYS[event.key];
@@ -148,7 +148,7 @@ export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =
   target instanceof Element && target.closest(selector) !== null;
 
 /** Matches form fields and dialogs, where typed letters must not trigger the page's shortcuts. */
-// Untranslated: it is a selector.
+// Untranslated: this is a CSS selector.
 export const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
 
 /** Returns a shortcut's label, with ⌘ on Apple devices and Ctrl elsewhere. */

@@ -16,7 +16,7 @@ export interface Navigation {
 /** The state stored in a browser history entry. */
 interface HistoryState {
   readonly visit: string;
-  /** The open overlays that each added an entry, lowest first. The previous entry has all but the last of them. */
+  /** The open overlays that each pushed a history entry, in the order in which they opened. */
   readonly layers: readonly (keyof Layers)[];
   /** Data that must survive a reload on a page without storage. */
   readonly note?: object;
@@ -40,14 +40,14 @@ let hasAddress = false;
 /** The assignment of a SCORM package, which takes the place of the course. */
 let packaged: Route | null = null;
 let layers: HistoryState['layers'] = [];
-/** Writes are queued here while the browser goes back from a closed overlay, or they would land in the wrong entry. */
+/** URL writes that are queued while `history.back()` closes an overlay, because they would otherwise change the wrong entry. */
 let queuedWrites: (() => void)[] | null = null;
 
 const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 /**
  * Reads the initial route. `assignment` is the encoded assignment if this page is a SCORM package. `opening` is the start
- * URL of a file packaged for a class, used unless the URL names a screen or the user has only reloaded.
+ * URL of a build packaged for a class, which is used unless the URL names a screen or the page was reloaded.
  */
 export function startNavigation(assignment: string | undefined, opening?: string): void {
   if (assignment !== undefined) {
@@ -74,7 +74,7 @@ function readAddress(): void {
   layers = entry?.layers ?? [];
   if (typeof entry?.visit === 'string')
     return useNavigation.setState({ route, visit: entry.visit, by: 'return' });
-  // An unrecognized fragment must not reopen the screen.
+  // Keep the visit id if the route is unchanged, so that an unrecognized fragment does not reopen the screen.
   const now = useNavigation.getState();
   const visit = now.visit !== '' && print(route) === print(now.route) ? now.visit : newVisit();
   store('replaceState', { visit, layers }, location.href);
@@ -90,7 +90,7 @@ function store(
     history[how](entry, '', address);
     return true;
   } catch {
-    // Safari refuses more than 100 changes in a short time. The screen still follows the route.
+    // Safari throws after 100 history changes in a short time. The app still navigates, and only the URL falls behind.
     return false;
   }
 }
@@ -113,19 +113,19 @@ function open(route: Route, how: 'pushState' | 'replaceState'): void {
   show({ route: { present, ...route }, visit: newVisit(), by: 'control' }, how);
 }
 
-/** Opens a screen. Back returns to the current one. */
+/** Opens a screen and adds a browser history entry. */
 export const navigate = (route: Route): void => open(route, 'pushState');
 
 /** Opens a screen in place of one that cannot be shown. */
 export const redirect = (route: Route): void => open(route, 'replaceState');
 
-/** Returns to an earlier screen as it was left. Unlike Back, this also works in an iframe. */
+/** Returns to an earlier screen in the state in which it was left. Unlike the Back button, this also works in an iframe. */
 export function revisit({ route, visit }: Navigation): void {
   layers = [];
   show({ route, visit, by: 'return' }, 'pushState');
 }
 
-/** Changes the route within the current screen. Back undoes the change. */
+/** Changes the route within the current screen, and adds a browser history entry. */
 export function pushRoute(route: Route): void {
   if (print(route) === print(routeNow())) return;
   layers = [];
@@ -140,7 +140,7 @@ export function replaceRoute(route: Route): void {
 
 export const setMode = (modes: Modes): void => replaceRoute({ ...routeNow(), ...modes });
 
-/** Opens a layer over the screen, or changes what the open layer shows. */
+/** Opens an overlay such as Help, or changes what the open overlay shows. */
 export function openLayer<Name extends keyof Layers>(
   name: Name,
   value: NonNullable<Layers[Name]>,
@@ -151,7 +151,7 @@ export function openLayer<Name extends keyof Layers>(
   show({ ...useNavigation.getState(), route }, 'pushState');
 }
 
-/** Closes a layer and pops its history entry, so that the next Back leaves the screen. */
+/** Closes an overlay and pops its history entry, so that the next press of Back leaves the screen. */
 export function closeLayer(name: keyof Layers): void {
   if (routeNow()[name] === undefined) return;
   const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && queuedWrites === null;
@@ -211,7 +211,7 @@ export const historyNote = (): object => (history.state as HistoryState | null)?
 
 export const reloadPage = (): void => location.reload();
 
-/** The page and the tab's title both ask, and a file is fetched only once for them. */
+/** Caches `find` for the current navigation, so that the page and the tab title share a single fetch. */
 export function oncePerVisit<T>(find: (source: string) => T): (source: string) => T {
   let last: { readonly key: string; readonly found: T } | null = null;
   return (source) => {

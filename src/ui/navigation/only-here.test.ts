@@ -1,4 +1,5 @@
-// Only this folder touches the browser's history, reads a route from the address, or listens to the whole page's keys.
+// Checks that only `ui/navigation` uses the browser's history, reads a route from the URL, or listens for global key
+// presses.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 // Reads the meta tags that a SCORM package (grading/scorm.ts) or a file packaged for a class (grading/class-file.ts) adds
 // to the page.
 
-/** Tests in Node have no document. */
+/** Returns the contents of the meta tags with this name, or nothing in Node tests, which have no document. */
 const contents = (name: string): string[] =>
   [...(globalThis.document?.querySelectorAll<HTMLMetaElement>(`meta[name="${name}"]`) ?? [])].map(
     ({ content }) => content,
@@ -10,10 +10,10 @@ const contents = (name: string): string[] =>
 /** The encoded assignment of a SCORM package. */
 export const packagedAssignment = (): string | undefined => contents('loom-assignment')[0];
 
-/** The query and fragment at which a file for a class opens. */
+/** The query and fragment that a build packaged for a class starts at. */
 export const openingAddress = (): string | undefined => contents('loom-opens')[0];
 
-/** The links of the lessons in a file for a class. */
+/** The encoded lessons included in a build packaged for a class. */
 export const carriedLessons = (): string[] => contents('loom-lesson');
 
 /**

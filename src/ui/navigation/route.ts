@@ -49,11 +49,11 @@ type Screen =
       readonly page?: TeachersPage | undefined;
       readonly plan?: string | undefined;
     }
-  /** The slides of a plan's meeting, which has its assignment's id. Without `present`, the screen shows their outline. */
+  /** The slides for one class meeting, identified by its assignment's id. Without `present`, the screen shows their outline. */
   | {
       readonly screen: 'slides';
       readonly assignment: string;
-      /** If set, only the review is presented, and the assignment need not belong to a plan. */
+      /** If set, only the assignment's review slides are presented, and it need not belong to a teaching plan. */
       readonly onlyReview?: true | undefined;
       /** The id of the current slide. If that slide is a lesson, `place` is the step or question within it. */
       readonly slide?: string | undefined;
@@ -75,9 +75,9 @@ type Screen =
   /** `source` is an experiment's name, the path of its file, or its `#e=` link. */
   | { readonly screen: 'experiment'; readonly source: string }
   /**
-   * `source` is an example's name, a schedule's text, or its `#t=` link, which has its own mode. A talk has shown this
-   * many of its `step`s. With `crashes`, the squares are those of every crash, in the commit of the transaction with that
-   * number if it names one.
+   * An interleaving of transaction steps. `source` is an example's name, the schedule's text, or a `#t=` link, which
+   * includes the mode. `step` counts the steps shown so far in a presentation. `crashes` shows the outcome of every crash
+   * point, in the commit of the given transaction if it is a number.
    */
   | {
       readonly screen: 'schedule';
@@ -86,7 +86,7 @@ type Screen =
       readonly step?: number | undefined;
       readonly crashes?: true | number | undefined;
     }
-  /** `source` is a puzzle's name, the path of its file, or its `#p=` link. An empty one stands for the first puzzle. */
+  /** `source` is a puzzle's name, the path of its file, or its `#p=` link. An empty string means the first puzzle. */
   | { readonly screen: 'puzzle'; readonly source: string }
   /**
    * Shows how likely an outcome of a run is. `link` is the `#m=` link that encodes the run. A run that is too long for
@@ -101,7 +101,7 @@ type Screen =
   | { readonly screen: 'watch'; readonly from: Route }
   /** An assignment. `body` is its encoded form, which follows `#a=` in the URL. */
   | { readonly screen: 'assignment'; readonly body: string }
-  /** The short address of a plan's unedited assignment. `plan` names the meeting and its revision. */
+  /** A short link to an unedited assignment from a teaching plan. `plan` names the class meeting and its revision. */
   | { readonly screen: 'join'; readonly plan: string }
   /** One task of an assignment. `task` is the task's key, such as `lesson:elect`. */
   | { readonly screen: 'task'; readonly body: string; readonly task: string }
@@ -117,11 +117,11 @@ type Screen =
 export interface Layers {
   /** A place in the manual, such as `views.md#keyboard`. An empty string lets Help choose where to open. */
   readonly help?: string | undefined;
-  /** The number of the client operation that the Why overlay explains. */
+  /** The number of the client operation that the “Why?” overlay explains. */
   readonly why?: number | undefined;
   /**
-   * The change that What if explores: the number of a command (counted from 1), or a rule to switch off at a time in
-   * microseconds. The number is 0 if the run has no commands.
+   * The change that the “What if” view explores: a command's 1-based number (0 if the run has no commands), or a rule to
+   * disable at a time in microseconds.
    */
   readonly whatIf?: number | { readonly rule: string; readonly at: number } | undefined;
 }
@@ -131,7 +131,7 @@ export interface Modes {
   readonly present?: boolean | undefined;
   /** Whether the open lesson is shown inside the workbench. */
   readonly tools?: boolean | undefined;
-  /** The selected step of the Why overlay's explanation, counted from 1. It is ignored while the overlay is closed. */
+  /** The selected step of the “Why?” explanation, counted from 1. It is ignored while that overlay is closed. */
   readonly whyStep?: number | undefined;
   /**
    * The operation or transaction that the side panel explains and the view `trace` draws. Only the workbench uses it.

@@ -10,11 +10,11 @@ import { ChecksPanel } from './rules/checks-panel.tsx';
 import { SelectionPanel } from './selection/selection-panel.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
 
-/** `now` replaces the default Now page, for example with a lesson's text. */
+/** Renders the side panel. `now` replaces its default “Now” page, for example with a lesson's text. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
   const panel = usePanels(({ side }) => side);
   const selection = useCoveringSelection();
-  // A list or a lesson stays mounted beneath the selection, so that it is unchanged afterward.
+  // Keep a list or lesson mounted beneath the selection's details, so that it keeps its state.
   const hasPanel = selection === null || panel !== 'now' || now !== undefined;
   return (
     <>

@@ -1,5 +1,5 @@
-// Opens the browser's file chooser and reads a chosen file. The chooser opens only right after a click, so this file
-// loads nothing asynchronously.
+// Opens the browser's file chooser and reads a chosen file. Browsers allow the chooser only right after a click, so
+// nothing here may be loaded lazily.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
 

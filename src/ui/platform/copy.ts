@@ -49,6 +49,6 @@ export async function copy(
   return true;
 }
 
-/** Says why there is no link, and offers a file in its place. */
+/** Explains why no link could be made, and offers a file instead. */
 export const offerFileInstead = (reason: string, save: () => void): void =>
   showNotice({ topic: 'copy', text: reason, buttons: [{ label: t('Save as a file'), run: save }] });

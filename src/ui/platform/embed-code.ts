@@ -3,14 +3,14 @@
 import { paragraph, t } from '../../language/translate.ts';
 import { copy } from './copy.ts';
 
-/** The code is also pasted into templates and scripts, so their special characters are escaped too. */
+/** Escapes text for an HTML attribute. Template characters are escaped too, because embed code is often pasted into scripts. */
 const escaped = (text: string): string =>
   text
     .replaceAll(/\s+/g, ' ')
     .replaceAll('&', '&amp;')
     .replaceAll(/[<>"'`${}\\]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** `link` is the ordinary link. A slide deck finds the iframe by its class. */
+/** Builds the iframe for an ordinary link to Loom. Slide decks find it by its `loom` class. */
 export function embedCode(link: string, title: string): string {
   const url = new URL(link);
   url.search = `?embed${url.search.replace('?', '&')}`;
@@ -26,7 +26,7 @@ export function embedCode(link: string, title: string): string {
   return `<iframe ${attributes.join(' ')}></iframe>`;
 }
 
-/** `warning` says why the link may stop working. */
+/** Copies the embed code and shows it in a dialog. `warning` says why the link may stop working. */
 export function copyEmbedCode(link: string, title: string, warning: string | null = null): void {
   void copy({
     text: link,

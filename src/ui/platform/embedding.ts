@@ -11,7 +11,7 @@ import { wallClock } from '../clock/wall-clock.ts';
 export const permissionWords = (permission: string): string =>
   t('The page that embeds Loom must add {permission} to its iframe.', { permission });
 
-/** Returns null if unknown, because only a same-origin host reveals its iframe's sandbox. */
+/** Checks whether the iframe's sandbox has a permission. Returns null if unknown, as with a cross-origin host. */
 export function sandboxAllows(token: string): boolean | null {
   if (!isEmbedded()) return true;
   const frame = window.frameElement;
@@ -26,7 +26,7 @@ export function noteBlocked(text: string, more: Partial<PageNotice> = {}): void 
   showNotice({ topic: 'frame', text, buttons, ...more });
 }
 
-/** A sandbox without `allow-forms` suppresses the submit event, which Send and Create depend on. */
+/** Tests whether forms submit. A sandbox without `allow-forms` blocks them, breaking buttons such as “Send” and “Create”. */
 function formsWork(): boolean {
   const form = document.body.appendChild(document.createElement('form'));
   let submitted = false;

@@ -26,12 +26,12 @@ function reportNotLoaded(code: string): void {
 
 export async function chooseLanguage(code: string): Promise<void> {
   writeText('localStorage', 'language', code);
-  // Otherwise a reload would undo the choice.
+  // Update the URL's `lang` parameter too, or a reload would undo the choice.
   updatePageParameter('lang', code);
   await switchLanguage(code).catch(() => reportNotLoaded(code));
 }
 
-/** English pictures use the built-in width estimates, so that they look the same on every system. */
+/** Sets how text is measured. English uses built-in width estimates, so that diagrams look the same on every system. */
 const measureAgain = (): void => measureWith(languageCode() === 'en' ? null : browserMeasurer());
 
 function showLanguage(): void {

@@ -36,11 +36,11 @@ export interface PageNotice {
   readonly isAboutCluster?: boolean;
   /** Marks a low-priority notice, which replaces no other and is queued behind them. */
   readonly givesWay?: boolean;
-  /** The action for Ctrl Z until the next notice appears. The bar shows it as a button. */
+  /** The action that Ctrl+Z runs until the next notice appears. The bar also shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
   /**
-   * A notice with a topic lasts until it is closed, or until another one has the same topic. Without a topic, it stays only
-   * until the next notice or action.
+   * An id that makes the notice persistent: it stays until it is closed or replaced by one with the same topic. A notice
+   * without a topic stays only until the next notice or action.
    */
   readonly topic?: string;
   /** The notice describes a current condition, so only its owner can remove it. */
@@ -65,8 +65,8 @@ export function showNotice(notice: PageNotice): void {
 }
 
 /**
- * A condition is announced whenever its screen renders, possibly long after it began. Unless it is urgent, it does not
- * displace an error, which may be why the user was sent to this screen.
+ * Shows a notice about an ongoing condition. Unless urgent, it does not displace an error, which may be the reason that
+ * the user is on this screen.
  */
 export function showCondition(notice: PageNotice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
@@ -90,6 +90,6 @@ export function closeNotice(topic?: string): void {
   if (notices.length < useNotices.getState().notices.length) useNotices.setState({ notices });
 }
 
-/** Says that stored work was removed or replaced, with a button that takes it back. */
+/** Reports that stored work was removed or replaced, with an “Undo” button. */
 export const offerUndo = (text: string, undo: () => void): void =>
   showNotice({ topic: 'lesson', text, buttons: [{ label: t('Undo'), run: undo }] });

@@ -23,7 +23,10 @@ interface Offline {
 
 export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: false }));
 
-/** Files are downloaded at once, because a deployment may remove them. Running them is delayed to keep the first clicks fast. */
+/**
+ * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded at once, because
+ * a deployment may remove them.
+ */
 const LATER_MS = 3000;
 const KEEP_MS = 12_000;
 
@@ -32,14 +35,15 @@ export function cacheForOffline(): void {
     addEventListener(type, () => useOffline.setState({ gone: !navigator.onLine }));
   const isServed = import.meta.env.PROD && singleFile() === undefined;
   const isCached = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
-  // Chromium can lose a request while one service worker replaces another, and a failed import stays failed until a reload.
+  // Wait for any service worker update first. Chromium can lose a request during the handover, and a failed import stays
+  // failed until a reload.
   const handover = isControlled() ? isCached : Promise.resolve();
   wallClock.after(LATER_MS, () => void handover.then(fetchTheRest));
   if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
   else if (isServed) void cacheFiles(isCached);
 }
 
-/** Without https or in a sandboxed frame, even reading this property throws. */
+/** Checks whether a service worker controls the page. Without https or in a sandboxed frame, even reading the property throws. */
 function isControlled(): boolean {
   try {
     return navigator.serviceWorker.controller !== null;
@@ -56,7 +60,7 @@ async function cacheFiles(isCached: Promise<boolean>): Promise<void> {
     return useOffline.setState({ works: 'always' });
   }
   try {
-    // Importing the files of another build would start a second Loom in this page.
+    // Stop if the server now has another build, because importing its files would start a second Loom in this page.
     const parts = await ownFiles();
     if (parts === null) return;
     if (!isSecureContext) await download(parts.filter(isProgram));

@@ -1,5 +1,5 @@
-// Browsers may delete a site's data when space runs low, and Safari does after a week without a visit. Loom asks for
-// persistent storage only once the user has something to lose, because Firefox shows a prompt for it.
+// Asks the browser not to evict Loom's data, which it may do when space runs low or, in Safari, after a week without a
+// visit. Firefox shows a prompt for this, so Loom asks only once the user has something to lose.
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';

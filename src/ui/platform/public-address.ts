@@ -16,7 +16,10 @@ export const isLocalHost = (hostname: string): boolean =>
 
 const example = (): string => t('Try 192.168.1.20 or https://example.org/loom/.');
 
-/** Reads what the user typed. A bare IP address or computer name means this server, so it gets the page's port and path. */
+/**
+ * Parses the address that the user typed. A bare IP address or host name is taken to be this server, and gets the page's
+ * port and path.
+ */
 export function readPublicAddress(typed: string, page: Location): Read<{ readonly base: string }> {
   const text = typed.trim();
   const hasScheme = /^[a-z]+:\/\//i.test(text);
@@ -89,7 +92,7 @@ export function linkBase(): string {
   return read.ok ? read.base : own;
 }
 
-/** A link to a file on this computer is useless to others, so Loom offers a file instead. */
+/** Checks whether links would point to a local file. They would be useless to others, so Loom offers a file instead. */
 export const linksLeadNowhere = (): boolean => isFile() && !enteredAddress().ok;
 
 /** Builds a complete shareable link from a query and fragment. */

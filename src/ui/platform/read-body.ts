@@ -7,7 +7,7 @@ import { textOfFile } from './file-text.ts';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 import { parseUrl } from './public-address.ts';
 
-/** Throws if the connection breaks. */
+/** Reads a response as text, rejecting it beyond `max` bytes. Throws if the connection breaks. */
 export async function readBody(
   response: Response,
   max: number,
@@ -16,7 +16,7 @@ export async function readBody(
   if (reader === undefined) return { ok: true, text: '' };
   const declared = Number(response.headers.get('content-length')) || 0;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  // A chunked response declares no length, and a compressed one declares too little, so what has been read counts too.
+  // Also count the bytes as they arrive, because Content-Length is missing if chunked and too low if compressed.
   for (let total = 0; ;) {
     const problem = sizeProblem(Math.max(declared, total), max);
     if (problem !== null) {
@@ -68,7 +68,7 @@ export async function fetchBeside(
     }
     const read = await readBody(response, SCENE_BYTES_MAX);
     if (!read.ok) return refuse(t('{name}: {reason}', { name: shown, reason: read.reason }));
-    // Some servers answer with the page itself where there is no such file.
+    // Treat HTML as a missing file, because some servers return the app's page instead of a 404.
     return /^\s*</.test(read.text) ? missing : { ...read, shown };
   } catch {
     return refuse(

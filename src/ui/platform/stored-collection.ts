@@ -29,7 +29,7 @@ export interface StoredEntry<T> extends LocalItem {
 }
 
 export interface CollectionContents<T> {
-  /** The unstored entries come first, and then the others, last key first. An unchanged item keeps its value's identity. */
+  /** The memory-only entries, then the stored ones in descending key order. An unchanged item keeps the same `value` object. */
   readonly entries: readonly StoredEntry<T>[];
   readonly unreadable: readonly UnreadableItem[];
 }
@@ -37,7 +37,10 @@ export interface CollectionContents<T> {
 interface Options {
   /** The maximum number of stored items. */
   readonly limit?: number;
-  /** Items in an earlier release's layout, under keys that start with the kind. They are read in place. */
+  /**
+   * Access to items saved in an earlier release's format, which are read without being migrated. Their keys must start
+   * with the collection's kind.
+   */
   readonly earlier?: {
     readonly items: () => LocalItem[];
     readonly remove?: (item: LocalItem) => void;
@@ -47,7 +50,7 @@ interface Options {
 interface PutOptions {
   /** The key's suffix, so that the item overwrites any with that name. By default it gets a unique key. */
   readonly name?: string;
-  /** Earlier versions. The stored ones are removed only once the new one is stored. */
+  /** Earlier versions of the item, which are removed only once the new one is stored. */
   readonly replaces?: readonly LocalItem[];
 }
 
@@ -62,7 +65,7 @@ interface PutResult extends LocalItem {
   readonly refusal: 'limit' | 'no-room' | null;
 }
 
-/** `read` parses an item, given its text and name. */
+/** Creates a collection stored under keys that start with `kind`. `read` parses an item from its text and name. */
 export function storedCollection<T>(
   kind: string,
   read: (text: string, name: string) => ItemRead<T>,

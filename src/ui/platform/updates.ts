@@ -5,9 +5,9 @@ import { create } from 'zustand';
 import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads.ts';
 
 interface Updates {
-  /** A part of the page could not be loaded, and the server now has another build. */
+  /** Whether a download has failed and the server now has another build. */
   readonly updated: boolean;
-  /** Whether an import is waiting for Try again. */
+  /** Whether a failed import is waiting for the user to press “Try again”. */
   readonly isStalled: boolean;
 }
 
@@ -18,7 +18,7 @@ export async function ownFiles(): Promise<string[] | null> {
   const listed = await fetch('./files.json', { cache: 'no-store' });
   const names = (await listed.json()) as string[];
   const files = names.map((name) => new URL(name, document.baseURI).href);
-  // Some scripts keep their names in the next build, so one alone proves nothing.
+  // Check every loaded script, because some keep their file names from one build to the next.
   const scripts = [import.meta.url, ...loaded].filter((address) => !address.endsWith('.css'));
   return scripts.every((address) => files.includes(address)) ? files : null;
 }

@@ -15,9 +15,12 @@ const PREFIX = 'loom.';
 /** What this tab has read or written in localStorage, by full key, so that it can be restored if the browser clears it. */
 const known = new Map<string, string>();
 
-/** An embed behaves as if the browser blocked storage, so that it is the same for every reader and leaves nothing behind. */
+/**
+ * Returns the storage area. In an embed it throws as if storage were blocked, so that every reader sees the same thing
+ * and nothing is saved.
+ */
 function storage(where: StorageArea): Storage {
-  // Untranslated: every caller catches this.
+  // Untranslated: every caller catches this error, so users never see it.
   if (isEmbedScreen()) throw new Error('An embed has no storage.');
   return globalThis[where];
 }
@@ -110,7 +113,7 @@ function allKeys(): string[] {
 
 let lastStamp = 0;
 
-/** A key that no other tab will choose. It sorts by time. */
+/** Returns a unique key that no other tab will choose. Keys sort by creation time. */
 export function newKey(kind: string): string {
   lastStamp = Math.max(lastStamp + 1, wallClock.date());
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));

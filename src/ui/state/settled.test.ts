@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 
-// A second copy would have a queue of its own, and would always look idle. e2e/settled.spec.ts tests the rest.
+// A second copy of `scheduler` would have its own queue, and would always look idle. e2e/settled.spec.ts tests the rest.
 test('settled() asks the same scheduler that React uses', () => {
   const here = createRequire(import.meta.url);
   const inReact = createRequire(here.resolve('react-dom'));

@@ -49,11 +49,14 @@ const EVERY_CHANGE: MutationObserverInit = {
   characterData: true,
 };
 
-/** For a while after each change, the frame loop sets the same attributes again in every frame. */
+/** Ignores writes that leave an attribute unchanged, which the frame loop keeps making for a while after each change. */
 const isChange = ({ target, attributeName, oldValue }: MutationRecord): boolean =>
   attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
 
-/** While a demo is filmed, the clock stops between frames, and so do transitions. */
+/**
+ * Checks for a transition in progress. It counts only if the clock has advanced, because recording a demo freezes both
+ * between frames.
+ */
 const hasGlidedSince = (moment: number): boolean =>
   wallClock.now() > moment && document.querySelector('[data-gliding]') !== null;
 

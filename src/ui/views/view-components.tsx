@@ -11,18 +11,18 @@ import { InsideText } from './inside/inside-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
 
 interface ScreenProps extends ViewProps {
-  /** Each screen frames the cluster picture in its own way, and loads that frame with its own code. */
+  /** The screen supplies its own cluster component, because each screen lays it out differently and bundles it separately. */
   readonly Cluster?: ComponentType<ViewProps>;
 }
 
 interface ViewParts {
-  /** A function instead of a component, so that switching between views with the same frame preserves the frame and the focus. */
+  /** A render function, not a component, so that views with the same wrapper keep it mounted and keep the focus. */
   readonly draw: (props: ScreenProps) => ReactNode;
-  /** The text version for handouts. It defaults to the cluster's. */
+  /** The text version for printed handouts. Defaults to a description of the cluster. */
   readonly Text?: ComponentType<TextProps>;
   /** The content of the side panel below the headline. */
   readonly Panel?: ComponentType;
-  /** Like `Panel`, but shown only while an event is selected. A view of events lists no transactions there. */
+  /** Like `Panel`, but shown only while an event is selected. */
   readonly EventPanel?: ComponentType;
 }
 
@@ -106,7 +106,7 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
   ),
 };
 
-/** Each frame has its own boundary, because React would keep the last view mounted while the next one loads. */
+/** Key the Suspense boundary by view family. Otherwise React would keep the old view mounted while the next one loads. */
 export const View = (props: ScreenProps): ReactNode => (
   <Loading key={familyOf(props.name) ?? props.name} shows={props.name}>
     {VIEW_PARTS[props.name].draw(props)}

@@ -56,7 +56,7 @@ type Written<Kind> = Kind extends `${infer Item}[]`
       : Simple<Kind>;
 
 /**
- * A decoded message, in which missing fields and submessages have their defaults. Timestamps are Loom's: see
+ * A decoded message, with defaults for missing fields. Timestamps are converted to the simulation's clock: see
  * `BEFORE_START` and `TS_MAX`.
  */
 export type Decoded<Name extends MessageName> = {
@@ -147,23 +147,23 @@ function skipIsSet(reader: Reader, wireType: number): boolean {
   return true;
 }
 
-/** An item takes far more memory than its bytes on the wire, so the size of a message does not bound a list enough. */
+/** Appends a list item, up to a limit. The message size limit is not enough, because decoded items take far more memory. */
 function append(items: unknown[], item: unknown): void {
   if (items.push(item) > LIST_ITEMS_MAX)
     throw new RequestRefusal(`A list in a message may have at most ${LIST_ITEMS_MAX} items.`);
 }
 
 export class Codec {
-  /** Each message with its default values. Decoded messages share these, so they must not be modified. */
+  /** A default instance of each message type. Decoded messages share these, so they must not be modified. */
   readonly #blanks = new Map<MessageName, Loose>();
   readonly shift: bigint;
 
-  /** `shift` is the offset of a program's timestamps from Loom's. */
+  /** `shift` is the offset between the clients' timestamps and the simulation's. */
   constructor(shift: bigint) {
     this.shift = shift;
   }
 
-  /** @throws Malformed or Refusal. */
+  /** Decodes a message. @throws MalformedMessage or RequestRefusal. */
   decode<Name extends MessageName>(name: Name, bytes: Uint8Array): Decoded<Name> {
     try {
       return this.#read(name, bytes) as Decoded<Name>;

@@ -54,7 +54,7 @@ export const KV_MESSAGES = {
   },
   PessimisticRollbackRequest: { context, startVersion: '2 ts', forUpdateTs: '3 ts', keys: '4 bytes[]' },
   PessimisticRollbackResponse: { regionError, errors: '2 KeyError[]' },
-  // TiKV uses this minCommitTs only for pipelined transactions, whose other calls Loom refuses.
+  // `minCommitTs` is ignored, because TiKV uses it only for pipelined transactions, which Loom does not support.
   TxnHeartBeatRequest: {
     context, primaryLock: '2 bytes', startVersion: '3 ts', adviseLockTtl: '4 uint', minCommitTs: '5 hint', isTxnFile,
   },
@@ -100,7 +100,7 @@ export const KV_MESSAGES = {
   MvccWrite: { type: '1 Op', startTs: '2 ts', commitTs: '3 ts', shortValue: '4 bytes', hasOverlappedRollback: '5 bool' },
   MvccValue: { startTs: '1 ts', value: '2 bytes' },
 
-  // Every raw write takes its key's latch here, so `forCas` is always satisfied.
+  // `forCas` is ignored in raw writes, because Loom always takes the key's latch.
   RawGetRequest: { context, key: '2 bytes', cf: '3 string' },
   RawGetResponse: { ...rawAnswer, value: '3 bytes', notFound: '4 bool' },
   RawBatchGetRequest: { context, keys: '2 bytes[]', cf: '3 string' },
@@ -143,7 +143,7 @@ export const KV_MESSAGES = {
   'tikvpb.BatchCommandsEmptyRequest': { testId: '1 id', delayTime: '2 lacked' },
   'tikvpb.BatchCommandsEmptyResponse': { testId: '1 id' },
 
-  // These only ever carry a refusal.
+  // Responses to unsupported calls, which only ever carry an error.
   'coprocessor.Response': { otherError: '4 string' },
   ImportResponse: rawAnswer,
   BroadcastTxnStatusResponse: {},
@@ -199,7 +199,7 @@ export const KV_MESSAGES = {
   MismatchPeerId: { requestPeerId: '1 uint', storePeerId: '2 uint' },
 } as const;
 
-/** Each name's position is its number. */
+/** The protobuf enums. Each value's number is its index in the list. */
 // oxfmt-ignore
 export const KV_ENUMS = {
   IsolationLevel: ['SI', 'RC', 'RCCheckTS'],

@@ -36,7 +36,7 @@ export const PD_MESSAGES = {
   GetRegionResponse: { ...answered, region: '2 metapb.Region', leader: '3 Peer' },
   QueryRegionRequest: { ...asked, needBuckets: '2 hint', ids: '3 uint[]', keys: '4 bytes[]', prevKeys: '5 bytes[]' },
   QueryRegionResponse: { ...answered, keyIdMap: '2 uint[]', prevKeyIdMap: '3 uint[]', regionsById: '4 RegionsByIdEntry[]' },
-  // On the wire, a map is a list of such entries.
+  // Protobuf encodes a map as a list of key-value entries like this one.
   RegionsByIdEntry: { key: '1 uint', value: '2 RegionResponse' },
   RegionResponse: { region: '1 metapb.Region', leader: '2 Peer' },
   'pdpb.Region': { region: '1 metapb.Region', leader: '2 Peer' },
@@ -44,7 +44,7 @@ export const PD_MESSAGES = {
   ScanRegionsResponse: { ...answered, regionMetas: '2 metapb.Region[]', leaders: '3 Peer[]', regions: '4 pdpb.Region[]' },
   BatchScanRegionsRequest: { ...asked, needBuckets: '2 hint', ranges: '3 KeyRange[]', limit: '4 int', containAllKeyRange: '5 bool' },
   BatchScanRegionsResponse: { ...answered, regions: '2 pdpb.Region[]' },
-  // PD waits to hear of a new Region from its leader, and tries once. It scatters all Regions as one group.
+  // The hints are ignored: Loom's PD learns of a new Region from its leader, tries once, and uses a single group.
   ScatterRegionRequest: {
     ...asked, regionId: '2 uint', region: '3 hint', leader: '4 hint', group: '5 hint', regionsId: '6 uint[]',
     retryLimit: '7 hint', skipStoreLimit: '8 hint',
@@ -54,7 +54,7 @@ export const PD_MESSAGES = {
   SplitRegionsResponse: { ...answered, finishedPercentage: '2 uint', regionsId: '3 uint[]' },
   GetOperatorRequest: { ...asked, regionId: '2 uint' },
   GetOperatorResponse: { ...answered, regionId: '2 uint', desc: '3 bytes', status: '4 OperatorStatus', kind: '5 bytes' },
-  // A safe point may lie before the playground's start, where a `ts` would lose its value.
+  // Safe points use the exact kind `id`, because `ts` would clamp values from before the playground started.
   GetGCSafePointRequest: asked,
   GetGCSafePointResponse: { ...answered, safePoint: '2 id' },
   UpdateGCSafePointRequest: { ...asked, safePoint: '2 id' },
@@ -62,7 +62,7 @@ export const PD_MESSAGES = {
   UpdateServiceGCSafePointRequest: { ...asked, serviceId: '2 bytes', ttl: '3 int', safePoint: '4 id' },
   UpdateServiceGCSafePointResponse: { ...answered, serviceId: '2 bytes', ttl: '3 int', minSafePoint: '4 id' },
   KeyspaceScope: { keyspaceId: '1 uint', keyspaceIdentity: '2 lacked' },
-  // There are no barriers to exclude.
+  // `excludeGcBarriers` is ignored, because Loom has no GC barriers.
   GetGCStateRequest: { ...asked, keyspaceScope, excludeGcBarriers: '3 hint' },
   GetGCStateResponse: { ...answered, gcState: '2 GCState' },
   GCState: { keyspaceScope: '1 KeyspaceScope', txnSafePoint: '3 id', gcSafePoint: '4 id' },
@@ -72,7 +72,7 @@ export const PD_MESSAGES = {
   AdvanceGCSafePointResponse: { ...answered, oldGcSafePoint: '2 id', newGcSafePoint: '3 id' },
 
   'etcdserverpb.ResponseHeader': { clusterId: '1 uint', memberId: '2 uint', revision: '3 int' },
-  // The answer has at most one key, so a limit or an order cannot change it.
+  // The limit and sort order are ignored, because the response has at most one key.
   RangeRequest: {
     key: '1 bytes', rangeEnd: '2 bytes', limit: '3 hint', revision: '4 lacked', sortOrder: '5 hint', sortTarget: '6 hint', serializable: '7 hint',
   },
@@ -89,7 +89,7 @@ export const PD_MESSAGES = {
   HealthCheckResponse: { status: '1 ServingStatus' },
 } as const;
 
-/** Each name's position is its number. */
+/** The protobuf enums. Each value's number is its index in the list. */
 export const PD_ENUMS = {
   PeerRole: ['Voter', 'Learner', 'IncomingVoter', 'DemotingVoter'],
   StoreState: ['Up', 'Offline', 'Tombstone'],

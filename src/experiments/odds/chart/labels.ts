@@ -38,7 +38,7 @@ export class LabelPlacer {
     this.#room = room;
   }
 
-  /** Later labels stay out of the box with these corners. */
+  /** Reserves the rectangle between these corners, so that later labels avoid it. */
   avoid(from: ChartPoint, to: ChartPoint): void {
     this.#taken.push({
       left: Math.min(from.x, to.x),
@@ -48,7 +48,7 @@ export class LabelPlacer {
     });
   }
 
-  /** Each candidate is a position for the label's first line. */
+  /** Places a label at the first free position in `places`, each of which anchors its first line. */
   place(lines: readonly OddsLabelLine[], places: readonly OddsLabelAnchor[]): TextMark[] {
     const tries = places.map((place) =>
       lines.map((line, i): TextMark => ({

@@ -19,7 +19,7 @@ export interface OddsLayout extends ChartSize {
 
 const NARROW = 560;
 const AXIS_HEIGHT = 32;
-/** The timeline extends a little beyond the outcome, to show what followed. */
+/** How far the timeline extends past the outcome, as a fraction of its length, to show what followed. */
 const AFTERMATH = 0.08;
 
 export function oddsLayoutOf(odds: Odds, { width, height }: ChartSize): OddsLayout {

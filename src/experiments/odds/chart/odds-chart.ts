@@ -33,11 +33,11 @@ import { timelineMarks } from './timeline.ts';
 import { isSetup } from '../../../sim/mark.ts';
 
 const FILE_SIZE: ChartSize = { width: 944, height: 620 };
-/** More commands than this would hide the odds, so only the last ones are drawn. */
+/** Only this many of the latest commands are drawn, because more would obscure the curve. */
 const COMMANDS_MAX = 8;
-/** A step's label is wrapped more and more narrowly until it fits somewhere. */
+/** The widths at which to try wrapping a jump's label, until it fits somewhere. */
 const LABEL_WIDTHS = [300, 200, 130, 105];
-/** A narrower label has no room for its note. */
+/** The minimum label width for including the extra note. */
 const NOTE_WIDTH = 200;
 
 const positionAt = ({ x, y }: OddsLayout, at: number, sample: OddsSample): ChartPoint => ({
@@ -177,7 +177,7 @@ function commandMarks(
   const commands = recording.commands
     .slice(first.commands)
     .filter((timed) => timed.at <= scan.end.at && !isSetup(timed));
-  // Commands of one type at one instant share a label, because their lines would coincide.
+  // Give simultaneous commands of the same type one label, because their lines would coincide.
   return groups(commands, ({ at, command }) => `${at} ${command.type}`)
     .slice(-COMMANDS_MAX)
     .toReversed()

@@ -26,7 +26,7 @@ const ROLES: Readonly<Record<Exclude<RoleInterval['role'], 'none'>, RoleStyle>> 
   paused: { look: STOPPED, ink: 'ink2', word: () => t('paused') },
 };
 
-/** A ring marks a draw on its store's lane. */
+/** A ring that marks a random draw on a store's lane of the timeline. */
 interface Ring {
   readonly node: string;
   readonly at: number;

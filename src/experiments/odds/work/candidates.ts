@@ -34,7 +34,10 @@ interface Election {
   lastAt: Micros;
 }
 
-/** In another run a vote happens at another time, so it is identified as the first after a fault or after the previous vote. */
+/**
+ * Lists the run's elections. Their times vary between reruns, so each is identified as the first after a fault or the
+ * previous election.
+ */
 export function votesIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
@@ -85,7 +88,7 @@ const violationsIn = (records: readonly JournalRecord[]): TimedOutcome[] =>
     .observe(records)
     .map(({ name, at }) => ({ outcome: { kind: 'broken-rule', name }, at }));
 
-/** The most serious kind comes last. */
+/** Lists all of a run's candidate outcomes, from the least to the most serious kind. */
 export const candidatesIn = (records: readonly JournalRecord[], world: World): TimedOutcome[] => [
   ...winsIn(records, world),
   ...operationsIn(records),

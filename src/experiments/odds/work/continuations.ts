@@ -1,5 +1,5 @@
-// Runs the continuations from which odds are measured. Each starts from a checkpoint of one moment with a new seed, and
-// issues the run's later commands at their recorded times.
+// Runs the continuations (reruns) from which the Odds screen measures an outcome's odds. Each starts from a checkpoint
+// with a new seed, and issues the original run's later commands at their recorded times.
 
 import type { Plain } from '../../../base/plain.ts';
 import { writeRecording } from '../../../lab/recording/recording-format.ts';
@@ -19,12 +19,15 @@ import type { OddsQuestion } from './scan-run.ts';
 import type { DrawPoint } from './trace.ts';
 import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
 
-/** Every moment uses the same seeds, which keeps quiet intervals flat. They are far from the seeds that people type. */
+/**
+ * Reruns from every moment use the same seeds, so sampling noise does not bend the curve. They are far from hand-picked
+ * seeds.
+ */
 const FIRST_SEED = 1_000_001;
 const GRACE: Micros = 1_000_000;
 
 interface Checkpoint {
-  /** Null before the cluster starts. */
+  /** The saved simulation state, or null if the cluster has not started yet. */
   readonly saved: Plain | null;
   readonly images: NonNullable<Recording['base']>;
   readonly commands: readonly TimedCommand[];
@@ -98,7 +101,7 @@ async function fork(
   return conductor;
 }
 
-/** Issues the commands at their times and runs until `end` or `isDone`. Returns whether a command was refused. */
+/** Issues the commands at their recorded times, and runs until `end` or `isDone`. Returns true if any was rejected. */
 async function proceed<Timed extends TimedCommand>(
   conductor: Conductor,
   commands: readonly Timed[],
@@ -116,7 +119,7 @@ async function proceed<Timed extends TimedCommand>(
   };
   let hasSkipped = false;
   for (const timed of commands) {
-    // A recorded reseed would give all continuations the same random numbers again.
+    // Skip recorded reseeds, which would give all reruns the same random numbers again.
     if (timed.command.type === 'reseed') continue;
     if (timed.at > end.at || !(await reach(timed))) break;
     onGiving?.(timed);
@@ -128,8 +131,8 @@ async function proceed<Timed extends TimedCommand>(
 }
 
 /**
- * The later commands, fitted to the sample keys of this continuation. Null if the recorded ones fit, or if no conversion
- * begins between its moment and `until`.
+ * Adapts the later commands that convert the sample keys, because a rerun may have different keys by then. Returns null
+ * if the recorded commands fit, or if no conversion begins before `until`.
  */
 async function fitted(
   { question: { recording, horizon }, moment, run }: Continuation,
@@ -144,7 +147,7 @@ async function fitted(
   const past = { ...recording, commands: commands.slice(0, moment.commands), end: moment };
   const { replaced, leftOut } = await fitConversion(recording, {
     isFree,
-    // A trial has to see the earlier writes too, so it cannot start from the checkpoint.
+    // Replay from the beginning instead of the checkpoint, because a trial run must also observe the earlier writes.
     async run(tried, options) {
       const hasStarted = moment.records > 0;
       const { conductor } = await rebase(
@@ -154,7 +157,7 @@ async function fitted(
       );
       if (hasStarted) await conductor.give({ type: 'reseed', seed });
       const later = commandsWith(recording, tried).slice(moment.commands);
-      // A conversion that is merely slower must not count as failed when the recording ends.
+      // Allow extra time after the recording's end, so that a slower key conversion does not count as failed.
       const last = { at: (end ?? horizon).at + GRACE, after: null };
       await proceed(conductor, later, last, { onGiving: ({ index }) => options.onGiving?.(index) });
     },
@@ -163,7 +166,7 @@ async function fitted(
   return replaced.size === 0 ? null : { later, hasSkipped: leftOut.size > 0 };
 }
 
-/** The continuations of one moment are numbered from 0. */
+/** A batch of reruns from one moment. `runs` holds their numbers, which start at 0. */
 export interface OddsBatch {
   readonly question: OddsQuestion;
   readonly moment: DrawPoint;
@@ -173,7 +176,7 @@ export interface OddsBatch {
 export interface ContinuationResult {
   /** Null if the condition could not be evaluated. */
   readonly holds: boolean | null;
-  /** Whether a later command no longer applied. */
+  /** Whether the rerun had to skip a recorded command that no longer applied. */
   readonly hasSkipped: boolean;
 }
 
@@ -198,7 +201,7 @@ export async function continueRuns({
   };
   const continued: ContinuationResult[] = [];
   for (const run of runs) {
-    // Fitting is slow, and most outcomes are known before any conversion.
+    // Try the recorded commands first. Adapting them is slow, and most outcomes are known before that would matter.
     const plain = await play(run, recording.commands.slice(moment.commands));
     const fit = await fitted({ question, moment, run }, plain.until);
     const { holds, hasSkipped } = fit === null ? plain : await play(run, fit.later);
@@ -207,7 +210,7 @@ export async function continueRuns({
   return continued;
 }
 
-/** Returns what each continuation drew in place of the draws of the `next` moment. */
+/** For each rerun, returns the random values that it drew in place of the original draws at the `next` moment. */
 export async function redraw(
   job: OddsBatch & { readonly next: DrawPoint },
 ): Promise<(number | null)[][]> {

@@ -1,5 +1,5 @@
-// Finds the random draws in the records of one input or command, for Odds. The journal holds their results, such as a
-// message's arrival time.
+// Extracts the random draws from the journal records of one simulation step, for the Odds screen. The journal does not
+// list draws, only their results, such as a message's arrival time.
 
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -17,11 +17,11 @@ export type Draw = { readonly node: NodeId } & (
       readonly delay: Micros | null;
     }
   | { readonly kind: 'disk' | 'backoff' | 'first-tick'; readonly time: Micros }
-  /** The journal has no number for these. */
+  /** Draws whose value the journal does not record. */
   | { readonly kind: 'pd-timeout' | 'pd-choice' | 'load' | 'held' | 'cut' }
 );
 
-/** A heartbeat restarts the election timer too, but only these events come with a new timeout. */
+/** Checks whether the event draws a new election timeout. A heartbeat only restarts the timer with the old one. */
 function drawsTimeout({ event }: JournalRecord, region: RegionId): boolean {
   switch (event.type) {
     case 'raft/became-follower':
@@ -87,7 +87,7 @@ function drawOf(record: JournalRecord, records: readonly JournalRecord[]): Draw 
 export const drawsIn = (records: readonly JournalRecord[]): Draw[] =>
   records.flatMap((record) => drawOf(record, records) ?? []);
 
-/** Settings can leave a draw only one result, as on a link without jitter or faults. */
+/** Checks whether a draw had more than one possible result. On a link without jitter or faults, for example, it does not. */
 function couldDiffer(draw: Draw, { links, settings }: World): boolean {
   if (draw.kind === 'disk') return settings['disk.fsync-jitter'] > 0;
   if (draw.kind === 'pd-timeout') return settings['pd.members'] > 1;
@@ -96,7 +96,7 @@ function couldDiffer(draw: Draw, { links, settings }: World): boolean {
   return link.jitter + link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
 }
 
-/** A cut link loses every message, so only the time of the loss is random. */
+/** Reclassifies a message sent on a cut link. It is always lost, so only the time of the loss is random. */
 function withCutLinks(draw: Draw, { links }: World): Draw {
   const isCut = draw.kind === 'message' && links[linkKey(draw.node, draw.to)]?.cut === true;
   return isCut ? { kind: 'cut', node: draw.node } : draw;
@@ -108,7 +108,7 @@ export const openDrawsIn = (records: readonly JournalRecord[], world: World): Dr
     .map((draw) => withCutLinks(draw, world))
     .filter((draw) => couldDiffer(draw, world));
 
-/** The result as a number, for comparing it with other results of the same draw. */
+/** Returns a draw's result as a number, so that it can be compared across reruns. */
 export function drawnValue(draw: Draw): number {
   if (draw.kind === 'timeout') return draw.ticks;
   if (draw.kind === 'message') return draw.delay ?? Number.MAX_SAFE_INTEGER;
@@ -118,7 +118,7 @@ export function drawnValue(draw: Draw): number {
 const sourceOf = (draw: Draw): string =>
   [draw.kind, draw.node, 'to' in draw && draw.to, 'region' in draw && draw.region].join();
 
-/** Finds a draw of one run among those that the same input made in another run. */
+/** Finds the draw in `others` (from a rerun) that corresponds to `draw` in `own`, by its source and order. */
 export function counterpartOf(
   draw: Draw,
   own: readonly Draw[],

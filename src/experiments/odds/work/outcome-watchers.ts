@@ -1,5 +1,5 @@
-// Detects from a run's records whether an outcome happened, for Odds. Each watcher does only the work that its outcome
-// needs.
+// Detects from a run's journal whether an outcome, such as a split vote, happened. The Odds screen does this for every
+// rerun, so each watcher does only the work that its outcome needs.
 
 import { evaluate, isTrue } from '../../../base/expression-interpreter.ts';
 import type { Expression } from '../../../base/expression.ts';
@@ -22,7 +22,7 @@ import {
   type ElectedOutcome,
 } from './outcome.ts';
 
-/** Every host has this function, but the types of pure code do not declare it. */
+/** Declared here because the DOM and Node types are not available in this layer, although every runtime has the function. */
 declare function structuredClone<T>(value: T): T;
 
 export type WatchResult = Read<{ readonly holds: boolean }>;
@@ -32,7 +32,7 @@ export interface OutcomeWatcher {
   readonly known: boolean | null;
   take(records: readonly JournalRecord[]): void;
   copy(): OutcomeWatcher;
-  /** Without this method, an outcome that is not known at the end did not happen. */
+  /** Evaluates the outcome at the end of the run. If omitted, an outcome that is still unknown counts as not having happened. */
   atEnd?(now: Micros): WatchResult;
 }
 
@@ -42,7 +42,7 @@ export const resultOf = (watch: OutcomeWatcher, now: Micros): WatchResult =>
 export class VoteWatcher implements OutcomeWatcher {
   known: boolean | null = null;
   readonly #vote: SplitVoteOutcome;
-  /** A late candidate of a term that began before `since` does not begin a new vote. */
+  /** The latest term seen, so that a late candidate in a term that began before `since` is not taken for a new election. */
   #term = 0;
   #candidates = 0;
 
@@ -150,7 +150,7 @@ class RuleWatcher implements OutcomeWatcher {
 class ConditionWatcher implements OutcomeWatcher {
   readonly known = null;
   readonly #expression: Expression;
-  /** The world and the invariant watcher are null unless the condition needs them. */
+  /** The cluster state and the invariant watcher. Each is null unless the condition needs it. */
   readonly #world: World | null;
   readonly #rules: RuleWatcher | null;
   readonly #journal = new JournalTail();

@@ -1,4 +1,4 @@
-// Lists when each store changed its role or its state, for the timeline under the odds.
+// Lists each store's changes of Raft role or status, for the timeline below the odds chart.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';

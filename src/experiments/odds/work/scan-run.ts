@@ -1,4 +1,4 @@
-// Scans a run once, before any odds are measured, to find its outcomes and the moments worth continuing from.
+// Scans a run once before any odds are measured, to find its outcomes and the random draws from which to rerun it.
 
 import { must } from '../../../base/assert.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -19,16 +19,16 @@ import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts
 
 const TIME_MAX: Micros = 3_600_000_000;
 const RECORDS_MAX = 300_000;
-/** Every continuation repeats the rest of the run, so the search goes back only this many records from the outcome. */
+/** The search goes back at most this many records from the outcome, because each rerun repeats the rest of the run. */
 const SEARCHED_MAX = 20_000;
 const OFFERS_PER_KIND = 6;
 
-/** The data that a thread needs to continue a run. */
+/** The data that a worker thread needs to rerun a run. */
 export interface OddsQuestion {
   readonly recording: Recording;
   readonly hash: string;
   readonly outcome: RunOutcome;
-  /** No continuation begins before `first`, or runs beyond `horizon`. */
+  /** Reruns start no earlier than `first`, and end no later than `horizon`. */
   readonly first: DrawPoint;
   readonly horizon: HistoryPosition;
 }
@@ -36,7 +36,7 @@ export interface OddsQuestion {
 export interface RunScan extends LaterWorld {
   readonly question: OddsQuestion;
   readonly happened: boolean;
-  /** The time at which a named outcome happened in the run. */
+  /** When the outcome happened in the original run. Null for a condition, or if it did not happen. */
   readonly shownAt: Micros | null;
   /** The time and record count at which the result became known. The search ends there. */
   readonly end: { readonly at: Micros; readonly records: number };
@@ -51,7 +51,7 @@ export interface ScanJob {
   readonly outcome: string | null;
 }
 
-/** A refusal has `offers` too, so that the user can pick another outcome. */
+/** The scan's result. It lists alternative outcomes in `offers` even on failure, so that the user can pick another. */
 export type ScanResult = Read<{ readonly survey: RunScan }> & {
   readonly offers: readonly TimedOutcome[];
 };
@@ -94,7 +94,7 @@ function mostSevereOf(offers: readonly TimedOutcome[]): Read<TimedOutcome> {
   );
 }
 
-/** Returns the record that makes the result known, if one does. */
+/** Feeds records to the watcher, and returns the one that decides the outcome, if any. */
 function watchUntilKnown(
   watch: OutcomeWatcher,
   records: readonly JournalRecord[],
@@ -106,7 +106,7 @@ function watchUntilKnown(
   return null;
 }
 
-/** People stop a run as soon as something goes wrong. In other runs the same thing may take a few elections longer. */
+/** The extra time that reruns get after the outcome, because the same thing may take them a few more elections. */
 function graceOf(settings: Settings): Micros {
   const timeout =
     settings['raftstore.raft-election-timeout-ticks'] *

@@ -1,4 +1,4 @@
-// Replays a recording one input at a time and notes each point at which a random draw was made.
+// Replays a recording one simulation input at a time, and notes each point at which a random draw was made.
 
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -22,7 +22,7 @@ export interface DrawPoint extends HistoryPosition {
 const BEFORE_START: DrawPoint = { at: 0, after: null, commands: 0, records: 0, draws: [] };
 
 export interface RunTrace {
-  /** Commands are issued at their recorded times, as in a rebase, so this recording always replays to `hash`. */
+  /** The run as re-recorded during this replay, so it is guaranteed to reproduce `hash`. */
   readonly recording: Recording;
   readonly hash: string;
   readonly records: readonly JournalRecord[];
@@ -30,7 +30,7 @@ export interface RunTrace {
   readonly world: World;
 }
 
-/** Returns null as soon as the journal has more than `recordsMax` records. */
+/** Replays and traces the recording. Gives up and returns null once the journal exceeds `recordsMax` records. */
 export async function traceOf(recording: Recording, recordsMax: number): Promise<RunTrace | null> {
   const world = firstWorld(recording);
   const records: JournalRecord[] = [];

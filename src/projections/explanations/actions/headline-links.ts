@@ -1,4 +1,5 @@
-// Computes the links under a headline from its kind and claims: the subject for Why, and the figure that explains it.
+// Computes the links under the narrator's headline: the subject for the “Why?” explanation, and a figure (diagram) that
+// illustrates it. Both follow from the headline's claims, the structured facts behind its text.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -100,7 +101,7 @@ export function headlineLinks(world: World, narration: Narration): HeadlineLinks
     claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
   );
   const name = figureOf(world, narration);
-  // Of two competing transfers, the one that had to wait or start over needs the explanation.
+  // If two transfers competed, explain the one that had to wait or retry.
   const loser = txnOf(world, claims.find((claim) => claim.type === 'met')?.startTs ?? -1);
   const op = loser?.move ? loser.lastOp : claims.find((claim) => claim.type === 'op')?.op;
   const clientOp = operation(world, op ?? -1);
@@ -126,7 +127,7 @@ function subjectOf(
   const event = claims.find((claim) => claim.type === 'event');
   const item = event && world.history.findLast(({ at }) => at === event.at);
   if (item) return { type: 'event', key: `${item.record}` };
-  // Asking Why about a Region explains its leader, which is not the subject of a move or a split.
+  // Offer no “Why?” link for a move or a split, because the explanation for a Region is only about its leader.
   if (claims.some(({ type }) => type === 'operator' || type === 'entry')) return null;
   if (region !== null) return { type: 'region', region };
   const node = claims.find((claim) => 'node' in claim)?.node;

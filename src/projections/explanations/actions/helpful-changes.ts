@@ -1,4 +1,5 @@
-// Predicts which changes to a cluster would let it serve clearly more of its load.
+// Predicts which changes, such as more Regions or more stores, would noticeably raise a cluster's throughput, so that the
+// Traffic view suggests only those.
 
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
@@ -12,9 +13,9 @@ import { missingStores } from '../narrator/cluster-problems.ts';
 import { STORES_PER_GROWTH } from './offers.ts';
 import { SPLIT_PARTS } from './split-offer.ts';
 
-/** A change must promise this many times the current rate, because PD never spreads the work perfectly. */
+/** The minimum predicted speedup for a suggestion. It includes a margin, because PD never balances load perfectly. */
 const GAIN = 1.2;
-/** If slow links already take this share of the time, they would be the next bottleneck. */
+/** Above this share of request time, slow links would become the next bottleneck. */
 const ON_SLOW_LINKS = 0.15;
 
 export const hasLossyLink = ({ links }: World): boolean =>
@@ -30,15 +31,17 @@ export function helpfulChanges(
   const today = { regions: regions.length, stores: stores.length, leaders };
   const hasCapacity = (spread: Partial<RegionSpread>): boolean =>
     capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
-  // PD's balancers leave a Region alone while one of its replicas is down, and may move it behind a faulty link.
+  // Suggest scaling only in a healthy cluster, because PD's balancers skip Regions with a down replica and may move a
+  // Region behind a faulty link.
   const isHealthy =
     missingStores(world).length === 0 &&
     !hasLossyLink(world) &&
     totalShare(slowedWaits(world, waitsFor(waits, 'network'))) < ON_SLOW_LINKS;
-  // A Region's only replica can move only to a store that may lead it, and PD keeps trying the emptiest one.
+  // With one replica per Region, every store must accept leaders. Otherwise PD could keep picking a store that it cannot
+  // move a Region to.
   const canMove = balances(world, 'region') && (maxReplicas !== 1 || leaders === stores.length);
   const canSpread = maxReplicas === 1 ? canMove : balances(world, 'leader');
-  // New stores must take Regions over, and not just get another copy of each.
+  // Adding stores helps only if they take over existing replicas, rather than fill in missing ones.
   const canGrow = canMove && (maxReplicas ?? Infinity) <= stores.length;
   const grown = { stores: stores.length + STORES_PER_GROWTH, leaders: leaders + STORES_PER_GROWTH };
   return {

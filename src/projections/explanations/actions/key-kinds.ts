@@ -1,5 +1,6 @@
-// Determines whether each key is raw or transactional and which names are free, so that no control creates the same key
-// in both kinds.
+// Determines whether each key is raw or transactional and which names are unused, so that the UI never creates the same
+// key in both key spaces. Sample keys (the page's starter data) begin raw and are converted when a transaction needs
+// them.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { PEOPLE } from '../../../base/people.ts';
@@ -29,7 +30,7 @@ const txnKeys = (world: World): KnownKey[] =>
     return value === null ? [] : { space: 'txn' as const, key: versions.key, value };
   });
 
-/** The keys that have a value, as they will be once the samples are transactional. */
+/** Returns the existing keys as they will be after the sample keys are converted from raw to transactional. */
 export function keysAfterConversion(world: World): KnownKey[] {
   const txn = txnKeys(world);
   const raw = rawKeys(world).flatMap((each): KnownKey[] => {
@@ -39,7 +40,7 @@ export function keysAfterConversion(world: World): KnownKey[] {
   return [...raw, ...txn];
 }
 
-/** Returns null for a new key. If a key exists as both kinds, it counts as transactional. */
+/** Returns a key's kind, or null if it does not exist yet. A key that exists as both kinds counts as transactional. */
 export function kindOfKey(world: World, key: Bytes): KeySpace | null {
   const { raw, converted } = world.samples;
   if (txnKeys(world).some((each) => each.key === key)) return 'txn';
@@ -55,25 +56,25 @@ const hasTransacted = (world: World): boolean =>
 /** A new key gets the kind that most existing keys have. */
 export function newKeyKind(world: World): KeySpace {
   if (world.samples.converted.length > 0) return 'txn';
-  // The first writes to an empty cluster may still be in flight.
+  // If a transaction has begun in an empty cluster, assume transactional keys, since its writes may still be in flight.
   if (rawKeys(world).length + world.samples.raw.length === 0 && hasTransacted(world)) return 'txn';
   return versionsNow(world).length >= Math.max(1, rawKeys(world).length) ? 'txn' : 'raw';
 }
 
-/** With many more, the Region would split by itself, and its raw border would outlast the raw keys. */
+/** Limits the raw sample keys. Many more would split the Region at a raw key, and that boundary would outlive the conversion. */
 const RAW_SAMPLES_MAX = 8;
 
-/** The caller must convert the sample keys before it creates a transactional key. */
+/** Returns the kind for a new key. If it is transactional, the caller must convert the sample keys first. */
 export const kindToCreate = (world: World): KeySpace =>
   world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
 
-/** Among the user's own raw keys, a sample would be the only one to change its kind later. */
+/** Checks whether a new raw key may be a sample. It may not if the user has raw keys, since it alone would later be converted. */
 export const takesSamples = (world: World): boolean =>
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 
 const FIRST_NAMES = ['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam'];
 
-/** The names that a key of either kind has, or is about to get. */
+/** Returns all key names in use, raw or transactional, including those about to be written. */
 export const takenNames = (world: World): Set<Bytes> =>
   new Set([
     ...Object.values(world.clients).flatMap(({ load }) => (load ? plannedNames(load.load) : [])),
@@ -84,7 +85,7 @@ export const takenNames = (world: World): Set<Bytes> =>
     ...world.transactions.list.flatMap(({ buffer }) => buffer.map(([key]) => key)),
   ]);
 
-/** Once all names are taken, they get numbers. */
+/** Yields unused key names. Once the plain names run out, it appends numbers, as in `ann2`. */
 export function* freeNames(world: World): Generator<Bytes, never> {
   const taken = takenNames(world);
   for (let round = 1; ; round++)

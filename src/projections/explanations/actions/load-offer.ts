@@ -8,10 +8,13 @@ import { freeClients, noFreeClient, withSetup } from './obstacles.ts';
 import { unavailable, type ActionOffer } from './offer.ts';
 
 const RATE = 10;
-/** The load ends before its round does, so that a few unnumbered names are left for “Write a key”. */
+/** Bounds on the workload's duration. It stops early enough to leave a few unnumbered names for the “Write a key” action. */
 const SECONDS = { least: 5, most: 9 };
 
-/** The world forgets its oldest keys, so a round before the newest may only seem to be free. */
+/**
+ * Returns the latest round of names in use (round 2 starts with `abe2`). Earlier rounds may look free only because old
+ * keys are no longer tracked.
+ */
 const newestRound = (taken: ReadonlySet<string>): number =>
   [...taken].reduce((most, key) => Math.max(most, Number(/^abe(\d{1,3})$/.exec(key)?.[1] ?? 1)), 1);
 
@@ -25,8 +28,7 @@ export function loadOffer(world: World): ActionOffer {
   while (secondsOf(round) < SECONDS.least && round < ROUND_MAX) round += 1;
   const seconds = Math.min(SECONDS.most, secondsOf(round));
   const except = namesOfRound(round).filter((name) => taken.has(name));
-  // Raw Region boundaries would outlast a conversion, so the new keys are raw only if the existing raw keys will stay
-  // raw.
+  // Write raw keys only if the existing ones will stay raw, because splits at raw keys would remain after a conversion.
   const isRaw =
     newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0;
   const load: Load = {

@@ -33,7 +33,7 @@ export const OTHER_AMOUNT = 20;
 
 interface Accounts {
   readonly from: Bytes;
-  /** The best payee comes first. */
+  /** The candidate payees, best first. */
   readonly payees: readonly Bytes[];
   readonly create: readonly Bytes[];
 }
@@ -95,7 +95,7 @@ export function moveOffer(world: World): ActionOffer {
   return withSetup(world, planOf(world, client, { amount: AMOUNT, from, to }), { create, locate });
 }
 
-/** A hidden setup read must not skip past anything worth seeing, such as an election or a lock resolution. */
+/** Checks that nothing is in progress, so that a hidden setup read cannot skip past an election or a lock resolution. */
 const isAtRest = (world: World): boolean =>
   openOperations(world).length === 0 &&
   heldLocks(world).length === 0 &&
@@ -112,7 +112,7 @@ const planOf = (
   commands: [move(client, payment, nextTransaction(world))],
 });
 
-/** A user who names the accounts may want to see the transfer fail, so only the setup has to succeed. */
+/** Plans a transfer between accounts that the user chose. Only the setup must succeed, as the user may want to see it fail. */
 export function paymentOffer(
   world: World,
   payment: Transfer,

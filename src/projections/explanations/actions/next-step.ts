@@ -1,5 +1,5 @@
-// Chooses the next step to suggest beside the narrator's headline: one that completes the current story, repairs the
-// cluster, or leads to a key event that the user has not seen yet.
+// Chooses the next action to suggest beside the narrator's headline: one that continues the current scenario, repairs the
+// cluster, or leads to an important event that the user has not seen yet.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -23,7 +23,7 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const wasIssued = (type: Command['type']): boolean =>
     list.some(({ action, command }) => action === last?.action && command.type === type);
   const isTie = wasIssued('kill') && wasIssued('campaign');
-  // An early repair would spoil what the last step is about to show.
+  // Do not suggest a repair while a staged tie or partition is still playing out, because that would spoil it.
   if (pace !== 'rest')
     return isTie || (wasIssued('partition') && wasIssued('request')) ? null : firstRepair(world);
   const lastOp = operation(world, last?.op ?? -1);
@@ -41,7 +41,7 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
   if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
-  // A staged fault would distract from a transaction that is still open.
+  // Suggest no fault while a transaction is open, because it would distract from that transaction.
   if (world.transactions.list.some(({ phase }) => phase === 'open')) return null;
   const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')

@@ -33,7 +33,7 @@ export function isInTransaction(world: World, client: NodeId): boolean {
   return txn?.phase === 'open' && txn.endedAt === null;
 }
 
-/** Idle clients come first, then busy ones, then those that have to be restarted or added. */
+/** Returns the clients available for an action: idle ones first, then busy ones, then those to be restarted or added. */
 export function freeClients(world: World): NodeId[] {
   const withStatus = (status?: string): NodeId[] =>
     ALL_CLIENTS.filter((client) => world.nodes[client]?.status === status);
@@ -92,7 +92,7 @@ const cutObstacle = (world: World, client: NodeId, node: NodeId): string | null 
         advice('heal', t('Heal the network first.')),
       ]);
 
-/** A client needs PD for timestamps, and to find a Region that it does not know. */
+/** Explains why a client cannot write these keys, or returns null. PD is needed only for timestamps and uncached Regions. */
 export function writeObstacle(
   world: World,
   client: NodeId,
@@ -128,7 +128,7 @@ export function withSetup(
   const { convert = world.samples.raw, create = [], space = 'txn', locate = [] } = needs;
   if (convert.length + create.length + locate.length === 0)
     return { ...plan, ok: true, setup: null };
-  // A client that is set to die in its next commit must not die in Loom's setup transaction.
+  // Skip clients that are set to be killed during their next commit, or the setup transaction would trigger the kill.
   const free = freeClients(world).filter((each) => !world.clients[each]?.trap);
   const client = plan.clients.find((each) => free.includes(each)) ?? free[0];
   if (client === undefined) return unavailable(noFreeClient());

@@ -9,7 +9,7 @@ import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
 
-/** Actions that stage an event which would be hard to time by hand. */
+/** One-click actions that set up an event that would be hard to time by hand, such as a tied election. */
 export const STAGED_ACTIONS = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
 
 /** A value of this form, such as `+10`, is added to the value that the transaction last saw. */
@@ -32,7 +32,7 @@ export interface StepRequest {
   readonly way: { readonly mode?: Mode } & Pick<TxnMode, 'asyncCommit' | 'onePc'>;
   /** The transaction's name, in place of the next free letter. */
   readonly name?: string;
-  /** The table shows this in place of the written value, such as `100*2`. */
+  /** An expression, such as `100*2`, that the steps table shows in place of the written value. */
   readonly formula?: string;
 }
 
@@ -93,15 +93,15 @@ export interface ActionPlan {
   readonly waits?: { readonly before: Command['type']; readonly until: (world: World) => boolean };
   /** Whether the action's raw write adds a sample key. */
   readonly isSample?: boolean;
-  /** The transaction exists only to give a read a timestamp, so its `begin` and `commit` count as setup. */
+  /** Set if the transaction exists only to give a read a timestamp, so that its `begin` and `commit` count as setup. */
   readonly hidesTransaction?: boolean;
-  /** The commands are one step of a transaction, after which the clients settle. */
+  /** Set if the commands form one step of a transaction. Time then advances until the clients are idle or blocked. */
   readonly step?: StepMark;
-  /** The clients settle afterward, although the commands are not a new step. */
+  /** Set to advance time until the clients are idle or blocked, even though the commands are not a new transaction step. */
   readonly settles?: true;
-  /** The step only reads the value from which the requested write is computed. */
+  /** Set if this step only reads the value that a relative write, such as `+10`, needs first. */
   readonly isReadFirst?: true;
-  /** The setup also splits the Region between these two keys. */
+  /** If set, the setup also splits the Region between these two keys. */
   readonly border?: readonly [Bytes, Bytes] | undefined;
 }
 

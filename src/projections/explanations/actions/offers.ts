@@ -1,5 +1,5 @@
-// Plans the one-click actions, which work in any cluster. Each action picks its arguments from the current state, or
-// explains why it cannot run.
+// Plans the one-click actions, such as “Write a key”, for any cluster. An action's offer is either a plan, with arguments
+// chosen from the current state, or the reason that it cannot run.
 
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
@@ -117,7 +117,8 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
       ...requests.map((request): Command => ({ type: 'request', client, request })),
     ],
   };
-  // The tour does not draw clients yet, so a client's search for the new leader would look like a pause.
+  // Find the new leader during setup, because the guided tour draws no clients yet and the search would look like a
+  // stall.
   const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
   const needs = {
     space,
@@ -128,7 +129,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
 }
 
-/** Kills the payee's leader during a transfer, and otherwise the store that leads the most Regions. */
+/** Plans a kill of the payee's leader if a transfer is running, and otherwise of the store that leads the most Regions. */
 function killOffer(world: World): ActionOffer {
   const payees = openOperations(world).flatMap(({ request }) =>
     request.type === 'move' ? request.to : [],

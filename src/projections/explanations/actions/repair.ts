@@ -13,7 +13,7 @@ export interface Repair {
   readonly command: Command;
 }
 
-/** Returns null if no command can repair anything. Dead clients are skipped, because actions restart them. */
+/** Returns the first available repair, or null. Dead clients are skipped, because one-click actions restart them anyway. */
 export function firstRepair(world: World): Repair | null {
   for (const { id: node, kind, status, diskFault } of Object.values(world.nodes)) {
     const back = (hint: string, command: Command): Repair => ({

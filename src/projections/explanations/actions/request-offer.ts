@@ -1,5 +1,5 @@
-// Adapts a client's request to its key's kind, raw or transactional. A new key gets the kind that the cluster already
-// holds.
+// Plans a client request so that it matches its key's kind, raw or transactional. A new key gets the kind that the
+// cluster already uses.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -77,7 +77,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   return withSetup(world, planOf({ type: 'begin', name: nextTransaction(world) }, write, COMMIT));
 }
 
-/** `read` sees only transactional keys, and a stale one also needs resolved-ts. */
+/** Plans a `read`. It first converts any raw sample keys, which `read` cannot see, and enables resolved-ts for a stale read. */
 function readOffer(
   world: World,
   request: ClientRequest & { type: 'read' },
@@ -97,7 +97,7 @@ type KeyRequest = Extract<RawClientRequest, { type: (typeof ADAPTED_REQUESTS)[nu
 const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
 
-/** The `try` command takes a raw request and adapts it to a transactional key itself. */
+/** Converts a transactional write to its raw form, which is what `try` expects, since it adapts requests to the key's kind. */
 export function toRawRequest(request: ClientRequest): ClientRequest {
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };

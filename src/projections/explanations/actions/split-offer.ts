@@ -1,5 +1,5 @@
-// Plans the actions that split Regions: at a named key, or in the middle of a named Region or the fullest one. The split
-// for Traffic makes six Regions at once.
+// Plans the one-click actions that split Regions: at a given key, or in the middle of a given Region or the fullest one.
+// In the Traffic view, one action creates six Regions at once.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -98,7 +98,7 @@ function splitAt(
 export const SPLIT_PARTS = 6;
 const BORDERS = evenSplitKeys(SPLIT_PARTS).map((name) => boundOf('raw', name));
 
-/** Asks the leaders directly, because PD accepts only one split per Region at a time. */
+/** Plans the six-way split. It asks the leaders directly, because PD accepts only one split per Region at a time. */
 export function divideOffer(world: World): ActionOffer {
   const regions = mapRegions(world);
   if (regions.length === 0) return unavailable(t('The cluster is starting.'));
@@ -122,7 +122,7 @@ export function divideOffer(world: World): ActionOffer {
   return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
 }
 
-/** Scattered keys help only if they are in several Regions, so this splits the data too if it can. */
+/** Plans spreading the traffic over all keys. It also splits the data if possible, since that helps only across Regions. */
 export function scatterOffer(world: World): ActionOffer {
   const traffic = trafficLoad(world);
   if (traffic === null)

@@ -1,4 +1,5 @@
-// Plans the actions that stage a hard-to-time event, such as a tied election. Each plan's hint is its button's label.
+// Plans the one-click actions that set up an event that is hard to time by hand, such as a tied election. Each plan's
+// `hint` is used as its button's label.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -41,7 +42,10 @@ function replaceable(world: World, region: RegionId): NodeId[] {
 const tooFew = (): ActionOffer =>
   unavailable(t('This needs a leader, and enough working followers to replace it.'));
 
-/** One candidate can still win, if its messages are much faster or its log is longer. */
+/**
+ * Plans a split vote by killing the leader and making all followers campaign at once. A candidate with faster links or a
+ * longer log may still win.
+ */
 export function tieOffer(world: World): ActionOffer {
   for (const { id: region } of mapRegions(world)) {
     const [leader, ...others] = replaceable(world, region);
@@ -50,7 +54,7 @@ export function tieOffer(world: World): ActionOffer {
       { type: 'kill', node: leader },
       ...others.map((node): Command => ({ type: 'campaign', node, region })),
     ]);
-    // A heartbeat that is still on its way would turn a candidate back into a follower.
+    // Wait for the old leader's in-flight messages, because a late heartbeat would turn a candidate back into a follower.
     const until = ({ flights }: World): boolean => flights.every(({ from }) => from !== leader);
     return { ...plan, waits: { before: 'campaign', until } };
   }
@@ -59,7 +63,7 @@ export function tieOffer(world: World): ActionOffer {
 
 const isLogged = ({ deeds: actions }: World): boolean => actions.list.at(-1)?.entry !== undefined;
 
-/** The write is a transaction, because a client does not repeat a raw write that got no answer. */
+/** Plans isolating the leader mid-write. It uses a transaction, because clients do not retry an unanswered raw write. */
 export function cutOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
@@ -86,11 +90,14 @@ export function cutOffer(world: World): ActionOffer {
     clients: [client],
     commands,
   });
-  // A leader that is already cut off would not log a prewrite, which begins with a read.
+  // Partition only after the prewrite is in the log, because an isolated leader would fail the read that precedes it.
   return offer.ok ? { ...offer, waits: { before: 'partition', until: isLogged } } : offer;
 }
 
-/** Keys in one Region are committed together, so there the client has to die before the commit to leave a lock. */
+/**
+ * Plans a transfer whose client dies and leaves a lock. If both keys share a Region they commit together, so the client
+ * must die before the commit.
+ */
 export function abandonOffer(world: World): ActionOffer {
   const offer = moveOffer(world);
   if (!offer.ok) return offer;
@@ -106,10 +113,13 @@ export function abandonOffer(world: World): ActionOffer {
   return { ...offer, hint: t('Kill the client mid-transfer'), commands };
 }
 
-/** A reader returns its result first and removes the lock afterward, within this time. */
+/** How long a reader may take to clean up a resolved lock, which it does after returning its result. */
 const REMOVED_WITHIN: Micros = 1_000_000;
 
-/** Prefers a secondary key, because its lock points to the primary. Reads never wait for a pessimistic lock. */
+/**
+ * Plans a read that runs into a dead client's lock, preferably on a secondary key, whose lock points to the primary.
+ * Pessimistic locks are skipped, because they never block reads.
+ */
 export function readerOffer(world: World): ActionOffer {
   for (const txn of world.transactions.list.toReversed()) {
     const beingRemoved = txn.met.filter(
@@ -129,7 +139,8 @@ export function readerOffer(world: World): ActionOffer {
     if (client === undefined) return unavailable(noFreeClient());
     const obstacle = writeObstacle(world, client, 'txn', [key, txn.primary ?? key]);
     if (obstacle !== null) return unavailable(obstacle);
-    // A single-key read takes no timestamp, and skips a primary's lock without checking it.
+    // Read a second key along with the primary, because a single-key read takes no timestamp and would skip the primary's
+    // lock.
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
     return planOf(
@@ -141,7 +152,10 @@ export function readerOffer(world: World): ActionOffer {
   return unavailable(t('No dead client has left a lock.'));
 }
 
-/** A log always keeps its newest entry, so the setup writes a key to make the store miss two entries. */
+/**
+ * Plans a log compaction that forces a snapshot for a down follower. It writes a key first, because compaction always
+ * keeps the newest entry.
+ */
 export function snapshotOffer(world: World): ActionOffer {
   const key = freeNames(world).next().value;
   const region = regionOfKey(world, key) ?? 0;

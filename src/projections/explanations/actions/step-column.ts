@@ -24,7 +24,7 @@ import { firstRepair } from './repair.ts';
 import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 
-/** An action that unblocks a client. The clients settle afterward. */
+/** An action that unblocks a client. Afterward, time advances until the clients are idle or blocked. */
 export type UnblockAction = { readonly label: string } & (
   | { readonly command: Command }
   | { readonly request: StepRequest }
@@ -42,7 +42,7 @@ export interface StepColumn {
   /** A `stuck` client cannot take a step now, and `reason` says why. */
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
   readonly reason: string | null;
-  /** For a client that is `ready`, this finishes its last write. */
+  /** The suggested action for this client. If the client is `ready`, it completes an unfinished write. */
   readonly help: UnblockAction | null;
 }
 
@@ -115,7 +115,10 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
   };
 }
 
-/** The world's time is that of its newest record, so an expiry shows up only with the next heartbeat. */
+/**
+ * Extra time to run past a lock's expiry, because the displayed state advances only with the next record, such as a
+ * heartbeat.
+ */
 const UNTIL_NOTICED: Micros = 1_000_000;
 
 const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
@@ -125,7 +128,7 @@ const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
 
 const letTimePass = (): UnblockAction => ({ label: t('Let time pass'), until: 0 });
 
-/** In `lock-reads` mode, a scan that was answered only after its step had ended has not locked its keys. */
+/** Suggests repeating a scan in `lock-reads` mode if its response arrived too late for the step to lock the keys it found. */
 function scanAgain(world: World, client: NodeId): UnblockAction | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.mode === 'lock-reads' ? unit.attempts.at(-1)?.steps.at(-1) : undefined;
@@ -137,7 +140,7 @@ function scanAgain(world: World, client: NodeId): UnblockAction | null {
   };
 }
 
-/** A write such as `+10` reads its key first. If that read had to wait, the write was never issued. */
+/** Suggests completing a relative write such as `+10`, which is never issued if its initial read had to wait. */
 function pendingWrite(world: World, client: NodeId): UnblockAction | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.attempts.at(-1)?.steps.at(-1);
@@ -175,7 +178,7 @@ export function nextHelp(world: World): UnblockAction | null {
   if (columns.some(({ state }) => state === 'stuck')) return null;
   if (ready.some(({ client }) => clientStatus(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
-  // A reader skips a lock that changes no value, so it would never resolve that lock.
+  // Consider only Put and Delete locks, because a reader ignores other lock types and so would never resolve them.
   const left = heldLocks(world).findLast(
     ({ txn, lock }) =>
       txn !== null && hasLeftLocks(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
@@ -184,7 +187,8 @@ export function nextHelp(world: World): UnblockAction | null {
   const { key, lock } = left;
   const until = lockExpiry(world, key);
   if (until !== null && until > world.at) return letExpire(txnName(world, lock.startTs), until);
-  // An open transaction may have the key in its cache, or a snapshot from before the lock. A step restarts a dead client.
+  // Pick a client with no open transaction, since a cached value or old snapshot would bypass the lock. A dead client
+  // also works, because taking a step restarts it.
   const { client } =
     columns.find(({ state, isOpen }) => state === 'ready' && !isOpen) ??
     columns.find(({ state, help }) => state === 'down' && help !== null) ??
@@ -196,7 +200,10 @@ export function nextHelp(world: World): UnblockAction | null {
   };
 }
 
-/** A transaction's first write withdraws money, and its next write deposits it. Clients use different amounts. */
+/**
+ * Suggests a value to write: a withdrawal for a transaction's first write, and a deposit after that. The amount differs
+ * between clients.
+ */
 export function proposedValue(world: World, client: NodeId, key: Bytes): Bytes {
   const unit = openUnit(unitsOf(world), client);
   const stored = keysAfterConversion(world).findLast((each) => each.key === key)?.value;

@@ -28,7 +28,7 @@ const BEGIN_OPTIONS: Readonly<Record<Mode, TxnMode>> = {
   'lock-reads': { pessimistic: true },
 };
 
-/** Returns no commands if the client's transaction has already begun. */
+/** Returns the `begin` command for a step, or nothing if the client is already in a transaction. */
 export function beginCommands(world: World, { client, name, mode, path }: StepOwner): Command[] {
   const request: ClientRequest = { type: 'begin', name, ...BEGIN_OPTIONS[mode], ...path };
   return isInTransaction(world, client) ? [] : [{ type: 'request', client, request }];
@@ -61,7 +61,7 @@ function requestsOf(step: ResolvedStep, mode: Mode): ClientRequest[] {
     case 'read':
       return [mode === 'lock-reads' ? lock : get];
     case 'lock':
-      // An optimistic lock only adds the key to the commit's check, and returns no value.
+      // In an optimistic transaction, also read the key, because `lock` only marks it for the commit's conflict check.
       return locksFirst.length > 0 ? [lock] : [lock, get];
     case 'write':
       return [...locksFirst, { type: 'txn-put', key, value: step.value }];

@@ -17,7 +17,7 @@ import { isIdle, isInTransaction, withSetup } from './obstacles.ts';
 import { unavailable, type ActionOffer, type StepRequest } from './offer.ts';
 import { stepCommands, type ResolvedStep } from './step-commands.ts';
 
-/** A cluster without transactional keys or samples gets these two accounts at the first step. */
+/** Returns two account names to create at the first step, if the cluster has no transactional or sample keys yet. */
 export function missingAccounts(world: World): Bytes[] {
   const hasKeys = versionsNow(world).length + world.samples.raw.length > 0;
   if (hasKeys || world.transactions.list.length > 0) return [];
@@ -95,8 +95,8 @@ function stepObstacle(
 }
 
 /**
- * The key whose refused lock forces the transaction to roll back. Otherwise a deadlock victim would commit half of its
- * work. Also, a pessimistic commit does not check keys that it has not locked, so it could overwrite another write.
+ * Returns a key that the transaction failed to lock, which forces a rollback. Otherwise a deadlock victim could commit
+ * half of its work, or a pessimistic commit could overwrite another write to the unlocked key.
  */
 export function refusedKey(unit: WorkUnit | undefined): Bytes | undefined {
   const steps = unit?.mode === 'none' ? [] : (unit?.attempts.at(-1)?.steps ?? []);
@@ -115,7 +115,7 @@ function planOf(
   const { mode: requestedMode = 'optimistic', ...path } = way;
   const open = openWork(world, units, client);
   const name = open?.name ?? named ?? freeName(world, units);
-  // A plain `begin` cannot ask for locking reads, so a step that names its transaction may.
+  // `begin` has no option for locking reads, so let a step that names the open transaction switch it to `lock-reads`.
   const locksReads =
     name === named && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
   const mode = open === undefined || locksReads ? requestedMode : open.mode;
@@ -140,16 +140,19 @@ function planOf(
   };
 }
 
-/** A transaction that got no timestamp is missing from the cluster's lists, but its row still uses its name. */
+/**
+ * Returns the next unused transaction name. It also checks the steps table, which includes transactions that never got a
+ * timestamp.
+ */
 function freeName(world: World, units: readonly WorkUnit[]): string {
   for (let skipped = 0; ; skipped += 1) {
     const name = nextTransaction(world, skipped);
-    // In a sentence, the name "I" would read as a pronoun.
+    // Skip the name "I", which would read as a pronoun in a sentence.
     if (name !== 'I' && units.every((unit) => unit.name !== name)) return name;
   }
 }
 
-/** The name and mode of the client's open transaction, even if it began before the log. */
+/** Returns the name and mode of the client's open transaction, even if it began before the oldest step still retained. */
 export function openWork(
   world: World,
   units: readonly WorkUnit[],
@@ -164,7 +167,7 @@ export function openWork(
   };
 }
 
-/** A commit can be half finished only if it spans two Regions, so the first two accounts must not share one. */
+/** Returns the first two accounts if they share a Region and need a split, since only a multi-Region commit can half finish. */
 function missingBorder(
   world: World,
   create: readonly Bytes[],

@@ -21,7 +21,7 @@ const ALARMS: ReadonlySet<NarrationKind> = new Set([
   'pd-out',
 ]);
 
-/** Returns null to keep the narrator's own headline. */
+/** Returns the headline for the steps table, or null to keep the narrator's usual one. */
 export function stepsHeadline(world: World, narration: Narration): Wording | null {
   if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
   const units = unitsOf(world);
@@ -42,7 +42,7 @@ export function stepsHeadline(world: World, narration: Narration): Wording | nul
       ]),
     };
   const verdict = verdictOf(world, units);
-  // A paused commit's secondaries are committed after it ends, and the verdict waits for them.
+  // Ignore `continue` commands, because a stepped commit's secondaries finish later and the verdict already covers them.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
   if (
     verdict === null ||

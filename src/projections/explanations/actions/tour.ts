@@ -1,5 +1,5 @@
-// Computes the current act of the first screen's four-act tour, and its next step. Both are derived from what has
-// happened in the cluster and never stored, so they stay correct after a detour, an Undo or a reload.
+// Computes the current act of the home page's guided tour (elect, copy, split, lock) and its next step. Both are derived
+// from the cluster's history and never stored, so they stay correct after a detour, an undo or a reload.
 
 import { must } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -44,9 +44,9 @@ interface Labeled {
 export type TourStep =
   | (Labeled & { readonly type: 'command'; readonly command: Command })
   | (Labeled & { readonly type: 'try'; readonly request: TryRequest })
-  /** The cluster is at work on the last step. */
+  /** The previous step is still playing out, so there is nothing to click. */
   | { readonly type: 'watch'; readonly label: string }
-  /** No step would work, and no command can repair that. */
+  /** No step can run, and no command would repair the cluster. */
   | { readonly type: 'stuck'; readonly reason: string }
   | { readonly type: 'end' };
 
@@ -54,11 +54,11 @@ export interface Tour {
   /** The act that is in progress or has just ended, or null before the first act. */
   readonly act: TourAct | null;
   readonly step: TourStep;
-  /** A transfer has locked its keys, and nothing has disturbed it yet. */
+  /** Set while a transfer holds its locks and no fault has been injected since it began. */
   readonly isLocked?: true;
 }
 
-/** `isSettled` is false while the narrator is still following an action. */
+/** Returns the tour's state. `isSettled` is false while the narrator is still describing the last action. */
 export function tourOf(world: World, isSettled: boolean): Tour {
   const transfers = world.transactions.list.filter(isTransfer);
   if (transfers.some((txn) => txnState(txn) === 'done'))
@@ -81,7 +81,7 @@ export function tourOf(world: World, isSettled: boolean): Tour {
     ? !isSettled && isJustSplit(world)
     : operatorOn(world.pd, mapRegions(world)[0]?.id ?? 0)?.plan.kinds.includes('split');
   if (isSplitting) return { act: 'split', step: watch(world, t('Splitting…')) };
-  // The last act kills a store, so the other stores must be up.
+  // Repair the cluster first, because the last act kills a store and needs the others to be up.
   const first = repair(world) ?? electing(world);
   return hasManyRegions(world)
     ? { act: 'split', step: first ?? move(world) }
@@ -96,7 +96,7 @@ const isRequestOpen = (world: World, type: ClientRequest['type']): boolean =>
     ({ op, request }) => request.type === type && !isSetupOp(world, op) && !isLoadOp(op),
   );
 
-/** The tour waits no longer than this for PD to spread the leaders. */
+/** How long the tour waits after a split for PD to spread the leaders. */
 const SPLIT_SETTLES: Micros = 8_000_000;
 
 const isJustSplit = ({ at, timeline }: World): boolean =>
@@ -127,7 +127,7 @@ function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: bool
     };
   }
   const isCommitted = transfer !== undefined && txnState(transfer) === 'committed';
-  // The commit of a client that has just died may still get through.
+  // Wait briefly after the commit is sent, because it may still get through even if its client has just died.
   const mayCommit =
     transfer?.committedAt === null &&
     world.at < (transfer.committingAt ?? -Infinity) + COMMIT_ARRIVES;
@@ -145,7 +145,7 @@ function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: bool
   return { act: 'lock', step };
 }
 
-/** A client that died after the commit point has left a lock, which the next read resolves. */
+/** Suggests restarting the client that died after the commit point, and then a read, which resolves the lock that it left. */
 function finish(world: World, client: NodeId, key: Bytes): TourStep {
   if (!isAlive(world, client)) {
     const label = t('Bring {store} back', { store: client });
@@ -162,7 +162,10 @@ function finish(world: World, client: NodeId, key: Bytes): TourStep {
   }));
 }
 
-/** Followers apply a lock a moment after their leader, and the picture should show it on all of them. */
+/**
+ * Checks whether to offer the kill. It waits until followers have applied the lock too, so that the picture shows it
+ * everywhere.
+ */
 function isReadyForKill(world: World, txn: TrackedTxn): boolean {
   const isUndisturbed = (world.timeline.faults.at(-1)?.at ?? 0) < txn.begunAt;
   const isEverywhere = txn.keys.every(({ key, region }) =>
@@ -182,7 +185,7 @@ function repair(world: World): TourStep | null {
 const blocked = (world: World, reason: string): TourStep =>
   repair(world) ?? { type: 'stuck', reason };
 
-/** The cluster recovers from a dead store by itself, but any other fault may block it forever. */
+/** Returns a “wait” step, or a repair if a fault could block progress forever. A dead store alone needs no repair. */
 function watch(world: World, label: string): TourStep {
   const [stopped] = shortfallsOf(world).stopped;
   const obstacle = stopped && regionObstacle(world, stopped.region.region.startKey);

@@ -1,5 +1,5 @@
-// Suggests the next step for each Traffic diagnosis: a remedy that can work in this cluster, or a change that exposes the
-// next limit.
+// Suggests the next step for each bottleneck diagnosis in the Traffic view: a remedy that can work in this cluster, or a
+// change that exposes the next limit.
 
 import { t } from '../../../language/translate.ts';
 import { RATE_MAX, UNANSWERED_MAX, type Load } from '../../../tikv/client/load.ts';
@@ -67,7 +67,7 @@ export function trafficStep(
   if (limit.type === 'stopped' && world.nodes[client]?.status === 'up')
     return loadChangeStep(sender, t('Start the traffic'), {});
   const repair = firstRepair(world);
-  // Another load is running too, so changing this one may not help.
+  // If another workload is also running, suggest at most a repair, because changing this one may not help.
   if (world.traffic.demand.rate !== load.rate) return repair;
   if (limit.type === 'keeps-up') return repair ?? harderStep(world, sender, bottleneck);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
@@ -80,16 +80,16 @@ function lessTraffic(
   sender: Sender,
   { done, stores }: Bottleneck,
 ): SuggestedStep | null {
-  // A link loses the same share of the requests at any rate.
+  // Lowering the rate cannot help with a lossy link, which drops the same fraction of requests at any rate.
   if (hasLossyLink(world)) return null;
-  // A Region behind a slow link reaches its limit of open requests long before the others do.
+  // Cap the rate by the slowest link, because a Region behind it hits the limit on outstanding requests first.
   const latencies = stores.map((store) => world.links[linkKey(sender.client, store)]?.latency ?? 0);
   const overSlowestLink = (UNANSWERED_MAX * SECOND) / (2 * Math.max(1, ...latencies));
   const rate = Math.floor((Math.min(done, overSlowestLink) * REDUCED_SHARE) / 10) * 10;
   return rate > 0 ? loadChangeStep(sender, t('Less traffic'), { rate }) : null;
 }
 
-/** A returning store helps only if it relieves the saturated ones. With many replicas, it mostly adds one more copy to write. */
+/** Checks whether bringing a store back would relieve the saturated ones, instead of just adding another replica to write to. */
 function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): boolean {
   if (limit.type === 'replicas-full')
     return mapRegions(world).some(
@@ -101,7 +101,7 @@ function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): b
   return canLead && (limit.type === 'all-full' || (limit.type === 'copying' && stores.length <= 2));
 }
 
-/** The cluster keeps up, so this step puts more strain on it. */
+/** Suggests a more demanding workload for a cluster that is keeping up. */
 function harderStep(world: World, sender: Sender, bottleneck: Bottleneck): SuggestedStep | null {
   const { load } = sender;
   if (world.settings['cpu.request-time'] === 0) return null;
@@ -134,7 +134,8 @@ function remedy(world: World, sender: Sender, bottleneck: Bottleneck): Suggested
     );
   };
   const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, bottleneck);
-  // No single step removes two limits. However, scattered keys are written in parallel, however slow each write is.
+  // Suggest nothing if a fault is a second bottleneck, since one step cannot fix both. Latch contention is the exception,
+  // because scattered keys are written in parallel even when each write is slow.
   if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
   if (isQueueShort) return null;
   const hasHeadroom = processors.length === 0 && !isLatchBusy;
@@ -192,7 +193,7 @@ function endEviction(world: World, node: NodeId): SuggestedStep | null {
     : null;
 }
 
-/** The move lasts only while PD is not balancing the leaders itself. */
+/** Suggests moving a leader off the busiest store. This is useful only while PD's leader balancing is off. */
 function leaderMove(world: World, bottleneck: Bottleneck, most: StoreShare): SuggestedStep | null {
   for (const { id: region, voters } of mapRegions(world)) {
     if (!bottleneck.regions.includes(region) || leaderOf(world, region)?.store !== most.store)

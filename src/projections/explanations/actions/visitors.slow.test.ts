@@ -81,7 +81,7 @@ async function visit(seed: number) {
       await doSomething(lab, rng);
       await watch(below(rng, pick(rng, [50, 400, 400, 2500])));
     }
-    // Whatever has happened, the one button still leads to the end.
+    // Whatever the user has done, pressing the tour's button must still lead to its end.
     const limit = lab.now() + 90_000;
     while (tourNow(lab).step.type !== 'end' && lab.now() < limit) {
       await attempt(lab, () => pressNext(lab));

@@ -18,11 +18,11 @@ import { changeText, turnText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 
-/** A violated invariant. The checks run outside the journal, so the world does not record violations. */
+/** An invariant violation. The checkers run outside the simulation, so violations are not part of `World`. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly at: Micros;
-  /** The number of the journal record that broke it. */
+  /** The number of the journal record that violated the invariant. */
   readonly record: number;
 }
 
@@ -132,7 +132,7 @@ const SINGLES: ByType<SingleEvent, string, [perspective: Perspective]> = {
   operation: ({ operation }) => asSentence(endedHeadline(operation.client, operation)),
   'client-died': ({ client }) => t('{client} died during its commit.', { client }),
   'merge-rolled-back': ({ region }) => t('Region {region}’s merge was rolled back.', { region }),
-  // Only a PD group has leader changes, so the first member is called PD1 rather than PD.
+  // Use the member's full name, such as PD1, because leader changes occur only when PD has several members.
   'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
   'pd-refused': ({ reason }) =>
     t('PD refused. {reason}.', { reason: withoutPeriod(journalWords(reason)) }),
@@ -141,7 +141,7 @@ const SINGLES: ByType<SingleEvent, string, [perspective: Perspective]> = {
     t('{store} has left the cluster for good.', { store: nodeName(store) }),
 };
 
-/** The commands that beginners use most have simpler sentences here than in the event list. */
+/** Describes a command for the activity list, with simpler wording than the event list for commands that beginners use. */
 function commandSentence(
   { given: issued, hitsLeader, traffic }: Omit<Extract<SingleEvent, { type: 'command' }>, 'type'>,
   perspective: Perspective,
@@ -277,10 +277,10 @@ export const catchUpReason = (bySnapshot: boolean): string =>
       )
     : t('A store keeps what is on its disk, so the leader sends only the entries that it missed.');
 
-/** With a rule turned off, the usual guarantees of a write or a commit may not hold. */
+/** Returns the explanation for an activity item. Statements of guarantees are omitted while a safety rule is disabled. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
-  // If a replica is only removed, there is no new replica to catch up.
+  // Omit the explanation, which is about new replicas, if the operator adds none.
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
   if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);

@@ -1,5 +1,5 @@
-// Builds the event list's lines for admin commands and PD's orders. The journal abbreviates their details, as in
-// `+s4 ~s1` or `r5`.
+// Builds the event list's lines for admin commands and for PD's instructions to stores. It expands the journal's
+// abbreviations, such as `+s4 ~s1` or `r5`.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
@@ -95,7 +95,7 @@ const ORDERS = {
 
 const regionIn = (detail: string): string => /\br(\d+)/.exec(detail)?.[1] ?? '';
 
-/** A change that names no store leaves the joint configuration. */
+/** Describes a membership change such as `+s4 ~s1`. An empty change means leaving the joint configuration. */
 function changesIn(detail: string): string {
   const changes = (detail.match(/[-+~]s\d+/g) ?? []).map((change) => {
     const store = nodeName(change.slice(1));

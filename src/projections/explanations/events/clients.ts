@@ -16,7 +16,7 @@ import { operationLine, clientLine, type LinesTable, type EventContext } from '.
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
-/** A request from an outside program is not an operation, so its lines have no `op`. */
+/** Builds the line for the end of an external program's request. It has no `op`, because it is not a client operation. */
 function outsideEnd(event: RequestEndEvent, { world, node, at }: EventContext): EventLine | null {
   const sent = world.program?.open.find(({ op }) => op === event.op);
   if (sent === undefined) return null;
@@ -42,7 +42,7 @@ export const clientLines = {
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
   'client/op-started': ({ op, request }, site) =>
-    // A buffered write ends immediately, so the line for its end is enough.
+    // Skip the start of a buffered write, because it ends immediately and its end gets a line.
     request.type === 'txn-put' || request.type === 'txn-delete'
       ? null
       : operationLine(
@@ -76,7 +76,7 @@ export const clientLines = {
   'client/op-ended': ({ op, request, outcome }, site) => {
     const { world, node } = site;
     const result = outcome.status === 'ok' ? outcome.result : null;
-    // The transaction's own event already has a line, which includes the timestamp.
+    // Skip `begin` and `commit`, because the transaction's own events already have lines that include the timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
     const missing = missingLockOf(world, { client: node, request });

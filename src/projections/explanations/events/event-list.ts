@@ -31,13 +31,13 @@ export interface EventList {
   lines: ListLine[];
   /** The number of dropped lines, which is needed to find a line's position from its number. */
   dropped: number;
-  /** The key of the newest line, if that line describes sent messages. */
+  /** The grouping key of the newest line if it describes sent messages, so that matching messages can be merged into it. */
   sending: string | null;
   /** The running count of heartbeats, or null if the newest line is about something else. */
   beats: HeartbeatCounts | null;
-  /** For each follower whose overdue heartbeat already has a line, when it last heard from its leader. */
+  /** When each follower already reported as overdue last heard from its leader, so that it is not reported twice. */
   overdue: Record<string, number>;
-  /** Until this instant, no further heartbeat can become overdue. */
+  /** The next time to check for overdue heartbeats. None can become overdue before then. */
   lookAgain: Micros;
 }
 
@@ -84,7 +84,7 @@ export function rewoundList(
     for (const record of kept.slice(Math.max(0, last.n - (kept[0]?.n ?? 0))))
       if (isHeartbeatSent(record)) listHeartbeat(rewound, world, record);
   }
-  // Heartbeats that are already overdue have a line, so they must not be listed again.
+  // Mark heartbeats that are already overdue as reported, so that they are not listed twice.
   for (const store of storesOf(world))
     for (const replica of Object.values(world.replicas[store] ?? {}))
       if ((heartbeatDue(world, replica) ?? Infinity) < world.at)

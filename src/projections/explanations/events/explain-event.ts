@@ -53,13 +53,13 @@ export function explainEvent(
   const number = typeof region === 'object' ? region?.id : region;
   const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
   const built = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
-  // The text describes PD as a whole, but the line belongs to the member that acted.
+  // Attribute a PD event to the member that recorded it, although its text refers to PD as a whole.
   return built?.family === 'pd' && built.nodes[0] === PD_NODE && isPdNode(id.node)
     ? { ...built, nodes: built.nodes.with(0, id.node) }
     : built;
 }
 
-/** Rebuilds a line that names who acted, from the given perspective. */
+/** Rewords a line for a given perspective, so that it names the right actor, such as “you” or “the lesson”. */
 export function lineInPerspective(line: ListLine, perspective: Perspective): ListLine {
   const { act } = line;
   if (act === null) return line;

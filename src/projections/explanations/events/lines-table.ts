@@ -29,7 +29,7 @@ export type LinesTable<Prefix extends string> = {
   ) => EventLine | null;
 };
 
-/** A line that belongs to the node that reported the event, and to the event's Region. */
+/** Builds a line attributed to the reporting node and to the event's Region. */
 export function lineOf(
   { node, replica }: EventContext,
   glyph: Glyph,
@@ -46,7 +46,7 @@ export const electionLine = (
   parts: readonly TextPart[],
 ): EventLine => lineOf(site, glyph, 'elections', parts);
 
-/** `index` is the log entry that the line is about. */
+/** Builds a replication line. `index` is the log entry that it refers to. */
 export const replicationLine = (
   site: EventContext,
   glyph: Glyph,
@@ -63,7 +63,7 @@ export const clientLine = (
   parts: readonly TextPart[],
 ): EventLine => lineOf(site, glyph, 'clients', parts);
 
-/** A client's line about one of its operations. */
+/** Builds a line about one of a client's operations. */
 export const operationLine = (
   { node }: EventContext,
   op: number,

@@ -20,7 +20,7 @@ export const networkLines = {
     if (flight === undefined || isHeartbeat(flight.kind) || isBackground(flight.message))
       return null;
     const { from, to, region, message } = flight;
-    // Callers poll every member of a PD group for the leader several times a second, so these would be noise.
+    // Skip lost `get-members` calls. They poll every PD member several times a second, so they would flood the list.
     if (message.type === 'pd-request' && message.call.type === 'get-members') return null;
     const parts = rich("{from}'s message to {to} was lost: {reason} ({label})", {
       from: nameIn(world, from),

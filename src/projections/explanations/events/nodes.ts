@@ -17,7 +17,7 @@ export const nodeLines = {
       error: message,
     }),
   }),
-  // The rule is consulted on every append, so only answers that differ from TiKV's get a line.
+  // List a user-written rule's decision only if it differs from TiKV's, because the rule is evaluated on every append.
   'node/rule-asked': (answer, { node, name }) =>
     answer.said === answer.tikvSays
       ? null
@@ -29,7 +29,7 @@ export const nodeLines = {
             consequence: ruleAnswerWords(answer),
           }),
         ),
-  // A store's restart has its own line, which includes what was on its disk.
+  // Skip first boots, and also stores, whose restart has a separate line that describes their disk.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null

@@ -204,7 +204,7 @@ function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Te
 
 type Config = EventOfType<'pd/config-changed'>;
 
-/** The event contains the whole configuration, but the line describes only the part that changed. */
+/** Describes what changed in PD's configuration, by comparing the event's full configuration with the previous one. */
 function configParts({ pd: known }: World, config: Config): TextPart[] {
   const { maxReplicas, locationLabels, isolationLevel, rules, limits, pinned = [] } = config;
   if (rules.length < known.rules.length)
@@ -252,7 +252,7 @@ const ENDINGS = {
   TIMEOUT: (region) => rich('PD timed out on its operator on Region {region}', { region }),
 } satisfies Record<string, (region: RegionId) => TextPart[]>;
 
-/** The stores that the steps involve. */
+/** Returns the stores involved in an operator's steps. */
 function nodesOf(steps: readonly OperatorStep[]): NodeId[] {
   const ids = steps.flatMap((step) => [
     ...('fromStore' in step ? [step.fromStore] : []),

@@ -101,7 +101,7 @@ export const raftLines = {
   },
 
   'raft/appended': ({ from, entries }, site) => {
-    // A leader's own entries are already listed as proposals.
+    // Skip a leader's own appends, because they are already listed as proposals.
     if (site.replica?.role === 'leader') return null;
     const index = entries.at(-1)?.index ?? from;
     const parts = rich('{store} appended {entries} to its log', {
@@ -183,7 +183,7 @@ const READ_DROPPED = {
 const peer = ({ world, replica }: EventContext, id: PeerId): string =>
   peerName(world, replica?.region ?? 1, id);
 
-/** Mentions the silence only if the timer just ran out, and not if the store was told to campaign. */
+/** Describes the start of a pre-vote. Mentions the leader's silence only if an election timeout, not a command, caused it. */
 function preVoteParts({ name: store, replica, at }: EventContext): TextPart[] {
   if (replica?.timer?.setAt !== at || replica.timer.before >= at)
     return rich('{store} started a pre-vote', { store });

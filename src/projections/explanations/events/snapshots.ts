@@ -22,7 +22,7 @@ export const snapshotLines = {
       ),
     ),
   'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
-    // The chunks between the first and the last appear only as messages.
+    // List only the start and end of the transfer. The chunks in between are shown only as messages.
     if (chunk > 0 && chunk < chunks) return null;
     const { name: store } = site;
     const parts =

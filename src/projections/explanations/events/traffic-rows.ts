@@ -1,4 +1,5 @@
-// Produces the story's sentences about traffic: what the user changed, and whether the cluster keeps up.
+// Builds the activity list's sentences about traffic: how the user changed the workload, and whether the cluster keeps
+// up.
 
 import { t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';

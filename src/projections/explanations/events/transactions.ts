@@ -255,7 +255,7 @@ export const transactionLines = {
     ),
 } satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
 
-/** The evidence on which a client resolved a lock. */
+/** Explains on what evidence a client committed or rolled back another transaction's lock. */
 function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {
   const known = txnOf(world, startTs);
   const txn = txnName(world, startTs);
@@ -286,7 +286,7 @@ function rejected(requestOf: (txn: string) => string) {
   };
 }
 
-/** A read of the latest value and garbage collection have no transaction, so the line names the client. */
+/** Names the transaction that ran into a lock, or the client if there is none (a latest-value read or GC). */
 const finderName = ({ world, name }: EventContext, startTs: number): string =>
   startTs === 0 ? name : txnName(world, startTs);
 
@@ -308,7 +308,8 @@ function settledParts(site: EventContext, event: EventOfType<'client/lock-settle
         key,
       });
     case 'pushed':
-      // A read of the latest value has no start timestamp. The store reports a push, but leaves the lock unchanged.
+      // For a latest-value read, which has no start timestamp, the store reports a push but does not actually change the
+      // lock.
       if (event.startTs === 0)
         return rich('{holder} is undecided, so {finder} reads past its lock on {key}', {
           holder,

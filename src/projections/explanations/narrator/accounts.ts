@@ -1,4 +1,4 @@
-// Narrates transfers between the keys that are pinned as bank accounts.
+// Builds the narrator's headline for money transfers between the keys that are shown as bank accounts.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -13,7 +13,7 @@ import { narrateStopped } from './cluster-problems.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
-/** A challenge issues many side commands, so this follows the transaction on these keys, not the last command. */
+/** Narrates the current transfer on these keys, rather than the last command, because challenges issue many unrelated ones. */
 export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Wording | null {
   const bank = bankOf(world, at, keys);
   const focus = transferInFocus(bank);
@@ -23,7 +23,7 @@ export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): W
   return narrateStopped(world) ?? txnStory(world, at, waiter ?? focus).narration;
 }
 
-/** A prompt to move money. Until the first transfer, it replaces a headline of this `kind` that only reports opening accounts. */
+/** Returns a prompt to move money, or null. Before the first transfer, it replaces an idle or setup-related headline. */
 export function transferPrompt(
   world: World,
   at: Micros,

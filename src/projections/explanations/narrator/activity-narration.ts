@@ -1,4 +1,5 @@
-// Narrates events that have no story of their own: single activity items and running loads.
+// Builds the narrator's headline for events that need no multi-step narration: single activity items and running
+// workloads.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { endedDetail, endedHeadline } from '../../topics/clients/outcome-words.ts';
@@ -51,7 +52,7 @@ export const answerItem = (
       at === endedAt && single.type === 'operation' && single.operation.client === client,
   );
 
-/** Only an ordinary read is sure to be answered by the leader, and only while every rule is followed. */
+/** Explains that reads go to the leader. This is said only of a default `get`, and only while no safety rule is disabled. */
 function readWords({ broken }: World, item: ActivityItem): string | null {
   if (item.type !== 'single' || item.single.type !== 'operation' || broken.length > 0) return null;
   const { request, outcome } = item.single.operation;
@@ -60,7 +61,7 @@ function readWords({ broken }: World, item: ActivityItem): string | null {
     : null;
 }
 
-/** Splits an event into a headline and its reason or note, which is never part of the headline. */
+/** Splits an event's text into a short headline and a separate reason or note. Returns null if there is no such detail. */
 function splitDetail(single: SingleEvent): Wording | null {
   if (single.type === 'pd-refused')
     return { what: t('PD refused.'), then: asSentence(withoutPeriod(journalWords(single.reason))) };
@@ -69,10 +70,10 @@ function splitDetail(single: SingleEvent): Wording | null {
   const detail = endedDetail(operation);
   if (detail === null) return null;
   const what = asSentence(endedHeadline(operation.client, operation));
-  // The step suggested beside the headline replaces the console command that the usual reason would include.
+  // Use a short reason without the usual console command, because the button beside the headline already offers the fix.
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };
-  // The text for giving up already contains a “because”.
+  // Do not prefix “That is because” to a success or to the gave-up text, which already contains a “because”.
   return operation.outcome.status === 'ok' || operation.outcome.why.type === 'gave-up'
     ? { what, then: asSentence(detail) }
     : { what, then: t('That is because {reason}.', { reason: detail }) };

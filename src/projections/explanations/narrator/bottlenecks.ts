@@ -65,10 +65,10 @@ export function narrateDiagnosis(world: World, verdict: LoadVerdict, load: Load)
   );
 }
 
-/** A smaller gain could be noise. */
+/** The minimum throughput ratio to report as an improvement. Anything smaller could be noise. */
 const CLEAR_GAIN = 1.15;
 
-/** A change can help although the cluster still falls behind. */
+/** Mentions the earlier throughput if a change clearly helped, even though the cluster still cannot keep up. */
 const gainSentence = ({ held: bottleneck, before }: LoadVerdict): string | null =>
   before !== null && bottleneck.done > before.done * CLEAR_GAIN + 1
     ? t('Before, the cluster managed {before}.', { before: roundRate(before.done) })
@@ -118,7 +118,7 @@ function shortfallSentences(world: World, bottleneck: Bottleneck): (string | nul
   ];
 }
 
-/** A placeholder for loads other than traffic. It is half reads and half writes, so the words say “requests”. */
+/** A stand-in for workloads other than `load traffic`. It mixes reads and writes, so that the text says “requests”. */
 const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
 
 /** Describes a diagnosis by itself, without comparing it with an earlier one. */

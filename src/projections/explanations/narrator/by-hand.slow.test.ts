@@ -1,5 +1,5 @@
-// Tests what the headline, Why and the story say about manually run transactions. The oracle checks every headline, and
-// the transcripts in testdata show the wording.
+// Tests how the headline, “Why?” explanations and the activity log describe manually stepped transactions. An oracle
+// checks every headline, and the transcripts in testdata show the wording.
 
 import { expect, test } from 'vitest';
 import { stepper } from '../../../testing/harness/drivers/stepper.ts';

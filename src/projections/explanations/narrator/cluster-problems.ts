@@ -55,7 +55,8 @@ export const problemsOf = untilChange((world): RegionProblems => {
         if (!isJustSplitOff(world, id)) problems.vacant.push({ id, status });
         break;
       case 'impaired':
-        // A leader with a bad disk still sends heartbeats, so no election timer runs out.
+        // Count only a paused or isolated leader as missing. One with a bad disk still sends heartbeats, so no election
+        // starts.
         if (status.impairment === 'paused' || status.impairment === 'cut-off')
           problems.vacant.push({ id, status });
         break;
@@ -71,11 +72,11 @@ export const problemsOf = untilChange((world): RegionProblems => {
   return problems;
 });
 
-/** A new Region's first election is part of the split, and is not reported separately. */
+/** Checks whether a Region has just been split off and has yet to elect its first leader, which is not a problem to report. */
 const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
   lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
 
-/** The subject of a sentence: `Region 5`, or `Four Regions`. */
+/** Names Regions as the subject of a sentence, such as `Region 5` or `Four Regions`. */
 export const regionsName = ([region = 0, ...others]: readonly RegionId[]): string =>
   others.length === 0
     ? t('Region {region}', { region })
@@ -88,13 +89,16 @@ export const isLeaderless = (world: World, region: RegionId | null): boolean =>
   problemsOf(world).vacant.some(({ id }) => id === region) ||
   idsOf(problemsOf(world).stopped).some((id) => id === region);
 
-/** The voters that at least one Region is missing. */
+/** Returns the stores that are unavailable as voters for at least one Region. */
 export const missingStores = untilChange((world): NodeId[] => {
   const short = shortfallsOf(world);
   return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
 });
 
-/** Raft's and the transactions' guarantees hold only with TiKV's rules, disks that really sync, and no unsafe recovery. */
+/**
+ * Checks whether the usual safety guarantees hold: no rule is broken, no disk lies about syncing, and no unsafe recovery
+ * has lost data.
+ */
 export const isSound = (world: World): boolean =>
   world.broken.length === 0 &&
   !world.hasStrayed &&
@@ -170,7 +174,7 @@ export function narrateForced(world: World): Narration | null {
   );
 }
 
-/** The loss is permanent, so it keeps the headline only until the user acts again. */
+/** Reports data lost in an unsafe recovery, but only until the user's next action, or the headline would never go away. */
 export function narrateDataLoss(world: World): Narration | null {
   const since = world.deeds.list.at(-1)?.at ?? 0;
   if (!hasLostEntries(world.recovery) || (world.recovery.losses.at(-1)?.at ?? 0) < since)

@@ -15,7 +15,7 @@ import { isSound } from './cluster-problems.ts';
 const accountsOf = ({ request }: Operation): Bytes[] =>
   request.type === 'move' ? [request.from, request.to] : [];
 
-/** Anything else that happens to one of the two matters more than their conflict. */
+/** The normal phases of a transfer. Any other event in either transfer takes priority over narrating their conflict. */
 const ORDINARY: ReadonlySet<NarrationKind> = new Set([
   'reading',
   'locking',
@@ -26,7 +26,7 @@ const ORDINARY: ReadonlySet<NarrationKind> = new Set([
   'finished',
 ]);
 
-/** The first time that one of these transactions conflicted with another client's. */
+/** Finds the earliest conflict between these transactions on different clients. */
 function firstConflict(
   attempts: readonly TrackedTxn[],
 ): { key: Bytes; loser: TrackedTxn; holder: TrackedTxn } | undefined {

@@ -21,8 +21,8 @@ export const asyncReason = (): string =>
   t('With async commit, a transaction is committed once all its keys are locked.');
 
 /**
- * The start of a sentence about the client's death. A page reload is a power cut, after which the client is already
- * running again, so it gets different words.
+ * Returns the phrase for a client's death. After a page reload (a power cut), it says “lost power”, because the client is
+ * already running again.
  */
 export const clientDied = (world: World, client: NodeId, since: Micros): string =>
   world.deeds.list.some(({ at, command }) => at >= since && command.type === 'power-cut')
@@ -117,7 +117,7 @@ function leftReason(world: World, at: Micros, txn: TrackedTxn, name: string): st
       );
 }
 
-/** Explains how a read would miss part of this committed transaction because a rule is off. */
+/** Explains how a disabled safety rule would make a read miss part of this committed transaction, or returns null. */
 export function misreadReason(world: World, txn: TrackedTxn): string | null {
   for (const locked of lockedKeys(txn)) {
     const versions = versionsOfKey(world, locked);

@@ -1,4 +1,5 @@
-// Kills each node at each step of a transfer over two Regions, and mixes faults at random. LOOM_NARRATOR_RUNS sets the number of mixes.
+// Tests the narrator under faults: it kills each node at each step of a two-Region transfer, and mixes faults at random.
+// LOOM_NARRATOR_RUNS sets the number of mixes.
 
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
@@ -14,7 +15,7 @@ import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
 
-/** S1 leads ann's Region, and S3 leads nothing. */
+/** Starts a cluster with two Regions, in which S1 leads ann's, `joesLeader` leads joe's, and S3 leads neither. */
 async function twoRegions(joesLeader: string): Promise<NarrationListener> {
   const visit = await listener(2);
   const { lab } = visit;

@@ -55,7 +55,7 @@ import {
   type CommandFault,
 } from '../../../sim/commands/fault.ts';
 
-/** Whether the narrator follows the command as a fault or a repair. A wrong clock or rule has no effect to wait for. */
+/** Checks whether a command is a fault or repair to narrate. Clock and rule changes are not, having no immediate effect. */
 export function isFault({ command }: UserCommand): boolean {
   const kind = faultOf(command)?.kind;
   return kind !== undefined && kind !== 'clock' && kind !== 'rule';
@@ -113,7 +113,7 @@ export function faultStory(world: World, issued: UserCommand): Story | null {
   return narration && { narration, until: issued.at };
 }
 
-/** The one node that a fault is aimed at. Links that were cut or restored at the same instant count as one fault. */
+/** Returns the single node that a fault targets, if any. Links cut or restored at the same instant count as one fault. */
 function targetOf(
   { deeds: actions }: World,
   { at }: UserCommand,
@@ -149,7 +149,7 @@ function needLeaders(world: World): string {
   });
 }
 
-/** A tie lasts until a store campaigns in the next term. */
+/** Narrates a split vote, until a store campaigns in the next term. */
 export function narrateTie(world: World): Narration | null {
   const { vacant: leaderless } = problemsOf(world);
   if (leaderless.length === 0) return null;
@@ -162,7 +162,7 @@ export function narrateTie(world: World): Narration | null {
   return item ? { ...narrateItem(world, item), kind: 'tied', pace: 'wait' } : null;
 }
 
-/** The text names no candidate and counts no Regions, because those change faster than anyone can read. */
+/** Narrates ongoing elections. It names no candidates or counts, because those change faster than anyone can read. */
 export function narrateElections(world: World, issued: UserCommand | undefined): Narration | null {
   const { vacant: leaderless } = problemsOf(world);
   const [first] = leaderless;
@@ -239,7 +239,7 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   };
 }
 
-/** The last store to be elected by that instant. */
+/** Returns the store most recently elected as the Region's leader at or before `at`. */
 const leaderAt = (world: World, region: RegionId, at: Micros): NodeId | null =>
   termSpans(world, region).findLast(({ leaderFrom }) => leaderFrom !== null && leaderFrom <= at)
     ?.leader ?? null;
@@ -302,7 +302,7 @@ function takenOver(world: World, since: Micros): Narration | null {
 
 function enoughSentence(world: World, only: Availability): string | null {
   const leader = leaderOf(world, only.region.id)?.store ?? '';
-  // A leader with a bad disk counts as missing, yet no store replaces it.
+  // Say nothing if the leader itself is not working, as with a bad disk, because no store will replace it.
   if (!only.working.includes(leader)) return null;
   const working = counted(only.working.length);
   const voters = counted(only.voters.length);

@@ -26,7 +26,10 @@ import {
 import { txnStory } from './transactions.ts';
 import { isSound, isLeaderless } from './cluster-problems.ts';
 
-/** Returns null for a failure, a missing leader or a waiting writer, which the general request story covers. */
+/**
+ * Narrates a request that meets a leftover lock. Returns null for a failure, a missing leader or a waiting writer, which
+ * the generic request narration covers.
+ */
 export function leftLockStory(world: World, at: Micros, clientOp: Operation): Story | null {
   const { op, request, outcome, endedAt, reading } = clientOp;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
@@ -41,12 +44,14 @@ export function leftLockStory(world: World, at: Micros, clientOp: Operation): St
   const encounter = encounters.findLast(({ status }) => status !== null) ?? encounters[0];
   if (txn === undefined || encounter === undefined) return null;
   const { status } = encounter;
-  // Another client has removed the lock in the meantime.
+  // If the request ended although the lock was last seen alive, another client removed the lock, so there is nothing to
+  // add.
   if (endedAt !== null && status === 'alive') return null;
   const name = requesterName(world, clientOp);
   const words = encounterWords(world, name, txn, encounter);
   const { what, then } = fitHeadline(words.what, t('{txn} met a lock.', { txn: name }), words.then);
-  // With a TiKV rule turned off, the reader may not have checked the primary, so only the keys show the outcome.
+  // If a safety rule is disabled, the reader may not have checked the primary, so describe the keys' actual state
+  // instead.
   const narration = isSound(world)
     ? narrating(status === null ? 'lock-met' : 'lock-settled', 'watch', [
         { type: 'asked', op, holder: txn.startTs, status },
@@ -62,7 +67,7 @@ export function leftLockStory(world: World, at: Micros, clientOp: Operation): St
     request.type === 'commit'
       ? t('{txn} is committed.', { txn: name })
       : endedSentence(name, { ...clientOp, outcome });
-  // If the read got an old value, its version matters more than the check of the primary.
+  // If the read returned an old value, explain that rather than how the primary was checked.
   const isOld = answer !== null && (status === 'pushed' || reading?.keys[0]?.newer);
   const version =
     status === 'committed' || !isRead

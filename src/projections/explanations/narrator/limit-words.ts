@@ -25,7 +25,7 @@ export function requestKindOf(load: Load): 'write' | 'read' | 'request' {
 export const roundRate = (rate: number): number =>
   rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 
-/** `then` ends with the cluster's throughput, and `aside` says what would or would not help. */
+/** The text for a bottleneck. `then` ends with the cluster's throughput, and `aside` says what would or would not help. */
 export type LimitWords = Wording & { readonly aside?: string | null };
 
 const withThroughput = (
@@ -45,7 +45,7 @@ const withThroughput = (
   aside,
 });
 
-/** Returns null if nothing limits the traffic, or if that is not known yet. */
+/** Describes the traffic bottleneck. Returns null if there is none, or if it is not known yet. */
 export function limitWords(world: World, verdict: LoadVerdict, load: Load): LimitWords | null {
   const { held: bottleneck } = verdict;
   const { limit, stores } = bottleneck;
@@ -148,7 +148,7 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
   }
 }
 
-/** A store may waste its time on requests that have already timed out, so it serves more than clients complete. */
+/** Checks whether a store spends much of its time serving requests that have already timed out at the client. */
 const isWasting = ({ done, timedOut }: Bottleneck): boolean => timedOut > done / 10 || done < 0.5;
 
 /** Describes a bottleneck in which one Region saturates its leader's processor. */
@@ -242,7 +242,7 @@ function outageWords(world: World, limit: RateLimit & { type: 'outage' }): Wordi
         'A client can’t tell a silent store from a slow one, so it waits until each request times out.',
       ),
     };
-  // The diagnosis is up to a second old, and an election may have ended the outage since.
+  // Check again that a Region is stalled, because the diagnosis can be a second old and an election may have finished.
   return stalledRegions(world).length === 0
     ? null
     : {

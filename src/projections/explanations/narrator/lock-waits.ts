@@ -42,7 +42,7 @@ export function lockWait(world: World, txn: TrackedTxn): Narration {
 
 export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
   const { name: holder, path, committedAt, heldAt, pessimistic } = other;
-  // An async commit looks unfinished to others until its primary is committed or expires.
+  // Exclude async commit, which looks unfinished to others until its primary is committed or its lock expires.
   if (committedAt !== null && path !== 'async')
     return t('{holder} is already committed. {txn} finds that out when it asks the primary.', {
       holder,

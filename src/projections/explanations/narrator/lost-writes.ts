@@ -34,7 +34,7 @@ const hasLost = (issued: UserCommand, lost: StrandedWrites): boolean =>
 const retryOf = (issued: UserCommand, lost: StrandedWrites): Entry | undefined =>
   entriesOf(issued).find(({ region, term }) => region === lost.region && term > lost.term);
 
-/** A leader that is cut off still appends a write to its log. */
+/** Narrates a write that an isolated leader has appended to its log but cannot commit. */
 function narrateStranded(world: World, issued: UserCommand): Narration | null {
   for (const entry of entriesOf(issued)) {
     const leader = leaderOf(world, entry.region);
@@ -51,7 +51,7 @@ function narrateStranded(world: World, issued: UserCommand): Narration | null {
   return null;
 }
 
-/** Rewrites a request's story if one of its entries is stranded on an old leader that is still running. */
+/** Adjusts a request's narration if one of its log entries is stuck, uncommitted, on a deposed leader that is still running. */
 export function withLostWrite(world: World, issued: UserCommand, story: Story): Story {
   const clientOp = operation(world, issued.op ?? -1);
   if (clientOp === null || clientOp.abandoned) return story;

@@ -1,4 +1,4 @@
-// Narrates PD's operators, and follows one replica through the steps of its move.
+// Builds the narrator's headline for PD's operators, following one replica through the steps of its move.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
@@ -36,8 +36,8 @@ export function narrateMoves(operators: readonly OperatorState[]): Narration | n
 }
 
 /**
- * Follows only the first move after `since`, because the rest are alike. Until its learner is added, the headline gives
- * PD's reason instead.
+ * Narrates the current step of the first replica move after `since`, as later moves look the same. Returns null until the
+ * learner exists, so that the headline can give PD's reason first.
  */
 export function moveStep(world: World, since: Micros): Narration | null {
   const [move] = [...world.pd.ended, ...operatorsOf(world)]

@@ -1,4 +1,4 @@
-// Tests the narrator on a new user's cluster. The oracle checks every moment that a test observes.
+// Tests the narrator on a new user's cluster. An oracle checks every headline against the journal.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const isLocked = ({ kind }: TimedNarration): boolean => kind === 'locked';
 
-/** Checks that each sentence lasts for a network hop and that none repeats. Returns the last one. */
+/** Checks that each headline stays up for at least one network hop and that none repeats. Returns the last one. */
 function expectStory(
   { lab, problems }: NarrationListener,
   heard: readonly TimedNarration[],
@@ -182,7 +182,7 @@ test('data that a recovery has lost comes before the last action', async () => {
   ];
   const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
   expect(heard.at(-1)?.kind).toBe('data-lost');
-  // Nobody emptied the store that was given up.
+  // The activity log must not claim that the abandoned store was drained.
   expect(storyOf(lab.world).map(({ text }) => text)).toContain('S1 has left the cluster for good.');
 });
 

@@ -1,5 +1,6 @@
-// The narrator's entry point. It describes the result of the user's last action, or what that action is waiting for. Only
-// a violated invariant, a lost majority or lost data takes priority.
+// The entry point of the narrator, which writes the headline about what the cluster is doing. It describes the result of
+// the user's last action, or what that action is waiting for. Only a violated invariant, a lost majority or lost data
+// takes priority.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -34,7 +35,7 @@ import type { Command } from '../../../sim/command.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
 import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 
-/** `broken` lists the invariants that were violated, at any time. */
+/** Returns the headline for time `at`. `broken` lists all invariant violations in the run, including later ones. */
 export function narrate(
   world: World,
   at: Micros,
@@ -60,7 +61,7 @@ export function narrate(
   );
 }
 
-/** Whatever the headline is about, the user still learns the result of their request. */
+/** Adds the result of the user's last request to an alarm headline, so that the alarm does not hide it. */
 function withAnswer(world: World, alarm: Narration, last: UserCommand | undefined): Narration {
   const clientOp = last && operationOfCommand(world, last);
   if (!clientOp?.outcome) return alarm;
@@ -71,7 +72,7 @@ function withAnswer(world: World, alarm: Narration, last: UserCommand | undefine
   ]);
 }
 
-/** Narrates the last request or split, if the user has only injected or repaired faults while it was in progress. */
+/** Narrates the user's last request or split, provided that their only actions since were faults or repairs while it ran. */
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
@@ -87,7 +88,7 @@ export function workStory(world: World, at: Micros): Story | null {
 const changesRegions = ({ type }: ActivityItem): boolean =>
   type === 'splits' || type === 'merges' || type === 'replica-moves';
 
-/** Only a change in the Regions or their replicas replaces a finished story. */
+/** Returns a headline to replace that of a finished action, but only if Regions or their replicas have changed since. */
 function changeAfter(world: World, at: Micros, { narration, until }: Story): Narration | null {
   if (narration.pace !== 'rest' || until === Infinity) return null;
   const item = world.history.findLast((each) => each.at > until && changesRegions(each));
@@ -103,14 +104,14 @@ function changeAfter(world: World, at: Micros, { narration, until }: Story): Nar
   );
 }
 
-/** A load never pauses, so other events interrupt its headline for this long. */
+/** How long another event may replace the headline of a running workload. */
 const HEADLINE_TIME: Micros = 3_000_000;
 
-/** The narration to use when there is no last command, or it has no story of its own. */
+/** The fallback headline, for when there is no last command or it has no dedicated narration. */
 function latest(world: World, at: Micros): Narration {
   const last = world.deeds.list.at(-1);
   const running = narrateLoad(world);
-  // A load keeps PD busy with short moves, which are reported only once they are done.
+  // Under a workload, PD makes many short moves, so follow one step by step only if the user asked for it.
   const isFollowed = running === null || last?.command.type === 'pd';
   const busy =
     (isFollowed ? moveStep(world, last?.at ?? 0) : null) ??
@@ -118,7 +119,7 @@ function latest(world: World, at: Micros): Narration {
   if (busy !== null) return busy;
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
-    // A refusal is only a step toward an outcome, so it gets no headline.
+    // Skip rejected votes and prewrites, which are intermediate steps rather than outcomes.
     if (each.type === 'vote-refused' || each.type === 'prewrite-rejected') return false;
     if (running === null) return last !== undefined || changesRegions(each);
     const isNotable =
@@ -136,7 +137,7 @@ function latest(world: World, at: Micros): Narration {
   );
 }
 
-/** The story already lists the command, so the headline describes its effect. */
+/** Describes a command's effect for the headline, because the activity list already shows the command itself. */
 function effectOf(world: World, command: Command): string | null {
   if (command.type === 'mutate' && command.on)
     return t('The cluster now breaks one of TiKV’s rules.');

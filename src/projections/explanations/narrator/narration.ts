@@ -1,4 +1,5 @@
-// Defines the narrator's output: the text, plus the same facts as data (claims), so that no code has to parse a sentence.
+// Defines the output of the narrator, which writes the headline about what the cluster is doing. Each headline comes with
+// claims, its facts as structured data, so that no code has to parse a sentence.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -62,36 +63,36 @@ export type Claim = Readonly<
       region: RegionId;
       is: 'working' | 'stopped' | 'vacant' | 'forced' | 'split-off';
     }
-  /** With a transactional `key`, the Region also holds that key. */
+  /** The store leads or led the Region. If `key` is set, the Region also contains that transactional key. */
   | { type: 'leads' | 'led'; store: NodeId; region: RegionId; key?: Bytes }
   | { type: 'campaigned' | 'recovered'; since: Micros }
-  /** The entry is or was in a log, and these stores have saved it. */
+  /** The log entry exists or existed, and the stores in `savedBy` have persisted it. */
   | { type: 'entry'; region: RegionId; index: number; savedBy: readonly NodeId[] }
-  /** The store's disk has all that `from` knew to be committed. */
+  /** The new leader `store` has on disk every entry that the old leader `from` knew to be committed. */
   | { type: 'inherited'; region: RegionId; store: NodeId; from: NodeId }
   | { type: 'op'; op: number; is: 'open' | 'abandoned' | ClientOutcome['status'] }
-  /** The writes of a `balanced` transaction leave the sum of its keys as it was. */
+  /** A transaction's state. `balanced` means that its writes leave the sum of its keys' values unchanged. */
   | { type: 'txn'; startTs: number; is: 'undecided' | 'committed' | 'balanced' }
-  /** A `locked` key's lock is in a committed entry. */
+  /** A key's stage in a transaction. `locked` means that the log entry with the lock has been committed. */
   | { type: 'key'; startTs: number; key: Bytes; is: KeyStage }
-  /** The transaction has committed this version, which may still be in its lock. */
+  /** This version of the key is committed, although its lock may not have been resolved yet. */
   | ({ type: 'version'; key: Bytes } & ReadVersion)
   | { type: 'met'; startTs: number; key: Bytes; holder: number }
-  /** The operation met that transaction's lock, and has learned this about it. */
+  /** The operation ran into the lock of transaction `holder`, and `status` is what it has learned about that transaction. */
   | { type: 'asked'; op: number; holder: number; status: LockEncounter['status'] }
   | { type: 'tie'; region: RegionId; term: number; stores: readonly NodeId[] }
   | ({ type: 'gap' } & LeaderlessPeriod)
-  /** The store proposed the entry, and still has it uncommitted or has discarded it. */
+  /** The store proposed the entry, and either still holds it uncommitted (`stranded`) or has discarded it. */
   | { type: 'stranded' | 'discarded'; store: NodeId; region: RegionId; index: number; term: number }
-  /** A leader after this term has proposed an entry for the client. */
+  /** A leader of a later term than `term` has proposed an entry for the client. */
   | { type: 'retried'; client: NodeId; region: RegionId; term: number }
   | ({ type: 'caught-up'; at: Micros } & CatchUp)
-  /** So many of its steps are finished. */
+  /** The PD operator has finished `step` of its steps. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }
-  /** The words compare the traffic with an `earlier` diagnosis. */
+  /** The current traffic diagnosis, or an `earlier` one that the text compares it with. */
   | ({ type: 'traffic' | 'earlier' } & Bottleneck)
-  /** No second between these two instants had fewer requests done. */
+  /** The lowest per-second throughput between `from` and `to` was `done`. */
   | { type: 'dip'; from: Micros; to: Micros; done: number }
   | { type: 'given'; command: Command['type']; at: Micros }
   | {
@@ -99,7 +100,7 @@ export type Claim = Readonly<
       event: Exclude<ActivityItem['type'], 'single'> | SingleEvent['type'];
       at: Micros;
     }
-  /** The checks run beside the journal, which therefore has no record of this. */
+  /** An invariant was violated. The checkers run outside the simulation, so the journal has no record of this. */
   | { type: 'violation'; at: Micros; record: number }
 >;
 
@@ -117,7 +118,7 @@ export interface Narration extends Wording {
 
 export interface Story {
   readonly narration: Narration;
-  /** A fault before this time is part of the story. The value is Infinity while the story is ongoing. */
+  /** When the narrated action ended, or Infinity while it is ongoing. Faults before this time are narrated as part of it. */
   readonly until: Micros;
 }
 
@@ -133,7 +134,7 @@ export const withClaims = (narration: Narration, claims: readonly Claim[]): Narr
   claims: [...narration.claims, ...claims],
 });
 
-/** The claims of a headline that duplicates this item. The story hides the item while such a headline is shown. */
+/** Returns the claims for a headline that repeats this activity item, so that the activity list can hide the duplicate. */
 export function itemClaims(item: ActivityItem | undefined): Claim[] {
   if (item === undefined) return [];
   const event = item.type === 'single' ? item.single.type : item.type;

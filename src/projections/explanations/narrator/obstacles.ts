@@ -76,7 +76,7 @@ export const pdCutOff = (world: World, client: NodeId): Narration | null =>
         outClaims(world, [client]),
       )(t('{client} can’t reach PD.', { client }));
 
-/** Adds the stores that the user has taken out after `since`, and says so if the work can continue without them. */
+/** Adds a note about stores that the user has disabled after `since`, saying whether the work can continue without them. */
 export function withFaultNote(world: World, since: Micros, narration: Narration): Narration {
   const faults = world.deeds.list
     .filter((issued) => issued.at >= since && isFault(issued))
@@ -85,7 +85,7 @@ export function withFaultNote(world: World, since: Micros, narration: Narration)
     faults.some((fault) => hitsNode(fault, store)),
   );
   if (out.length === 0) return narration;
-  // A majority is not enough for a Region that has lost its leader.
+  // Do not say that a majority is enough while a Region is still without a leader.
   const then =
     problemsOf(world).vacant.length > 0
       ? missingVoterSentence(world, out)
@@ -95,14 +95,14 @@ export function withFaultNote(world: World, since: Micros, narration: Narration)
   return withClaims({ ...narration, then }, outClaims(world, out));
 }
 
-/** A key whose leader failed before the transaction was done with it. */
+/** A key whose Region lost its leader before the transaction had finished with that key. */
 export interface OrphanedKey {
   readonly key: Bytes;
   readonly hasDied: boolean;
   readonly old: NodeId;
-  /** The store that was elected next and when, or null until one is elected. */
+  /** The next leader and the time of its election, or null if there is none yet. */
   readonly heir: { readonly store: NodeId; readonly at: Micros } | null;
-  /** Whether the lock was committed before the successor was elected. */
+  /** Whether the key's lock was committed to the Raft log before the next leader was elected. */
   readonly wasLocked: boolean;
   readonly claims: readonly Claim[];
 }
@@ -150,7 +150,7 @@ export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): Or
 export const successorsOf = (orphans: readonly OrphanedKey[]): NodeId[] =>
   [...new Set(orphans.flatMap(({ heir }) => heir?.store ?? []))].toSorted();
 
-/** Follows a transaction from the loss of a leader until it takes its next step. */
+/** Narrates a transaction from the loss of a key's leader until the transaction makes progress again. */
 export function leaderLost(world: World, work: TxnInProgress): Narration | null {
   const { client, txn, isTransfer } = work;
   const isDecided = txn !== null && txn.committedAt !== null;

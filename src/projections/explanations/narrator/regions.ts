@@ -31,10 +31,10 @@ import {
 } from './cluster-problems.ts';
 import { newestItem } from '../../state/activity.ts';
 
-/** PD and the leaders act within this time, if they act at all. */
+/** How long to wait for PD or a leader to react before assuming that they will not. */
 const REACTION_TIME: Micros = 3_000_000;
 
-/** PD's balancer runs less often while it finds nothing to do. */
+/** A longer wait for PD to spread the leaders, because its balancer backs off while it has nothing to do. */
 const SPREADS_WITHIN: Micros = 6_000_000;
 
 export const isSplit = ({ command }: UserCommand): boolean =>
@@ -47,7 +47,7 @@ const inLog = (region: RegionId, index: number): Narration =>
     t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
-/** A restarted PD has forgotten its operator, but the command still says where to split. */
+/** Finds the Region to split from the command's key, for when a restarted PD has forgotten the operator. */
 function regionNamed(world: World, { at, command }: UserCommand): RegionId | undefined {
   if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
   const {
@@ -79,7 +79,7 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
     return ongoing(leaderAwaited(world, region, t('The split waits for a leader.')));
   const leader = leaderOf(world, region);
   const earlier = world.timeline.splits.findLast((each) => each.region === region)?.index ?? 0;
-  // A store reports the split a little after it has applied the entry.
+  // Include the last applied entry, because a store reports a split shortly after applying it.
   const entry = leader?.log.entries
     .filter(({ index }) => index >= leader.applied && index > earlier)
     .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
@@ -136,7 +136,7 @@ function afterSplit(
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  // Show the same sentence from the split until PD has spread the two leaders, or has had time to.
+  // Keep one headline from the split until PD has spread the two leaders or has had enough time to do so.
   const spreading = narrating(
     'moving',
     'wait',
@@ -230,7 +230,7 @@ export function joinStory(
   return { narration, until };
 }
 
-/** PD replaces a few replicas at a time, so the same sentence stays up through the gaps between them. */
+/** Narrates PD replacing a down store's replicas. Recently finished operators count too, so the headline does not flicker. */
 export function narrateRepairs(world: World, at: Micros, since: Micros): Narration | null {
   const recent = world.pd.ended.filter(
     ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < REACTION_TIME,

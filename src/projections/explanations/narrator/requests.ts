@@ -101,12 +101,12 @@ function withUnblocked(
   const diedAt = narration.kind === 'abandoned' ? (world.nodes[holder.client]?.since ?? 0) : 0;
   const freed = unblockedWords(world, holder, Math.max(issued.at, diedAt));
   if (freed === null) return story;
-  // Explaining an ordinary commit matters less than the step that it unblocked.
+  // After an ordinary commit, drop its explanation in favor of the step that it unblocked.
   const then = paragraph([narration.kind === 'finished' ? null : narration.then, freed]);
   return { ...story, narration: { ...narration, then } };
 }
 
-/** The activity item that duplicates this headline. A transfer's item does not, because it adds the new balances. */
+/** Returns the activity item that this headline repeats, if any. A transfer's item is kept, as it adds the new balances. */
 function duplicateItem(
   world: World,
   clientOp: Operation,
@@ -144,7 +144,7 @@ function txnOfRequest(world: World, clientOp: Operation): TrackedTxn | undefined
     : undefined;
 }
 
-/** Returns null where the request's own response says more, as for a read or a refusal. */
+/** Narrates a request as part of its transaction. Returns null if its own response is more informative, as for a read. */
 function inTransaction(world: World, at: Micros, clientOp: Operation): Story | null {
   const { request, outcome, endedAt } = clientOp;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);

@@ -11,7 +11,7 @@ import { versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 import { ongoing, narrating, type Story, type Narration } from './narration.ts';
 
-/** Returns null for a failure or a long wait, which the general request story covers. */
+/** Narrates a stale read. Returns null for a failure or a long wait, which the generic request narration covers. */
 export function staleReadStory(world: World, clientOp: Operation): Story | null {
   const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = clientOp;
   if (!isStaleRead(request)) return null;

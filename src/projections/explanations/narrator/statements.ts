@@ -37,7 +37,7 @@ import {
 } from './narration.ts';
 import { isLeaderless, pdOutage } from './cluster-problems.ts';
 
-/** Returns null for a commit, a lock wait or a deadlock, which the transaction's story covers. */
+/** Narrates a single statement. Returns null for a commit, lock wait or deadlock, which the transaction's narration covers. */
 export function statementStory(world: World, clientOp: Operation): Story | null {
   const { request, outcome, endedAt } = clientOp;
   if (endedAt === null) {
@@ -85,7 +85,7 @@ function underWay(world: World, step: IssuedStep): Narration {
   );
 }
 
-/** Describes the statement's result. Returns null if its transaction or its raw response says more. */
+/** Describes a statement's result. Returns null if the transaction's narration or the plain response is more informative. */
 export function resultWords(world: World, clientOp: Operation): Wording | null {
   const { request, outcome } = clientOp;
   if (outcome === null || request.type === 'move') return null;
@@ -177,7 +177,7 @@ function failureWords(
   );
 }
 
-/** Describes the result of a step that waited for this transaction's lock until `since` or later. */
+/** Describes the outcome of a step that was waiting for `holder`'s lock and was unblocked at or after `since`. */
 export function unblockedWords(world: World, holder: TrackedTxn, since: Micros): string | null {
   for (const { name, client, startTs, waited, move } of world.transactions.list) {
     const wait = waited.findLast(

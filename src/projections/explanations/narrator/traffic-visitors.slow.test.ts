@@ -1,6 +1,6 @@
-// Simulated users mix Traffic's controls, the offered steps and faults in any order, while the oracle checks the picture,
-// the curves and the headline every second. Each remedy that a user takes must help.
-// `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more of them.
+// Simulates users who mix the Traffic view's controls, suggested steps and faults in any order, while an oracle checks
+// the picture, charts and headline every second. Each remedy that a user takes must help.
+// `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more.
 
 import { expect, test } from 'vitest';
 import { below, pick, newRng, type Rng } from '../../../base/rng.ts';

@@ -1,5 +1,5 @@
-// Tests the narration that a new user sees under traffic, and where the offered steps lead. `LOOM_SEEDS` sets the number
-// of four-click sessions.
+// Tests the narration that a new user sees in the Traffic view, and where its suggested steps lead. `LOOM_SEEDS` sets the
+// number of four-click sessions.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -49,7 +49,7 @@ test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
 const MORE = 'load traffic 100/s';
 const NEXT = 'next';
 
-// A number lets that many seconds pass.
+// In each script, a number means waiting that many seconds.
 test.each([
   [
     [MORE, 4, 'try grow', 5],

@@ -26,7 +26,7 @@ import { faultOf } from '../../../sim/commands/all.ts';
 
 const ALARMS: readonly NarrationKind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
 
-/** Traffic runs at real speed, so other headlines stay up this long to be readable. */
+/** How long other headlines stay up before the traffic diagnosis returns, so that they can be read at real-time speed. */
 const HEADLINE_TIME: Micros = 4 * SECOND;
 
 export function narrateTraffic(
@@ -59,7 +59,7 @@ export function narrateTraffic(
   );
 }
 
-/** An open transaction's story has no end, so it counts as idle from its last response. */
+/** Returns when the narrated action became idle. For a transaction that is still open, that is its last response. */
 const idleSince = (world: World, until: Micros): Micros =>
   until === Infinity ? (newestItem(world.history, 'single')?.at ?? 0) : until;
 
@@ -81,7 +81,7 @@ function stopped(world: World, last: UserCommand | undefined): Narration | null 
   ])(t('The traffic has stopped.'), out.length > 0 ? missingVoterSentence(world, out) : null);
 }
 
-/** At real speed, an election ends before its steps could be read, so one sentence covers all of it. */
+/** Describes an election in one sentence, because at real-time speed its individual steps pass too quickly to read. */
 function election(world: World): Narration | null {
   const missing = missingStores(world);
   const leaderless = problemsOf(world).vacant.flatMap(({ id }) =>
@@ -133,7 +133,7 @@ function recentEvent(
     : afterFault(world, last);
 }
 
-/** PD's leader transfers after a repair are elections too, but are not worth reporting. */
+/** Narrates the last fault or repair. After a repair, it ignores the elections that PD's leader transfers cause. */
 function afterFault(world: World, issued: UserCommand): Narration | null {
   const { command } = issued;
   if (
@@ -150,7 +150,7 @@ function afterFault(world: World, issued: UserCommand): Narration | null {
       t('The network is whole again.'),
     );
   const narration = faultStory(world, issued)?.narration;
-  // An election has not ended the outage while requests still go to the old leader.
+  // Do not announce a recovery while clients still send requests to the old leader.
   const limit = world.verdict?.held.limit;
   const isStuck = limit?.type === 'outage' && limit.silent.length > 0;
   return narration?.pace === 'rest' && !isStuck ? narration : null;

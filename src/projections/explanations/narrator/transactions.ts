@@ -43,7 +43,7 @@ interface StartedTxn extends TxnInProgress {
   readonly asked: Operation | undefined;
 }
 
-/** A client removes its last locks in the background and leaves no record if it gives up. After this long, assume that it has. */
+/** How long to wait for a client's background lock cleanup before assuming that it gave up, which leaves no record. */
 const CLEANUP: Micros = 20_000_000;
 
 export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
@@ -325,7 +325,7 @@ function inStage(world: World, work: StartedTxn, stage: TxnStage): Narration {
   }
 }
 
-/** Says whose lock a request outside any transaction has run into. */
+/** Explains whose lock a request ran into, for a request that is not part of a transaction. */
 export function lockEncounterWords(world: World, { op, client }: Operation): string | null {
   for (const { met, name: txn } of world.transactions.list.toReversed()) {
     const key = met.findLast((each) => each.op === op)?.key;
@@ -385,7 +385,7 @@ function undone(world: World, { txn, client, asked }: StartedTxn): Narration {
 function finished(world: World, work: StartedTxn): Narration {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
-  // The user does not know the name of a transaction that was issued all at once.
+  // Mention the transaction's name only if the user ran it step by step, since otherwise they have never seen that name.
   const isByHand = since >= txn.begunAt;
   const isBalanced = txn.move !== null && isSound(world);
   const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];

@@ -1,5 +1,5 @@
-// Tests that a new user can reach each turning point with the six buttons and the offered step. The oracle checks every
-// moment on the way. `LOOM_SEEDS` sets the number of sessions.
+// Tests that a new user can reach each of the narrator's key moments with the six action buttons and the suggested step.
+// An oracle checks every headline on the way. `LOOM_SEEDS` sets the number of sessions.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -20,12 +20,15 @@ import type { Claim } from './narration.ts';
 
 const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 8));
 const NEXT = 'next';
-/** The offered step, unless PD has filled the new store by itself. */
+/** A click that takes the suggested step, unless PD has already moved replicas to the new store. */
 const IF_EMPTY = 'next if empty';
-/** The narrator's pace lets this much time pass while a sentence is read. */
+/** The virtual time that passes, at narration speed, while a user reads one sentence. */
 const WHILE_READ = 20_000;
 
-/** A click is the offered step, or console lines separated by semicolons. The user pauses after each one. */
+/**
+ * Simulates a session. Each click is either the suggested step or semicolon-separated console lines, and is followed by a
+ * pause.
+ */
 async function visit(seed: number, clicks: readonly string[]) {
   const { lab, hear, problems, oracle } = await listener(seed);
   const heard: TimedNarration[] = [];

@@ -1,4 +1,4 @@
-// Explains why the clients have not settled: what they are still waiting for, and which fault is blocking them.
+// Builds the message for a `settle` that timed out: what the clients are still waiting for, and which fault blocks them.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// Builds the story of a run: one row for each action, however many commands it took, and one for each outcome.
+// Builds the story: the list in the UI that recounts a run, with one row per user action (however many commands it took)
+// and one per outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isUserIssuable, type Command } from '../../../sim/command.ts';
@@ -29,7 +30,7 @@ import {
 export interface StoryRow {
   readonly kind: 'action' | 'outcome' | 'setup';
   readonly at: Micros;
-  /** The number of its journal record. A row about traffic may have none. */
+  /** The number of the row's journal record. May be null for a row about traffic. */
   readonly record: number | null;
   readonly text: string;
   /** The commands of the user's action. Empty for all other rows. */
@@ -41,11 +42,11 @@ export interface StoryRow {
 export interface StoryOptions {
   readonly broken?: readonly BrokenInvariant[];
   readonly perspectiveAt?: PerspectiveAt;
-  /** The current headline's claims. An outcome gets a row only once the headline has moved on. */
+  /** The facts stated by the current headline. Outcomes among them get no row yet, so that they are not shown twice. */
   readonly claims?: readonly Claim[];
 }
 
-/** One command of an action. A request has no item, because the activity lists only its answer. */
+/** One command of a user action. Requests have no `item`, because the activity list shows only their responses. */
 interface ActionCommand {
   readonly at: Micros;
   readonly record: number;
@@ -57,7 +58,7 @@ interface ActionCommand {
 
 const OUTCOME = { kind: 'outcome', own: [], op: null } as const;
 
-/** The newest row comes first. */
+/** Returns the story's rows, newest first. */
 export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   const { broken = [], perspectiveAt = () => AS_USER, claims = [] } = options;
   const steps: ActionCommand[] = world.deeds.list.filter(
@@ -77,7 +78,8 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
     if (event.type === 'command' && isUserIssuable(event.given.command))
       steps.push({ at, record, action, command: event.given.command, op: null, item });
     else if (item.type === 'traffic') {
-      // A traffic count has no record of its own, so Why explains the slowest request of its last second.
+      // A throughput change has no journal record, so link the row to the slowest request of that second for “Why?” to
+      // explain.
       const op =
         world.traffic.seconds.findLast(({ second }) => (second + 1) * SECOND === at)?.slowest ??
         null;
@@ -102,8 +104,8 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
 }
 
 /**
- * The cluster also runs behind pages that do not show it, where each reload is a power cut. Before the first action, the
- * story shows only the last power cut and what followed it.
+ * Returns a filter for the noise from page reloads, each of which counts as a power cut even on pages that hide the
+ * cluster. Before the user's first action, only the last power cut and what followed it are shown.
  */
 function betweenEarlyCuts(world: World, firstAction: number): (row: StoryRow) => boolean {
   const cuts = world.deeds.list
@@ -163,7 +165,7 @@ function actionText(steps: readonly ActionCommand[], perspective: Perspective): 
   )
     return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
   const sentenceOf = ({ command, item }: ActionCommand): string => {
-    // The text for these requests refers to the client's own transaction.
+    // Name the client for these requests, because their wording refers to that client's own transaction.
     if (
       command.type === 'request' &&
       ['begin', 'commit', 'rollback'].includes(command.request.type)

@@ -10,7 +10,7 @@ import { newWorld } from '../../state/world.ts';
 import { lineOfRecord, triggeredBy, triggerOf } from './triggers.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
-/** Starts a cluster that S3 leads, and collects the lines of its journal. */
+/** Starts a cluster that S3 leads, and collects the lines of its event list. */
 async function stand() {
   const kept: JournalRecord[] = [];
   const numbers = new RecordNumbers();
@@ -31,7 +31,7 @@ async function stand() {
 /** Summarizes a line as its glyph and its nodes, as in `vote-yes s1`. */
 const factsOf = ({ glyph, nodes }: ListLine) => [glyph, ...nodes].join(' ');
 
-/** Returns the command's own line and the lines that followed within a short time, polling periodically. */
+/** Runs a command, and returns its own line in the event list and the lines attributed to it shortly afterward. */
 async function caused(line: string): Promise<{ own: string | null; then: string[] }> {
   const { lab, told } = await stand();
   const answer = await lab.run(line);

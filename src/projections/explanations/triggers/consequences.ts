@@ -1,5 +1,5 @@
-// Collects the first few event lines that a command caused, directly or indirectly. Each journal record is examined once
-// as it arrives, and the search stops after a few lines or a time limit.
+// Collects the first few lines of the event list that a command caused, directly or indirectly. Each journal record is
+// examined once as it arrives, and the search stops after a few lines or a time limit.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
@@ -52,7 +52,7 @@ export class Consequences {
   #take({ lines, kept }: EventIndex, n: number): void {
     this.#reached.add(n);
     const line = lineOfRecord(lines, n);
-    // Heartbeat lines are not caused by this command alone.
+    // Ignore heartbeat lines, because they summarize messages that have other causes too.
     if (line === null || line.glyph === 'heartbeats' || line.glyph === 'overdue') return;
     const { event } = kept[n - (kept[0]?.n ?? 0)] ?? {};
     const isOwn = event?.type === 'command/given' || event?.type === 'client/op-started';

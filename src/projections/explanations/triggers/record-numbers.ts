@@ -31,7 +31,7 @@ export class RecordNumbers {
     }
   }
 
-  /** Returns null if the record was never seen or has been forgotten. */
+  /** Returns a record's journal position, or null if it was never seen or has been dropped. */
   of({ node, n }: RecordId): number | null {
     const known = this.#numbers.get(node);
     return known?.n[n - known.first] ?? null;

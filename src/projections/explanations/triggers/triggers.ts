@@ -1,5 +1,5 @@
-// Links each line of the event list to the line that triggered it and to the lines that it triggered. Each record names
-// its trigger in `cause`. Records without a line, such as a message's arrival, are followed through.
+// Links each line of the event list to the line that triggered it and to the lines that it triggered. The links follow
+// each journal record's `cause`, passing through records that have no line, such as a message's arrival.
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -9,18 +9,18 @@ import type { ListLine } from '../../topics/wording/line.ts';
 import type { RecordNumbers } from './record-numbers.ts';
 
 export interface EventIndex {
-  /** Sorted by record number. */
+  /** The event list's lines, sorted by record number. */
   readonly lines: readonly ListLine[];
   /** The retained part of the journal, without gaps. */
   readonly kept: readonly JournalRecord[];
   readonly numbers: RecordNumbers;
 }
 
-/** A search ends after this many steps back, records ahead, or lines found. */
+/** Limits on a search: causes followed backward, records scanned forward, and lines returned. */
 const MAX_STEPS = 24;
 const MAX_RECORDS = 6000;
 const MAX_LINES = 24;
-/** The maximum distance between records of the same input that a search considers. */
+/** How far to search in each direction for sibling records, which one node wrote while handling the same input. */
 const MAX_SIBLINGS = 40;
 
 const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
@@ -36,7 +36,7 @@ export function causeNumber({ kept, numbers }: EventIndex, record: JournalRecord
 export function lineOfRecord(lines: readonly ListLine[], n: number): ListLine | null {
   const line = lines[countWhile(lines, (each) => each.n <= n) - 1];
   if (line === undefined) return null;
-  // A heartbeat line's range also contains unrelated records.
+  // Ignore the record range of a heartbeat line, because unrelated records fall inside it.
   return line.n === n || (line.glyph !== 'heartbeats' && line.lastN >= n) ? line : null;
 }
 
@@ -47,8 +47,8 @@ function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecor
 }
 
 /**
- * The line that a record belongs to: its own, or one that its node produced for the same input, such as the vote that a
- * response carries.
+ * Returns the line that represents a record: its own or, failing that, one that the same node produced while handling the
+ * same input. For example, a vote response maps to the vote.
  */
 function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): ListLine | null {
   const own = lineOfRecord(lines, record.n);
@@ -62,11 +62,11 @@ function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): ListLine |
       if (line !== null) events.push(line);
     }
   const last = events.toSorted((a, b) => a.n - b.n);
-  // A message sent after a vote or an election belongs to that event, whatever else the same input caused.
+  // Prefer an election line, because a message sent after a vote or an election is a result of that event.
   return last.findLast(({ family }) => family === 'elections') ?? last.at(-1) ?? null;
 }
 
-/** The lines of one input form a chain, so this finds the previous one. */
+/** Returns the previous line that the same node produced for the same input, which counts as this line's trigger. */
 function previousOf(
   { lines, kept }: EventIndex,
   line: ListLine,
@@ -111,7 +111,7 @@ export function triggeredBy(events: EventIndex, line: ListLine): ListLine[] {
     if (!follows && !areSiblings(kept, record, own)) continue;
     const owner = ownerOf(events, record);
     if (owner === line || (follows && owner === null)) reached.add(record.n);
-    // Only an input's first line follows directly. Its other lines follow from that one.
+    // List only the first line per input, because that input's later lines count as triggered by the first.
     const input = `${record.id.node} ${cause}`;
     if (owner !== null && owner.n > line.n && !found.has(input)) found.set(input, owner);
     if (found.size === MAX_LINES) break;

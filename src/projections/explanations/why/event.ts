@@ -135,10 +135,9 @@ function rootOf(query: Query, record: JournalRecord, causes: readonly Cause[]): 
   if (event.type === 'node/rule-asked') return writtenAnswer({ ...record, event });
   if (event.type === 'network/sent' && causes.length > 0)
     return { ...sending(query, { ...record, event }), because: () => [] };
-  // The question has already named the event, so its root needs no sentence.
+  // Leave the sentence empty, because the question already names the event.
   if (causes.length > 0) return answer(record, '');
-  // No cause was found. The node acted on its own schedule only if the trigger is one of its own records, and is not a
-  // message.
+  // No cause was found. Say that the node acted on its own schedule only if the trigger was a local event, not a message.
   const isOwn =
     id.node !== WORLD &&
     trigger?.node === id.node &&
@@ -365,8 +364,8 @@ function triggerCauses(query: Query, record: JournalRecord): Cause[] {
   if (sent === null) return commandBehind(query, record).filter((each) => each.record.at === at);
   const arrivals = during(query, 'network/delivered', instantAt(at));
   const resumptions = during(query, 'node/resumed', instantAt(at), having({ node: id.node }));
-  // A timer inherits the cause of the step that set it, and that message does not explain why the timer fired. So check
-  // that the node really handled the message at this instant.
+  // Check that the node really handled the message at this instant. A timer inherits the cause of the step that set it,
+  // so the recorded cause may be an old message that does not explain why the timer fired.
   const isInput =
     trigger !== record.cause ||
     arrivals.some(({ event }) => sameId(event.sent, sent.id)) ||
@@ -442,7 +441,7 @@ function whySent(query: Query, sent: SendRecord): Cause[] {
     return commitOf(query, { region, index: raft.commit }, sent.at);
   if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
     return lastCampaign(query, { store: from, region }, sent);
-  // A leader also sends heartbeats to confirm a read.
+  // If a heartbeat has a trigger, such as a read to confirm, report the trigger instead of calling the heartbeat routine.
   if (raft.msgType !== 'MsgHeartbeat' || trigger.length > 0) return trigger;
   const sentence = t(
     '{store} sends heartbeats as the leader, so that the others do not start an election.',

@@ -1,4 +1,4 @@
-// Pairs an operation's or transaction's trace with its Why summary, and formats both for the console.
+// Pairs the trace of an operation or transaction with its “Why?” summary, and formats both for the console.
 
 import { t } from '../../../language/translate.ts';
 import { atNow, type Query } from '../../topics/journal/search.ts';
@@ -15,7 +15,7 @@ import type { WhySubject } from './answer/subject.ts';
 import { nodesNamed } from './blame/suspects.ts';
 import { transactionNamed } from './clients/transaction.ts';
 
-/** Without `startTs`, this means the newest transaction with that name. */
+/** The operation or transaction to trace. If `startTs` is omitted, the newest transaction with the given name is used. */
 export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
   readonly startTs?: number;
 };
@@ -49,7 +49,8 @@ export function harmlessFaultWords(
 ): string[] {
   const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
   return trace.marks.flatMap(({ given, at }) => {
-    // A slow hop may have been decisive only because this fault made another follower even slower.
+    // Skip faults injected before the last delay ended. Such a fault may have slowed one follower, and so made the
+    // operation wait for another.
     if (at < (trace.delayedUntil ?? 0)) return [];
     const hit = nodesNamed(given.command);
     const later = leaves.filter(({ to }) => to > at);

@@ -1,5 +1,5 @@
-// Shows that the oracle rejects false answers. Each case has a sentence that Why once gave, written down as the claims that it
-// made. The oracle must reject those, and accept what Why answers now.
+// Tests that the oracle rejects false “Why?” explanations. Each case is a wrong explanation that Loom once gave, written
+// as its claims. The oracle must reject those, and accept the current explanation.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -26,7 +26,7 @@ const STILL = {
 };
 const LED_BY_S1 = ['wait 400ms', 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 'wait 2s'];
 
-/** Runs the lines, and checks that the present answer is accepted. `flaws` judges another answer to the same question. */
+/** Runs the lines, and checks that the oracle accepts the current explanation. The returned `flaws` checks an alternative one. */
 async function asking(subject: WhySubject, lines: readonly string[]) {
   const records: JournalRecord[] = [];
   const lab = await labOf(3, { settings: STILL }, (more) => void records.push(...more));

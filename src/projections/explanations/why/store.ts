@@ -1,5 +1,5 @@
-// Answers Why questions about stores and Regions: why a store has its role, why it voted as it did, why a Region has its
-// leader or none, and what is blocking a store or a Region.
+// Answers “Why?” questions about stores and Regions: why a store has its role, why it voted as it did, why a Region has
+// this leader or no leader, and what is blocking a store or a Region.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
@@ -186,7 +186,7 @@ function leaderTopic(query: Query, replica: Replica): WhyTopic {
   if (first === undefined)
     return { question: leads, answer: root, claims, until: won?.at, isWell: true };
   const question = t('Why is {store} held up in Region {region}?', { store, region });
-  // The election is not what is blocking the leader, so its rule is not cited.
+  // Don't cite the election rule, because the election is not what is blocking the leader.
   const held = { ...root, decision: null };
   const topic = { question, answer: held, claims, causes: blockers, grounds: blockers };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
@@ -255,7 +255,8 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
   ];
   const won = lastElection(query, region, world.at);
   const elected = won?.id.node === leader.store ? [electionCause(query, won)] : [];
-  // A replica that was added after the election took no part in it.
+  // Ignore a follower's membership changes from before the election. A replica that was added later took no part in the
+  // election, so its addition explains its role.
   const added = whyMembership(query, replica, world.at).filter(
     ({ record }) => role !== 'follower' || record.n > (won?.n ?? -1),
   );
@@ -265,7 +266,8 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
     const question = t('Why is {store} held up?', { store });
     return { question, answer: root, causes: blockers, grounds: blockers };
   }
-  // A heartbeat may still get through a link that is slow or holds back only some messages.
+  // A link fault alone does not prove that the follower is cut off, because heartbeats may still pass a slow or selective
+  // link.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);
@@ -333,7 +335,7 @@ function victoryWords(query: Query, replica: Replica, won: ElectionWin | null): 
       '{store} has been the leader of term {term} since {time}: an unsafe recovery made it lead without a majority, and it serves no requests until that is over.',
       { store, term, time },
     );
-  // The members may have changed since the election.
+  // Use the membership at the time of the election, because it may have changed since.
   const then = regionAt(query, replica, won.at);
   const needed = neededWords(majoritiesOf(then === undefined ? replica.members : membersOf(then)));
   return t(

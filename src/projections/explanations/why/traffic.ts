@@ -1,4 +1,4 @@
-// Explains why the running loads are slow: their bottleneck, where their time goes, and the commands responsible.
+// Explains why a running workload is slow: its bottleneck, where its time goes, and the user commands responsible.
 
 import { t } from '../../../language/translate.ts';
 import type { RateLimit } from '../../state/bottleneck.ts';
@@ -23,7 +23,8 @@ import {
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
   const fresh = bottleneckOf(world);
-  // The answer must agree with the headline that it explains, which changes more slowly than the measurement.
+  // Use the diagnosis currently on screen instead of the latest measurement, so that the explanation matches the
+  // headline.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
   const shown = verdict && load ? verdict.held : fresh;
@@ -53,7 +54,7 @@ export function whyTraffic(query: Query): Explanation {
       trace: null,
       breakdown: limit.type === 'stopped' ? [] : breakdownOf(waits),
       remarks: words?.then ? [words.then] : [],
-      // A step would rewind the picture to its command, away from the queues that the answer is about.
+      // List no steps, because selecting one would rewind the cluster diagram to before the queues being explained.
       steps: [],
       symptom: null,
     },

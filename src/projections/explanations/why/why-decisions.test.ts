@@ -9,7 +9,7 @@ import { sourceWords } from '../../topics/rules/source-words.ts';
 
 const run = (lab: ClusterLab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
 
-/** S1 leads, and the accounts ann and bob exist. */
+/** Runs the lines on a cluster in which S1 leads and the accounts ann and bob exist. */
 async function after(lines: string): Promise<ClusterLab> {
   const lab = await labOf();
   await run(
@@ -27,7 +27,7 @@ async function decisionsOn(lab: ClusterLab, subject: string): Promise<Decision[]
   return reasons.flatMap(({ decision }) => decision ?? []);
 }
 
-/** Each answer must begin with this decision, and have its values. */
+/** Expects each subject's explanation to begin with this rule decision, including the values that it was based on. */
 async function expectFirst(
   lab: ClusterLab,
   subjects: readonly string[],

@@ -1,5 +1,5 @@
-// Checks `why` by experiment. Each run has one harmful fault and two harmless ones, and is repeated without each of them. An
-// answer must name the fault that made a difference, also in its first sentence, and none that made no difference.
+// Checks `why` by experiment. Each run has one harmful fault and two harmless ones, and is repeated with each one
+// removed. The explanation must name the fault that mattered, including in its first sentence, and no other.
 // LOOM_WHY_RUNS sets the number of runs, and LOOM_WHY_SEED the first seed.
 
 import { expect, test } from 'vitest';
@@ -19,12 +19,15 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
-/** These runs have rare cases, such as a second fault that the first made redundant, or a refusal that never arrived. */
+/** Seeds that cover rare cases, such as a second fault that the first made redundant, or a rejection that never arrived. */
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
   : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097, 21_036];
 
-/** Region 1 has all the keys in use. `spare` has no replica at all, and `stranger` leads another Region only. */
+/**
+ * The stores, by their role in Region 1, which has all the keys in use. `spare` has no replicas, and `stranger` only
+ * leads another Region.
+ */
 type Actors = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
 
 /** Each fault, and the line that ends it. */
@@ -51,7 +54,10 @@ const HARMFUL: ((actors: Actors) => [fault: string, end?: string])[] = [
   () => ['kill pd1'],
 ];
 
-/** A harmless fault is over `before` the harmful one, is in force `during` the operations, or comes `after` the last answer. */
+/**
+ * A fault that is harmless: it ends `before` the harmful one, is active `during` the operations, or starts `after` the
+ * last response.
+ */
 interface Harmless {
   readonly when: 'before' | 'during' | 'after';
   readonly lines: readonly string[];
@@ -65,7 +71,7 @@ const stops = (store: string): Harmless[] =>
     during(line.replace('#', store)),
   );
 
-/** A run draws from two different kinds. The first leaves a majority only among five replicas. */
+/** The kinds of harmless fault, of which each run uses two. The first is harmless only with five replicas. */
 const HARMLESS: ((actors: Actors) => Harmless[])[] = [
   ({ bystander, leader }) => [...stops(bystander), during(`cut ${bystander} ${leader}`)],
   ({ spare }) => stops(spare),
@@ -115,13 +121,16 @@ async function prepare(seed: number, replicas: number, hasPrevote: boolean) {
   return { lab, records, cast: actors };
 }
 
-/** Fault 0 is the harmful one. The fault that is left out still lets its time pass. */
+/**
+ * Plays a run without fault `leftOut`, where 0 is the harmful one. An omitted fault's delays are kept, so the timing
+ * stays the same.
+ */
 async function play(seed: number, leftOut: number | null) {
   const rng = newRng(seed, 'why');
   const replicas = pick(rng, [3, 5, 5]);
   const { lab, records, cast: actors } = await prepare(seed, replicas, below(rng, 3) > 0);
   const kinds = HARMLESS.slice(replicas === 5 ? 0 : 1);
-  // Half of the runs that can spare a follower lose one.
+  // Bias the choice, so that half of the runs that can afford to lose a follower do lose one.
   const places = [below(rng, 2) * below(rng, kinds.length), below(rng, kinds.length - 1)];
   const harmless = places.map((place) => pick(rng, kinds.splice(place, 1)[0]!(actors)));
   const [line, end] = HARMFUL[seed % HARMFUL.length]!(actors);
@@ -147,10 +156,11 @@ async function play(seed: number, leftOut: number | null) {
     await runAll(lab, [`wait ${800 + below(rng, 900)}ms`]);
   }
   await give(0, end === undefined ? [] : [end]);
-  // Over a lossy link an operation does end, and two runs that were both cut short would look equally long.
+  // Wait longer on a lossy link, where operations do finish eventually. Two runs that were both cut short would look
+  // equally slow.
   await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '300s') : ENDED);
   const truth = new GroundTruth().follow(records);
-  // A fault does hold up an operation that is still open.
+  // Inject the late fault only if all operations have ended, because it would delay any that is still open.
   if ([...truth.operations.values()].every(({ to }) => to < Infinity)) await giveHarmless('after');
   await runAll(lab, ['wait 3s']);
   const lines = [line, ...harmless.map((fault) => fault.lines[0])];
@@ -168,7 +178,7 @@ async function play(seed: number, leftOut: number | null) {
 
 type Run = Awaited<ReturnType<typeof play>>;
 
-/** The effect of leaving a fault out. A small difference is `unclear`, because the network's delays are drawn differently. */
+/** The effect of omitting a fault. A small difference counts as `unclear`, because the random network delays also change. */
 type Difference = 'gone' | 'none' | 'unclear';
 
 function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) => Difference][] {
@@ -183,7 +193,7 @@ function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) =
     const { isOk, took } = outcomes[i]!;
     const other = without.outcomes[i]!;
     if (other.isOk && (!isOk || took > 2 * other.took + 500_000)) return 'gone';
-    // Two operations that never ended have no times to compare, so those that did end have to agree.
+    // If the operation never ended, there is no duration to compare, so compare all the operations instead.
     const compared = took === Infinity ? [...outcomes.keys()] : [i];
     const isAsLong = compared.every((j) => {
       const a = outcomes[j]!.took;
@@ -198,7 +208,7 @@ function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) =
   ] as ReturnType<typeof subjectsOf>;
 }
 
-/** The node that a fault's line names first, as a sentence writes it. */
+/** Returns the display name of the first node in a fault's console line. */
 const victimOf = (line = ''): string => nodeName(/\b(?:s|c|pd)\d+\b/.exec(line)?.[0] ?? '');
 
 test('an answer names the fault that made the difference, and none that made no difference', async () => {
@@ -217,7 +227,7 @@ test('an answer names the fault that made the difference, and none that made no 
         reason.root.kind === 'command' &&
         reason.root.n === commands[0]?.[0] &&
         reasonSentence(reason).includes(victimOf(lines[0]));
-      // If it takes two faults to do the harm, either may come first.
+      // Require the harmful fault first only if it alone did the harm. If it took two faults, either may be named first.
       const isHarmed = harm === 'gone' && !rest.includes('gone');
       const flaws = [
         isHarmed && !isFirst && 'does not begin with the harmful fault',

@@ -1,5 +1,5 @@
-// Verifies Why's answers about locks and conflicts. Each run is repeated without the cause that the answer names, which
-// must help, and without a plausible but innocent bystander, which must not.
+// Verifies “Why?” explanations of locks and conflicts. Each run is repeated without the named cause, which must help, and
+// without a plausible but innocent bystander, which must not.
 
 import { describe, expect, test } from 'vitest';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
@@ -109,7 +109,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
   }
 
   test('a full queue is why a lock was not renewed', async () => {
-    // A heartbeat may happen to slip into the queue, so this looks for a load under which none does.
+    // Try several loads, because under some a transaction heartbeat happens to get through the full queue.
     for (const rate of [120, 100, 140, 160, 180, 200]) {
       const load = `load traffic ${rate}/s --reads 100%`;
       const run = expiring(load, 'load stop');

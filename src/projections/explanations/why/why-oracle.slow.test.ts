@@ -1,7 +1,6 @@
-// Asks Why about everything in random runs, and has the oracle check each answer. LOOM_WHY_RUNS sets the number of runs, and
-// LOOM_WHY_SEED the first seed. If LOOM_WHY_SCRIPTS names a folder, it gets a script for each false answer.
-//
-// Half of the runs have faults. Higher seeds add features, which testing/harness/drivers/why-runs.ts lists.
+// Asks “Why?” about everything in random runs, and has an oracle check each explanation. LOOM_WHY_RUNS sets the number of
+// runs, and LOOM_WHY_SEED the first seed. If LOOM_WHY_SCRIPTS names a folder, a script for each false explanation is
+// saved there. Half of the runs have faults. Higher seeds add features, which testing/harness/drivers/why-runs.ts lists.
 
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -27,7 +26,7 @@ import { atNow } from '../../topics/journal/search.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
-/** These runs have rare cases, such as a read beside the queue, retries after a lock, or a lock in an answer on its way. */
+/** Seeds that cover rare cases, such as a read that bypasses the queue, retries after a lock, or a lock error still in flight. */
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
   : [
@@ -86,7 +85,7 @@ test('no answer is false, and few say that Loom cannot tell', async () => {
     let askedAt = 0;
     for await (const { lab, records, script, isOver } of whyRun(seed)) {
       const { now } = lab.conductor;
-      // Without a `now` to apply, the questions of one moment share their traces.
+      // Apply `now` once up front, so that all questions about this moment share their cached traces.
       const { now: _, ...asked } = atNow(queryOf(lab.world, lab.journal, now));
       truth.follow(records);
       for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {

@@ -1,4 +1,4 @@
-// Tests what Why says about two transfers that compete for one account.
+// Tests the “Why?” explanations for two transfers that compete for one account.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Each answer about a store, an entry or a Region says only what the records prove.
+// Tests that each “Why?” explanation of a store, an entry or a Region says only what the records prove.
 // @ci
 import { expect, test } from 'vitest';
 import type { RecordOf } from '../../topics/journal/search.ts';
@@ -9,7 +9,7 @@ import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
 
-/** S1 leads the only Region, and PD leaves it alone. */
+/** Runs the lines on a cluster in which S1 leads the only Region, with splits and balancing off. */
 async function after(lines: string): Promise<ClusterLab> {
   const lab = await labOf(7, {
     settings: {

@@ -1,4 +1,4 @@
-// The oracle checks an answer's claims. These tests check sentences that could be false or misleading although their claims hold.
+// Tests “Why?” sentences that could be false or misleading even though the oracle accepts their claims.
 // @ci
 import { expect, test } from 'vitest';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';

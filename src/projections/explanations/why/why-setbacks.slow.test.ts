@@ -1,4 +1,4 @@
-// `why` and the answers to clients name a recovery, a hung disk or a gap in PD's routes when that is the reason.
+// Tests that `why` and client errors name a recovery, a hung disk or a gap in PD's routes when that is the cause.
 // @ci
 import { expect, test } from 'vitest';
 import { listRecord, newEventList } from '../events/event-list.ts';
@@ -16,7 +16,7 @@ const SETTINGS = {
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
 const DISASTER = 'destroy s1; destroy s2; wait 4s';
 
-/** S1 leads the only Region, and ann = 1 is on every replica. */
+/** Runs the lines on a cluster in which S1 leads the only Region, and every replica has ann = 1. */
 async function after(lines: string, stores = 3, edition?: number) {
   const cluster = { stores, clients: 2, settings: SETTINGS };
   const lab = await startInMemory({ cluster, ...(edition && { edition }) });

@@ -1,5 +1,5 @@
-// Tests that Why's answers depend on a store's role at the time, not on the name of a request or an error. The oracle
-// also checks each one.
+// Tests that “Why?” explanations use a store's actual role at the time, rather than inferring it from a request or error
+// type. The oracle also checks each one.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -17,7 +17,10 @@ const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 const LEARNER = ['join s4 zone=east', 'config placement-rules set g learner=1 zone=east'];
 const S4 = { store: 's4', region: 1 } as const;
 
-/** S1 leads, and each client shares a zone with the store of its number. By default the question is about the last operation. */
+/**
+ * Runs the lines and asks “Why?”, by default about the last operation. S1 leads, and each client is in the zone of the
+ * store with its number.
+ */
 async function after(lines: readonly string[], about?: WhySubject) {
   const records: JournalRecord[] = [];
   const settings = {

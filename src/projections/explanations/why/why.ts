@@ -1,6 +1,6 @@
-// The entry point for Why questions. The search builds a tree of causes. Its roots form the answer and name the deciding
-// rule, and the rest becomes the chain of steps below the answer. The rule verdicts come from the journal, where the
-// engine wrote them.
+// The entry point for “Why?” questions. The search builds a tree of causes. The roots form the answer and name the
+// deciding protocol rule, and the rest becomes the chain of steps below the answer. Rule verdicts are read from the
+// journal (the engine's event log).
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
@@ -47,11 +47,11 @@ export interface WhyAnswer {
     readonly rule: string | null;
     /** The rule decision behind the sentence. Unlike `rule`, it is also set if the rule was overridden. */
     readonly decision: Decision | null;
-    /** The sentence above the code of the decision's rule. */
+    /** The heading shown above the source code of the deciding rule. */
     readonly heading: string;
     readonly record: RecordId | null;
     readonly at: Micros | null;
-    /** Set if the summary already says this. */
+    /** Set if the summary (`brief`) already includes this reason. */
     readonly isInBrief?: true;
   }[];
   readonly chain: readonly ChainStep[];
@@ -79,7 +79,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Query]> = {
   transaction: ({ name }, query) => whyTransaction(query, name),
 };
 
-/** Answers a why question about `subject`. The answer is never empty. */
+/** Answers a “Why?” question about `subject`. The answer is never empty. */
 export function why(question: Query, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
   const isDecided = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);

@@ -11,7 +11,7 @@ import { overrules } from './write-outcome.ts';
 export interface LogCell extends EntryDisplay {
   readonly index: number;
   readonly state: EntryState;
-  /** Whether a newer term has committed without this entry, so that it will be overwritten. */
+  /** Whether the entry will be overwritten, because a newer term has committed without it. */
   readonly isDoomed: boolean;
 }
 
@@ -20,7 +20,7 @@ const HOUSEKEEPING: readonly string[] = ['compact-log', 'compute-hash', 'verify-
 const isHousekeeping = ({ content }: LogEntry): boolean =>
   content.type === 'admin' && HOUSEKEEPING.includes(content.command);
 
-/** All replicas of a Region show the same indexes, so that an entry has the same position on each card. */
+/** Chooses the log indexes to show. All replicas of a Region get the same ones, so that entries line up across cards. */
 function indexesShown(
   world: World,
   group: readonly Replica[],
@@ -49,7 +49,10 @@ function indexesShown(
   return [...main, ...spare].slice(0, cells).toSorted((a, b) => a - b);
 }
 
-/** With `isBrief`, consecutive setup entries share one cell, and housekeeping entries get only leftover cells. */
+/**
+ * Returns the log cells for a replica's card. With `isBrief`, consecutive entries that Loom wrote to prepare the cluster
+ * share one cell, and housekeeping entries appear only if there is room.
+ */
 export function cardLog(
   world: World,
   replica: Replica,

@@ -64,13 +64,13 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly check?: string | null;
 }
 
-/** The card of one replica. It can span several adjacent open rows, and its bounds cover all of them. */
+/** One replica's card in the cluster diagram. It can span several adjacent expanded rows, and its bounds cover them all. */
 export interface CardModel extends Bounds {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly status: ReplicaStatus;
   readonly role: string;
-  /** Set if the card's heading is its Region, in which case `role` holds that name. */
+  /** Set if the card is titled with its Region's name, in which case `role` holds that name. */
   readonly namesRegion?: true;
   /** Short notes on the replica's current state, the most important first. */
   readonly notes: readonly string[];
@@ -137,7 +137,7 @@ export interface CardOptions {
   readonly inUse: readonly Bytes[];
   readonly detail: CardDetail;
   readonly marksNews?: boolean;
-  /** Hides the marks on writes that will be lost, because they would give away a later question in the lesson. */
+  /** Hides the warnings on writes that will be lost, because they would reveal the answer to a later question in the lesson. */
   readonly hidesDoom?: boolean;
   /**
    * Shows only the replica's state, without notes or conclusions. It is set while a lesson asks a question that was
@@ -252,7 +252,7 @@ function tileOf(
 ): Omit<TileModel, 'isAfterSplit'> {
   const holds = ({ initialized, described }: Replica): boolean =>
     initialized && described !== null && regionHolds(described, bound);
-  // A store that was down during a merge has the row's keys in several replicas, or lacks some.
+  // After missing a merge, a store may hold this key in a different replica, or not at all.
   const holder = holds(replica) ? replica : replicasOn(world, replica.store).find(holds);
   const held: ReplicaKey = holder
     ? replicaKey(world, holder, { space, key }, now)
@@ -350,7 +350,10 @@ function rangeNote(world: World, { described, region }: Replica): string | false
   return !covers(described, newest) && t('not merged yet');
 }
 
-/** Names a replica's role. An empty replica does not know its role yet, so the Region's member list is consulted. */
+/**
+ * Returns the label for a replica's role. An uninitialized replica does not know its role, so look it up in the Region's
+ * peers.
+ */
 function roleWord(world: World, replica: Replica, detail: CardDetail): string {
   const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
   const isNewLearner = !replica.initialized && peer?.role === 'Learner';
@@ -445,7 +448,8 @@ export function timeLeft(
   if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))
     return null;
   const leading = leaderOf(world, region);
-  // A voter learns who won only from the new leader's first message. It is not overdue while that is in flight.
+  // A voter learns who won the election from the new leader's first message, so don't treat it as overdue while that
+  // message is in flight.
   const knowsLeader =
     leader !== null ||
     world.flights.some(

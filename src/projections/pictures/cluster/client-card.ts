@@ -130,7 +130,7 @@ const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): b
 
 /**
  * Returns the card's status for a running workload: how long its oldest open request has waited. The time is in whole
- * seconds, so that the card does not change in every frame.
+ * seconds, so that the card does not change on every frame.
  */
 function loadStep([oldest]: readonly Operation[], now: Micros): ClientStep {
   const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
@@ -150,8 +150,7 @@ function withoutSetup(work: ClientWork, txn: TrackedTxn): ClientWork {
 
 function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: TrackedTxn): boolean {
   if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
-  // When a client dies, its queued requests are abandoned at the same instant as its transaction. They count as part of
-  // that transaction.
+  // Also include queued requests that were abandoned together with the transaction when the client died.
   return op === txn.lastOp || (abandoned && endedAt === txn.endedAt);
 }
 
@@ -199,10 +198,7 @@ function requestWork(world: World, operation: Operation): ClientWork {
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }
 
-/**
- * Describes a stale read. Its purpose is speed, so the card shows how long it took, and which store served or rejected
- * it.
- */
+/** Describes a stale read. Stale reads exist for speed, so the card shows the latency, and which store served or rejected it. */
 function staleWork(world: World, operation: Operation): ClientWork {
   const { outcome, startedAt, endedAt } = operation;
   const work = requestWork(world, operation);

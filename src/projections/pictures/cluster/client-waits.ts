@@ -25,7 +25,7 @@ export interface LockWait {
 /** Lists all waits for locks that still exist. A read outside a transaction is recorded only on the lock's holder. */
 export function lockWaits(world: World): LockWait[] {
   const { list } = world.transactions;
-  // An optimistic prewrite fails instead of waiting for a transaction that began later.
+  // Skip an optimistic prewrite that hit a later transaction's lock, because it fails instead of waiting.
   const waiters = list.flatMap(({ client, waits, conflict, pessimistic }) =>
     waits === null || (!pessimistic && conflict?.startTs === waits.lockTs)
       ? []
@@ -84,14 +84,15 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
     return 'node' in status.backoff.error ? status.backoff.error.node : null;
   if (status.kind === 'asking-pd')
     return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
-  // Calls to several Regions run in parallel, and only the newest for each key is still awaited.
+  // Several calls may be awaited at once, because calls to different Regions run in parallel. For each key, only the
+  // newest call counts.
   const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
   const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
     if (failure !== undefined) return false;
     if (stuckFlight(world, client, call) !== undefined) return true;
     if (isAnswered) return false;
     if (isOutOfReach(world, client, store)) return true;
-    // A store answers these without a write and without a majority.
+    // Stale reads and safe-ts queries need no disk write and no majority, so the checks below do not apply.
     if (isStaleRead || type === 'get-store-safe-ts') return false;
     if (world.nodes[store]?.diskFault.type === 'stuck') return true;
     return (
@@ -101,7 +102,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
   return stuck?.store ?? null;
 }
 
-/** Like `silentNode`, for the secondaries' commits, which belong to no operation. */
+/** Returns the node that is not answering the commit of a secondary key. Those commits run after the operation has ended. */
 export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null {
   const { client } = txn;
   const locked = lockedKeys(txn);
@@ -109,7 +110,7 @@ export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null 
     const key = does === 'commit' ? keys.find((each) => locked.includes(each)) : undefined;
     if (key === undefined) continue;
     const flight = stuckFlight(world, client, call);
-    // Nothing waits for this commit, and a held message is already labeled as held.
+    // Skip a message that the user is holding back. It is already labeled as held, and nothing waits for this commit.
     if (flight?.heldAt) continue;
     if (flight !== undefined) return flight.from === client ? flight.to : flight.from;
     const leader = world.clients[client]?.cache[regionOfKey(world, key) ?? 0]?.leader ?? null;

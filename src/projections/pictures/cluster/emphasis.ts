@@ -1,10 +1,13 @@
-// Emphasizes the leaders in pictures about a transaction. Readers ask the leader, and repeating the same text on every
-// follower would bury it.
+// Emphasizes the leaders when the cluster diagram shows a transaction. Reads go to the leader, and repeating the same
+// text on every follower would only distract from it.
 
 import { withTiles, type CardModel, type OpenRows, type TileModel } from './cards.ts';
 import type { Overview } from './stores-overview.ts';
 
-/** A follower keeps its own value and lock, and shows only why it differs from the leader. */
+/**
+ * De-emphasizes a follower's key tile. It keeps its value and lock, and only the notes that say why it differs from the
+ * leader.
+ */
 const weak = (tile: TileModel): TileModel => ({
   ...tile,
   emphasis: 'weak',
@@ -20,7 +23,7 @@ export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
   return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
 }
 
-/** Narrows the stores that lead no Region, except during an election, when any store may need the width. */
+/** Narrows the columns of stores that lead no Region, except during an election, when any store may become the leader. */
 export function favoringLeaders(overview: Overview): Overview {
   const { rows, stripes } = overview;
   const stores = Object.keys(stripes);

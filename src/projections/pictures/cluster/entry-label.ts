@@ -58,7 +58,7 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
     does === 'collect'
       ? t('collect garbage')
       : t('{operation} {key}', { operation: TXN_STEPS[does](), key: keysLabel(keys) }),
-  // Rare commands use TiKV's name.
+  // Commands without a friendly label fall back to their TiKV name.
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
@@ -70,11 +70,14 @@ export const setupLabel = (): string => t('setup');
 
 export interface EntryDisplay {
   readonly label: string;
-  /** Set for Loom's setup entries, whose cells are gray. */
+  /** Set for entries that Loom wrote to prepare the cluster. Their cells are gray. */
   readonly isSetup?: true;
 }
 
-/** Labels Loom's setup entries as such, so that they are not mistaken for the user's actions. */
+/**
+ * Returns an entry's label. Entries that Loom wrote to prepare the cluster are labeled “setup”, so that they are not
+ * mistaken for the user's own.
+ */
 export const entryDisplay = (
   world: World,
   region: RegionId,

@@ -18,7 +18,10 @@ import type { MessageStyle, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/selectors.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
-/** Heartbeats, empty appends, periodic calls to PD, CheckLeader and their responses get no label. */
+/**
+ * Checks whether a message is too routine to label: heartbeats, empty appends, periodic PD calls, CheckLeader, and their
+ * responses.
+ */
 export function isRoutine({ message }: Flight): boolean {
   if (isBackground(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
@@ -27,9 +30,9 @@ export function isRoutine({ message }: Flight): boolean {
   if (message.type !== 'raft' || message.extra !== undefined || message.isTombstone) return false;
   const { msgType, entries, reject, index, commit } = message.message;
   if (msgType === 'MsgAppend') return entries.length === 0;
-  // No write waits for a response about entries that are already committed.
+  // An acknowledgment of already committed entries is routine, because no write is waiting for it.
   if (msgType === 'MsgAppendResponse') return reject !== true && index <= commit;
-  // A heartbeat that confirms a read looks the same as one with which an idle leader renews its lease.
+  // Treat all heartbeats as routine, because one that confirms a read looks the same as one that just renews the lease.
   return msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
 }
 
@@ -40,7 +43,7 @@ const styleOf = (words: string, tone: Tone = 'plain'): MessageStyle => ({
   tone,
 });
 
-/** The key is not capitalized, although it starts the label. */
+/** Styles a `key = value` label. Unlike other labels it is not capitalized, because that would change the key. */
 const pairStyle = ({ key, value }: { key: string; value: string }): MessageStyle => ({
   words: `${clipBytes(key)} = ${clipBytes(value)}`,
   tone: 'replication',
@@ -52,7 +55,7 @@ export function messageStyle(world: World, flight: Flight): MessageStyle {
   return simpleStyle(world, flight) ?? styleOf(messageLabel(flight.message), tone);
 }
 
-/** Returns null if the message's usual label is short and simple enough. */
+/** Returns a beginner-friendly label and color, or null if the message's standard label is simple enough. */
 function simpleStyle(world: World, flight: Flight): MessageStyle | null {
   const { message } = flight;
   switch (message.type) {
@@ -108,7 +111,7 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   const log = world.replicas[flight.from]?.[flight.region ?? 0]?.log;
   const sent = entries.length === 1 ? entries[0] : undefined;
   const entry = log && sent && entryAt(log, sent.index);
-  // The sender may have replaced the entry since it sent it.
+  // Fall back to a count if there are several entries, or if the sender has since replaced the entry in its log.
   if (!entry || entry.term !== sent?.term)
     return styleOf(
       t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
@@ -121,7 +124,10 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
 }
 
-/** A commit in flight is not green, because readers do not get its value yet. */
+/**
+ * The message color for each kind of request. A commit in flight is not green, because its value is not yet visible to
+ * readers.
+ */
 const TONES: Readonly<Record<ActionTone, Tone>> = {
   muted: 'plain',
   lock: 'lock',
@@ -157,7 +163,10 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
   Deadlock: () => t('deadlock'),
 };
 
-/** A NotLeader that names no leader can also come from a leader that accepts no writes, or in response to a replica read. */
+/**
+ * Labels a NotLeader error that names no leader. It can also come from a leader that is rejecting writes, or in response
+ * to a replica read.
+ */
 function leaderlessStyle(
   world: World,
   { from, sentAt }: Flight,

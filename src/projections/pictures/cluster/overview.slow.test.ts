@@ -1,4 +1,4 @@
-// The picture's model on journals of the real engine: locks, who waits for whom, and what is kept between changes.
+// Tests the cluster picture's model on real journals: locks, who waits for whom, and what is reused between updates.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
-// Builds the part of the cluster picture that does not depend on which rows are open: the columns, the clients, PD, and
-// every row as a stripe.
+// Builds the overview in the cluster diagram: the store columns, the clients, PD, and a thin stripe for each key range
+// (row). The overview does not depend on which rows are expanded.
 
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -17,7 +17,7 @@ import type { VisibleNodes } from './visible-nodes.ts';
 
 export type { VisibleNodes, Overview };
 
-/** A finished move stays visible for a moment, so that the old replica does not just vanish. */
+/** Lists the replica moves to draw. A finished move stays visible briefly, so that the old replica does not just vanish. */
 function movesAt({ pd }: World, now: Micros): ReplicaMove[] {
   const done = pd.ended.filter(
     (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,

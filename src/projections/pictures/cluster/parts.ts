@@ -22,15 +22,15 @@ export interface ListedKey extends MapKey {
 export type KeyState =
   | 'absent'
   | 'applied'
-  /** A write to the key is in this replica's log, and is not applied yet. */
+  /** `memory` and `disk` mean that a write to the key is in this replica's log but not yet applied. */
   | 'memory'
   | 'disk'
   | 'locked'
   /** A write was just committed, and readers now get its value. */
   | 'committed'
-  /** A write was just rolled back, or was cut from this replica's log. */
+  /** A write was just rolled back or truncated from this replica's log. */
   | 'undone'
-  /** The value is unknown, because the projection no longer has this replica's data for the key. */
+  /** The value is unknown, because the UI no longer retains this replica's data for the key. */
   | 'not-kept';
 
 /** The state and value of a key on one replica. */
@@ -110,7 +110,7 @@ export interface WaitLine {
 }
 
 export interface ClientCard {
-  /** The client's node. It is the empty string for a program that has no node yet. */
+  /** The client's node ID, or the empty string for an external program that has no node yet. */
   readonly node: NodeId;
   /** The name to display on the card. It defaults to the node's id. */
   readonly name?: string;
@@ -121,7 +121,7 @@ export interface ClientCard {
   readonly startTs: number | null;
   /** The steps of the client's request or transaction, at most five. The list is empty before the first request. */
   readonly steps: readonly ClientStep[];
-  /** Whether the card shows just one answer, in large type. */
+  /** Whether the card shows only the request's result, in large type. */
   readonly isLarge?: boolean;
   /** Whether the client's newest open request has gone unanswered for three seconds. */
   readonly isLate?: boolean;
@@ -138,7 +138,7 @@ export interface PdCard {
   readonly status: NodeStatus;
   readonly doing: string;
   readonly tone: Tone;
-  /** The members of the PD group. The list is empty for a lone PD. */
+  /** The members of a multi-member PD. Empty if PD is a single node. */
   readonly members: readonly PdMember[];
 }
 

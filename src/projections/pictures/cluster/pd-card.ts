@@ -1,4 +1,4 @@
-// Builds the content of PD's card in the cluster picture, which shows the most urgent thing that PD is doing.
+// Builds PD's card in the cluster picture, which shows PD's most urgent activity.
 
 import { t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
@@ -19,7 +19,7 @@ import { movesOf, storesAwaitingSpace, type OperatorState } from '../../state/pd
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
-/** A refusal stays on the card for this long. */
+/** How long PD's card shows that PD rejected a command. */
 const REFUSAL_SHOWN_FOR: Micros = 3_000_000;
 
 export function pdCard(world: World, now: Micros): PdCard {
@@ -46,7 +46,7 @@ function activityOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   }
   if (pd.bootstrapped && !storesOf(world).some((store) => canTalk(world, node, store)))
     return [t('cannot reach any store'), 'fault'];
-  // The target of a merge has an operator of its own, which only waits.
+  // Skip the passive operator on a merge target, which only waits for the source Region.
   const [oldest, ...others] = Object.values(pd.operators).filter(
     ({ plan }) => !plan.steps.some((step) => step.type === 'MergeRegion' && step.isPassive),
   );
@@ -88,7 +88,7 @@ function planLabel(plan: OperatorPlan): string {
   if (removed.length > 0) return t('removes Region {region} from {from}', { region, from });
   if (last?.type !== 'TransferLeader')
     return t('changes the voters of Region {region}', { region });
-  // If several stores qualify, the leader chooses among them.
+  // If there are several candidates, don't name a target, because the current leader picks one.
   return (last.toStores?.length ?? 1) > 1
     ? t('asks {store} to hand over Region {region}', {
         region,

@@ -29,7 +29,7 @@ export function storeLines(world: World, { heads, rows }: Overview, region: Regi
   });
 }
 
-/** One line for each client, followed by PD's. */
+/** Returns one line of text for each client, followed by the lines for PD. */
 export const actorLines = ({ clients, pd }: Overview): string[] => [
   ...clients.map(({ node, doing, steps }) => {
     const reached = steps.filter(({ state }) => state !== 'to-do').map(({ words }) => words);
@@ -41,7 +41,7 @@ export const actorLines = ({ clients, pd }: Overview): string[] => [
   ),
 ];
 
-/** The sides of a partition, and the links that differ from the rest. */
+/** Describes the sides of a partition, the links between zones, and any faulty links. */
 export function linkLines(
   world: World,
   { groups, groupedBy, faults, zoneLinks = [] }: Overview,
@@ -77,7 +77,7 @@ export function linkLines(
 
 interface EntryLine {
   readonly words: string;
-  /** Whether this replica does not know the entry to be committed. */
+  /** True if this replica does not yet know that the entry is committed. */
   readonly isOpen: boolean;
 }
 
@@ -91,7 +91,7 @@ export function logLines(world: World, { store, region, log }: CardModel): Entry
   });
 }
 
-/** The election timer's line, which appears once the leader's heartbeats have stopped. */
+/** Describes a replica's election timer, but only once the leader's heartbeats have stopped. */
 export function timerLine(world: World, { store, region }: CardModel): string[] {
   const replica = world.replicas[store]?.[region];
   const time = replica && timeLeft(world, replica, world.at, false);

@@ -1,4 +1,5 @@
-// The picture agrees with the engines throughout storms. LOOM_STORMS sets how many run, and LOOM_SEED the first seed.
+// Tests that the cluster picture matches the stores' real state during randomized fault runs. LOOM_STORMS sets how many
+// run, and LOOM_SEED the first seed.
 
 import { afterAll, expect, test } from 'vitest';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
@@ -44,9 +45,9 @@ const storms = Array.from(
   { length: Number(count ?? sampled(2, 6)) },
   (_, i) => [KINDS[(first + i) % KINDS.length]!, first + i] as const,
 );
-// In these two storms, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
+// With these two seeds, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
 if (count === undefined) storms.push(['members', 94], ['members', 5044]);
-// In this storm, the only store that has applied a write restarts.
+// With this seed, the only store that has applied a write restarts.
 if (count === undefined) storms.push(['liars', 71399]);
 const totals: Record<string, number> = {};
 

@@ -19,7 +19,7 @@ import { statusLabel } from '../../topics/status/status-words.ts';
 
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
-/** A meter appears once it is this full. */
+/** The fill level at which a size or disk meter starts to be shown. */
 const METER_FROM = 0.5;
 
 const remark = <Kind extends string>(
@@ -30,7 +30,7 @@ const remark = <Kind extends string>(
 ): Remark<Kind> =>
   share === undefined ? { kind, words, tone } : { kind, words, tone, share: Math.min(1, share) };
 
-/** Memoizes remarks, because hundreds of Regions share a few, and formatting a message costs more than a lookup. */
+/** Caches status labels. Hundreds of Regions share just a few labels, and formatting one costs more than a lookup. */
 type Memoize = (key: string | number, make: () => RegionRemark) => RegionRemark;
 
 export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
@@ -46,7 +46,8 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
   const fresh = new Set(
     world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
   );
-  // PD's threshold is so low that two transfers reach it, and a red band would make them look like an error.
+  // Mark hot Regions only under load. PD's threshold is so low that two bank transfers reach it, and the red label would
+  // look like an error.
   const showsHeat = hasLoad(world) || world.program !== undefined;
   const remarks = new Map<RegionId, RegionRemark>();
   for (const { region } of Object.values(world.regions)) {
@@ -89,7 +90,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
 function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): RegionRemark | null {
   if (leader === null) return null;
   if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'replication');
-  // PD keeps its operator until it hears of the split, which is over by then.
+  // Compare epoch versions, because PD keeps a split operator for a while after the split has finished.
   const isOrdered =
     plan?.steps[0]?.type === 'SplitRegion' &&
     plan.regionEpoch.version === leader.described?.epoch.version;
@@ -112,7 +113,10 @@ const hasSplitToApply = ({ log, applied }: Replica): boolean =>
     .slice(applied - log.lastIndex)
     .some(({ content }) => content.type === 'admin' && content.command === 'batch-split');
 
-/** The meter shows the Region's share of all bytes read and written, as last reported to PD. */
+/**
+ * Returns the “hot” label for a Region. Its meter shows the Region's share of all bytes read and written, as last
+ * reported to PD.
+ */
 function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
   if (pd.flow[id]?.hot !== true) return null;
   const rateOf = (each: RegionId): number =>
@@ -130,7 +134,7 @@ function missingVotersRemark(
   if (short === undefined) return null;
   const count = short.working.length;
   const voters = short.voters.length;
-  // A voter that is cut off or has a full disk is still up.
+  // Say “up” only if all missing voters are down. A voter that is cut off or has a full disk is up but not working.
   const isAllDown =
     short.voters.filter((store) => world.nodes[store]?.status === 'up').length === count;
   return once(`${count}/${voters}/${isAllDown}`, () =>
@@ -153,9 +157,9 @@ function fillRemark(
   const state = regions[id];
   if (flow === undefined || state === undefined) return null;
   const most = settings['coprocessor.region-max-keys'];
-  // A Region that may hold only one key is always full, so its meter would say nothing.
+  // Show no meter if the limit is one key, because the Region would always be full.
   if (most === 1) return null;
-  // PD's measurements from before a split or a merge describe a different range.
+  // Ignore PD's measurements from before a split or a merge, because they describe a different key range.
   const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
   const keys = state.data.length;
   const measured = Math.max(
@@ -164,7 +168,8 @@ function fillRemark(
   );
   const share = Math.max(keys / most, isCurrent ? measured : 0);
   if (share < METER_FROM) return null;
-  // TiKV counts every version of a transactional key, so only a count of raw keys agrees with the tiles.
+  // Show a key count only for raw keys. TiKV counts every version of a transactional key, which would not match the keys
+  // on screen.
   if (share === keys / most && keys <= most)
     return once(-keys, () =>
       remark('filling', t('{keys, number} of {most, number} keys', { keys, most }), 'plain', share),
@@ -194,7 +199,7 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   if (kind === 'paused') return remark(kind, t('paused'), 'lock');
   const apart = isolationRemark(world, store);
   const disk = node.diskFault.type === 'none' ? null : DISKS[node.diskFault.type]();
-  // Repairing only one of these would not bring the store back, so show both.
+  // If the store is isolated and also has a disk fault, show both, because fixing just one would not bring it back.
   if (kind === 'disk-trouble' && apart && disk)
     return remark(apart.kind, series([apart.words, disk.words]), 'fault');
   if (apart || disk) return apart ?? disk;

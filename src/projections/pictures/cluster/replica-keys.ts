@@ -34,7 +34,7 @@ import {
 
 type Holder = Replica & { readonly described: Bounds };
 
-/** A destroyed disk has no entry in `stored`. */
+/** Checks whether a replica has data to show. A store whose disk was destroyed has no entry in `stored`. */
 const hasData = (world: StableWorld, replica: Replica): replica is Holder =>
   replica.initialized && replica.described !== null && replica.store in world.stored;
 
@@ -50,11 +50,17 @@ const holdersIn = (world: World, range: Bounds): Holder[] =>
     ),
   );
 
-/** Whether the replica restarted from before changes that the world can no longer revert, and has not reapplied them yet. */
+/**
+ * Checks whether a replica's data is unknown, because it restarted from a state older than the retained change history
+ * and has not caught up yet.
+ */
 const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
   applied < (stored[store]?.forgotten[region] ?? 0);
 
-/** A store can apply an entry before its own log has it on disk. After a power loss, only the restart shows what is left. */
+/**
+ * Checks whether a downed store may have lost a write to this key. A store can apply an entry before persisting it, and
+ * only the restart reveals what survived.
+ */
 export const mayBeLost = (
   world: World,
   { store, peer, applied, disk }: Replica,
@@ -140,7 +146,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   return listed;
 }
 
-/** Walks all columns in parallel, which avoids a map and a sort of thousands of keys. */
+/** Merges the replicas' sorted rows in one pass, which avoids building a map and sorting thousands of keys. */
 function mergeColumns(columns: readonly Column[]): ListedKey[] {
   const listed: ListedKey[] = [];
   const cursors = columns.map((column) => ({ column, place: 0 }));
@@ -169,7 +175,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
   }
 }
 
-/** Returns false if the world's size limits may have dropped keys in this range. */
+/** Returns false if keys in this range may have been dropped to keep the `World` within its size limits. */
 export const isListComplete = (world: World, range: Bounds): boolean =>
   !holdersIn(world, range).some(
     (holder) =>
@@ -178,7 +184,10 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
       world.stored[holder.store]!.gaps.some((gap) => regionsOverlap(gap, range)),
   );
 
-/** A converted sample appears as one key. A replica shows the raw value until it has a version, with no conversion highlight. */
+/**
+ * Returns a key's state on a replica. A sample key that was converted from raw to transactional appears as one key: it
+ * shows the raw value until it has a version, and the conversion is not highlighted.
+ */
 export function replicaKey(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
   const held = replicaKeyInSpace(world, replica, name, now);
   const { space, key } = name;
@@ -193,13 +202,13 @@ export function replicaKey(world: World, replica: Replica, name: MapKey, now: Mi
   return value === null ? held : { state: 'applied', value };
 }
 
-/** Whether the replica holds the key's range, and the world still knows what it has there. */
+/** Checks whether the replica covers the key, and its data for that key is still retained. */
 export const isKeyKnown = (world: World, replica: Replica, name: MapKey): boolean =>
   hasData(world, replica) &&
   regionHolds(replica.described, boundOf(name.space, name.key)) &&
   replicaKeyInSpace(world, replica, name, world.at).state !== 'not-kept';
 
-/** A key whose value is not retained still has its `lock` and `next`, if those are known. */
+/** Returns a key's state within one key space. Even if the value is no longer retained, `lock` and `next` are set when known. */
 function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
   const { space, key } = name;
   const { store } = replica;
@@ -243,7 +252,7 @@ function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Mi
     isAlive(world, store) &&
     isJustCommitted(world, store, row, now);
   const undone = undoneOn(world, replica)[space].get(key);
-  // The write that replaced a lost one is more recent, so it takes priority.
+  // If a newer write has replaced the undone one, show the newer write instead.
   const isReplaced = isFresh && space === 'raw' && row.changedAt >= (undone?.at ?? 0);
   if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value && !isReplaced)
     return { state: 'undone', value, next: undone.value };
@@ -267,7 +276,8 @@ function isJustCommitted(world: World, store: NodeId, row: StoredRow, now: Micro
   const { startTs, commitTs } = row.writes.find(isVersion)!;
   if (!(content?.type === 'txn' && content.startTs === startTs) && !unfinished(world).has(startTs))
     return false;
-  // A lock whose transaction has passed its commit point already decides what readers get.
+  // Don't highlight a commit that is superseded on some store, either by a newer version or by the lock of a transaction
+  // past its commit point.
   return !Object.keys(world.stored).some((other) => {
     const theirs = rowAt(versionsOf(world, other), key);
     if (theirs === undefined) return false;
@@ -299,7 +309,7 @@ const locksOf = untilChange((world) => {
   }));
 });
 
-/** The transactions that have a lock on a leader or, without one, on a replica that has applied as much as any other. */
+/** The transactions that still have a lock on a leader or, if the Region has no leader, on its most up-to-date replica. */
 const unfinished = untilChange((world) => {
   const decides = (store: NodeId, region: RegionId): boolean => {
     const leader = leaderOf(world, region);
@@ -324,7 +334,10 @@ export const lockedRegions = untilChange(
     ),
 );
 
-/** Whether any keys of each kind exist. A converted sample counts as transactional, even on a store that lags. */
+/**
+ * Whether any raw keys and any transactional keys exist. A sample key converted to transactional counts as such, even on
+ * a lagging store.
+ */
 export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
   raw: Object.entries(world.stored).some(
     ([store, { raw }]) =>

@@ -39,7 +39,7 @@ export interface ReplicaTable {
 const RAW_END = upperBoundOf('raw', '');
 const TXN_START = boundOf('txn', '');
 
-/** A store's replicas. A destroyed store has none, unless a screen has restored what its disk last held. */
+/** Returns a store's replicas. A destroyed store has none, unless a view has put back its last disk contents for display. */
 export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
   world.nodes[store]?.status === 'destroyed' && !(store in world.stored)
     ? []
@@ -68,7 +68,10 @@ export const replicaTableOf = untilChange((world): ReplicaTable => {
   return { rows, replicas: new Map(storesOf(world).map((store) => [store, columnOf(store)])) };
 });
 
-/** A message can create an empty replica of a new Region while the store's old replica still holds those keys. */
+/**
+ * Ranks the replicas that overlap a row. An initialized one wins, because a new Region's empty replica can exist while
+ * the old replica still holds the keys.
+ */
 const priorityOf = (replica: Replica | undefined, { region }: RangeRow): number =>
   replica === undefined ? -1 : 2 * Number(replica.initialized) + Number(replica.region === region);
 
@@ -95,7 +98,7 @@ function rowsOf(world: StableWorld): RangeRow[] {
   });
 }
 
-/** A Region's bounds for text outside the rows, where no caption shows their key space. */
+/** Returns a Region's bounds for use in standalone text. If both key spaces are in use, each bound says which one it is in. */
 export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
   const { from, to } = mapped(region);
   return replicaTableOf(world).rows[0]?.space
@@ -109,7 +112,7 @@ export function borderText(bound: Bytes, letters: number): string | null {
   return isEdge ? null : shortKey(keyText(bound), letters) || null;
 }
 
-/** Long keys usually differ at their ends, so the middle is left out. */
+/** Shortens a key by leaving out its middle, because long keys usually differ at the ends. */
 export function shortKey(name: string, letters: number): string {
   if (lengthInLetters(name) <= letters) return name;
   const start = fittingLength(name, Math.floor((letters - 1) / 3), 'start');

@@ -14,7 +14,7 @@ import { pageOf, rowAt, type StoredRow } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 
-/** A key is drawn as just committed or just undone for this long. */
+/** How long a key stays highlighted after a write to it is committed or undone. */
 export const FRESH_FOR: Micros = 2_000_000;
 
 /** Like `untilChange`, but caches one result for each subject. */
@@ -31,7 +31,10 @@ function forEachUntilChange<Subject, Answer>(
 
 const ANSWERS_KEPT = 64;
 
-/** Memoizes by input identity. A fold replaces any row that changes, so a result is valid for every world with the same rows. */
+/**
+ * Memoizes by the identity of the inputs. Rows are replaced and never mutated, so a result is valid for any world with
+ * the same rows.
+ */
 export function untilInputsChange<Answer>(): (
   name: string,
   inputs: readonly unknown[],
@@ -80,8 +83,8 @@ function tailOf<Each extends { readonly at: Micros }>(list: readonly Each[], spa
 }
 
 /**
- * The newest write, commit and rollback of each key, as the first store applied them. This distinguishes a new change
- * from a replica catching up.
+ * The newest write, commit and rollback of each key, as first applied by any store. Used to tell a new change from a
+ * replica that is catching up.
  */
 export const recentChangesOf = untilChange(({ recovery }) => {
   const recent = {
@@ -98,7 +101,7 @@ export const recentChangesOf = untilChange(({ recovery }) => {
   return recent;
 });
 
-/** Whether the store applied the entry at `at` soon after the first store did, rather than again after a restart. */
+/** Checks whether a store applied an entry soon after the first store did, as opposed to replaying it after a restart. */
 export const isFreshChange = (
   world: StableWorld,
   store: NodeId,
@@ -119,7 +122,7 @@ export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<L
   for (const entry of entries) {
     const { content } = entry;
     if (content.type !== 'txn' || content.does !== 'prewrite') continue;
-    // The journal names only a prewrite's keys, so the values come from its client.
+    // Take the values from the client's write buffer, because the journal lists only a prewrite's keys.
     const owner = world.transactions.list.findLast(({ startTs }) => startTs === content.startTs);
     const keys = new Set(content.keys);
     for (const [key, value] of owner?.buffer ?? [])

@@ -1,4 +1,5 @@
-// Builds the cluster picture's overview without clients, PD and zones. This is all that the first screen loads.
+// Builds the cluster diagram's overview without clients, PD and zones. It is a separate file so that the start page loads
+// only this much.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -19,7 +20,7 @@ export interface Overview extends StoreColumns {
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly topic?: TopicName;
   readonly traffic?: TrafficPicture;
-  /** These stores get narrower columns than the rest. */
+  /** The stores that get narrower columns than the rest. */
   readonly minor?: readonly NodeId[];
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
@@ -28,7 +29,7 @@ export interface Overview extends StoreColumns {
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
-  /** For each store, the label of its stripe in each row. */
+  /** For each store, the label to show on each collapsed row, such as a key count. */
   readonly amounts?: Readonly<Record<NodeId, readonly Remark[]>>;
   readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
   /** The encoded keys that clients are working with. */

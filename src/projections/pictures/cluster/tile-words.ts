@@ -44,7 +44,10 @@ export function tileLine(tile: TileModel): string {
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-/** Picks a tile's large value and the small one beside it. Once a write is decided, its value is the large one. */
+/**
+ * Picks the main value of a key's tile and the smaller one beside it. Once a write is certain to commit, its value
+ * becomes the main one.
+ */
 export function valuesOf({
   state,
   value,
@@ -61,7 +64,7 @@ export function valuesOf({
       after: '',
     };
   const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
-  // An undone write did not necessarily start from the value that the key has now.
+  // Show an undone write without an arrow, because it may not have started from the key's current value.
   if (state === 'undone' && next !== undefined)
     return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
   const after = next === undefined ? '' : `→${nextWords(next)}`;

@@ -1,5 +1,5 @@
-// Computes every number that the cluster picture shows under traffic, rounded for display. Queue lengths are current, and
-// the rest describes the last finished second.
+// Computes the numbers that the cluster diagram shows while a workload runs, rounded for display. Queue lengths are
+// current, and the rest describes the last full second.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -12,14 +12,14 @@ import { currentWaits } from '../../topics/traffic/current-waits.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { measureTraffic } from '../../topics/traffic/measure.ts';
 
-/** The client whose load the clients' card shows. */
+/** The client whose workload is shown on the shared “Clients” card. */
 export interface TrafficSender {
   readonly client: NodeId;
   readonly status: NodeStatus;
-  /** Traffic that has stopped keeps its load, so that it can start again. */
+  /** The workload. It is kept after it stops, so that the user can restart it. */
   readonly load: Load | null;
   readonly isRunning: boolean;
-  /** The number of requests that the loads skipped because too many were unanswered. */
+  /** The number of requests that the workloads skipped because too many earlier ones were unanswered. */
   readonly skipped: number;
 }
 
@@ -44,9 +44,9 @@ export interface StoreTraffic extends ReplicaCounts {
 
 export interface TrafficPicture {
   readonly sender: TrafficSender | null;
-  /** A request's cost in milliseconds. At 0, the stores have no bars and no queues. */
+  /** The CPU time per request, in milliseconds. If it is 0, no utilization bars or queues are drawn. */
   readonly cost: number;
-  /** Stores that are down are omitted. */
+  /** The traffic on each store. Stores that are down are omitted. */
   readonly stores: Readonly<Record<NodeId, StoreTraffic>>;
 }
 
@@ -97,7 +97,10 @@ function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []):
   };
 }
 
-/** Picks the load to show. Traffic has priority because it has controls, followed by the fastest load. */
+/**
+ * Picks the workload to show. A `traffic` workload comes first, because it has on-screen controls, and otherwise the
+ * fastest one.
+ */
 function senderOf(world: World): TrafficSender | null {
   const [fastest] = Object.values(world.clients)
     .flatMap(({ node, load }) => (load ? { client: node, load: load.load } : []))
@@ -114,9 +117,10 @@ function senderOf(world: World): TrafficSender | null {
 
 function skippedRate(world: World): number {
   const loads = Object.values(world.clients).flatMap(({ load }) => load ?? []);
-  // Otherwise an earlier load's skipped requests would appear beside the new load's rate.
+  // Report 0 right after a workload starts, so that the previous workload's skipped requests are not shown beside the new
+  // rate.
   if (loads.some(({ since }) => since > (world.traffic.current.second - 1) * SECOND)) return 0;
   const { skipped } = measureTraffic(world, 1);
-  // A request can start just outside the second in which it was due, so one missing request per load proves nothing.
+  // Allow one missing request per workload, because a request can start just after the second in which it was due.
   return skipped > loads.length ? skipped : 0;
 }

@@ -18,13 +18,13 @@ import type { WriteOutcome } from './write-outcome.ts';
 import type { KeyState } from './parts.ts';
 import { pendingOn, rowOn, pendingValueIn } from './store-keys.ts';
 
-/** Each list has several wordings, the longest first. */
+/** The notes on a key's tile. Each list holds alternative wordings, longest first. */
 export interface TxnNotes {
   /** Set if the lock is in the replica's log but not yet applied. */
   readonly isLockLogged?: true;
   /**
-   * Whether the key is the primary. After the commit point, this is set only on replicas that have the commit, until the
-   * next transaction writes.
+   * Whether to mark the key as the primary. After the commit point, only replicas that have the commit are marked, until
+   * the next transaction writes.
    */
   readonly decides: boolean;
   /** The key's role in the transaction. */
@@ -61,7 +61,7 @@ export function txnNotes(
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
-/** A one-phase commit's prewrite places no lock. */
+/** Returns the notes for a prewrite that is logged but not applied. A one-phase commit takes no lock, so none is mentioned. */
 function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
   const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
@@ -87,7 +87,7 @@ function lockRole(lock: LockRow, isPrimary: boolean): string[] {
   return [t('lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
 }
 
-/** A lock's TTL is shown once it has expired or its client has abandoned it. */
+/** Describes a lock. Its TTL is mentioned only once the lock has expired or its client has abandoned it. */
 function lockStatus(
   world: World,
   now: Micros,

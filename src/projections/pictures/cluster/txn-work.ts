@@ -69,7 +69,7 @@ interface Progress {
 interface Subject {
   readonly client: NodeId;
   readonly move: MoveRequest | null;
-  /** The transaction to describe, or null while a `move` request is still waiting for its start timestamp. */
+  /** The transaction to describe, or null while a bank transfer (`move`) is still waiting for its start timestamp. */
   readonly txn: TrackedTxn | null;
   /**
    * The client operation that last worked on the transaction. It is null if `World` no longer keeps that operation, if
@@ -120,7 +120,8 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   }
   const silent = waits.length === 0 ? silentIn(world, subject) : null;
   if (silent !== null && stages.length > 0) {
-    // A store can finish a stage without its answer arriving. The client is then still waiting at the previous step.
+    // Attach the “no answer” line to the previous step if a store has finished that stage but its response has not
+    // arrived.
     const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
     const words = isPdNode(silent) ? t('no answer') : noted(names[at]?.words ?? '', t('no answer'));
@@ -256,7 +257,10 @@ function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
   return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
-/** Locks and waits name a transaction by its letter, so the card does too, as soon as there is one. */
+/**
+ * Returns the caption for a bank transfer. It includes the transaction's name once there is one, because locks and waits
+ * use that name.
+ */
 function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
   const amount = move.amount;
   const from = clipBytes(move.from);

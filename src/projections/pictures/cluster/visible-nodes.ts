@@ -7,7 +7,7 @@ import type { Command } from '../../../sim/command.ts';
 import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 
-/** With `clients`, PD appears only as a group or while it is not running. */
+/** Which nodes to draw. With `clients`, PD is drawn only if it has several members or is not running. */
 export type VisibleNodes = 'all' | 'clients' | 'stores';
 
 function needsPd(command: Command): boolean {

@@ -12,7 +12,7 @@ import type { ReplicaKey } from './parts.ts';
 import { replicaKey } from './replica-keys.ts';
 import { pendingOn } from './store-keys.ts';
 
-/** A decided write is committed, and only has to be applied here. A doomed one will be overwritten or rolled back. */
+/** A `decided` write is committed and just not yet applied on this replica. A `doomed` one will be overwritten or rolled back. */
 export type WriteOutcome = 'decided' | 'doomed';
 
 export function writeOutcomeOf(
@@ -34,9 +34,10 @@ export function writeOutcomeOf(
     !canTalk(world, replica.store, leader.store)
   )
     return null;
-  // A committed prewrite only places a lock.
+  // Committing a prewrite entry only places a lock, so it does not decide the key's value.
   if (content.type === 'txn' && !held.lock) return null;
-  // A committed entry can still be refused when it is applied, and a later one can replace its value.
+  // Check the leader's actual value, because a committed entry can still be rejected on apply or overwritten by a later
+  // one.
   const { value, lock, state } = replicaKey(world, leader, held, world.at);
   if (state === 'not-kept' || value === null || lock) return null;
   if (content.type === 'txn' && content.does === 'rollback') return 'doomed';
@@ -60,7 +61,10 @@ function waitingEntry(
   );
 }
 
-/** Whether this replica has committed another entry at that index, or an earlier entry of a newer term. */
+/**
+ * Checks whether a replica's commits rule out an entry: it committed a different entry at that index, or a newer term
+ * before it.
+ */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
   return index <= commit ? committed !== term : committed > term;

@@ -31,20 +31,20 @@ function delayBetween(
   return rest.length === 0 ? delay : null;
 }
 
-/** Even before any store has a label, the latencies can show which stores share a location. */
+/** Groups stores into locations by their latencies, for a cluster whose stores have no zone labels. */
 function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
   const near = all.map((a) =>
     all.filter((b) => linksBetween(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
   );
   const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
   const isClear = places.length < all.length && places.flat().length === all.length;
-  // A single fast or slow link is a fault, and says nothing about locations.
+  // Infer locations only if every link's latency was changed. A single fast or slow link is a fault, not geography.
   const isMapped = (a: NodeId): boolean =>
     all.every((b) => linksBetween(world, a, b).every(({ changed }) => changed));
   return isClear && all.every(isMapped) ? places : [all];
 }
 
-/** Whether the link's only peculiarity is its length: it is open, loses nothing, and has the same latency both ways. */
+/** Checks whether a link differs from the default only in latency: it is not cut, loses nothing, and is symmetric. */
 export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
   delayBetween(world, [from], [to]) !== null &&
   linksBetween(world, from, to).every((link) => !link.cut && faultRateWords(link).length === 0);
@@ -75,7 +75,10 @@ function captionsOf({ geography }: World, zone: string): string[] {
     : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
 }
 
-/** Links neighboring zones. The outer two of three zones are linked too if their distance was set or their link was cut. */
+/**
+ * Returns the links to draw between neighboring zones. With three zones, the outer two are linked too if their latency
+ * was set or their link was cut.
+ */
 function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   const named = groups.filter(({ zone }) => zone).length;
   return groups.flatMap(({ zone: b = null, stores }, to) =>
@@ -89,7 +92,10 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   );
 }
 
-/** Returns null without zones, or in a partition that does not follow the zones, because its sides are then more informative. */
+/**
+ * Groups the columns by zone. Returns null if there are no zones, or if a partition cuts across zones, in which case
+ * grouping by side says more.
+ */
 export function zoneColumns(
   world: World,
   { sides = [] }: StoreColumns,
@@ -114,7 +120,7 @@ export function zoneColumns(
     const some = groups[a]?.stores ?? [];
     const others = groups[b]?.stores ?? [];
     const isJoined = zoneLinks.some((it) => it.from === Math.min(a, b) && it.to === Math.max(a, b));
-    // Between zones that have no drawn link, the link between their first stores represents all.
+    // If no link is drawn between two zones, label the link between their first stores to stand in for all the others.
     if (!isJoined && from === (some[0] ?? from) && to === (others[0] ?? to)) return null;
     if (isApart(from, to)) return 'all';
     if (linkTiming(world.geography, from, to) !== null) return null;

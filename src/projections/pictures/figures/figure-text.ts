@@ -6,7 +6,10 @@ import { FIGURES } from './all.ts';
 import type { FigureOptions } from './kit/figure.ts';
 import type { FigureRun } from './kit/run.ts';
 
-/** The verdict comes first, unless it would give away the answer to an open question. */
+/**
+ * Returns the figure's description, starting with its summary line. With `isSecret`, the summary is left out because it
+ * would answer a pending question.
+ */
 export function figureText(
   name: FigureName,
   run: FigureRun,

@@ -9,7 +9,7 @@ import { mapped, rangeName } from '../../topics/cluster/region-map.ts';
 
 export interface HeldRegion {
   readonly region: RegionId;
-  /** Empty while the replica waits for its first snapshot. */
+  /** The Region's key range as text. Empty while the replica waits for its first snapshot. */
   readonly keys: string;
   readonly standing: DetailedStatus;
 }

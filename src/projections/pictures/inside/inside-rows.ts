@@ -1,4 +1,4 @@
-// Decodes the rows of the three column families into text for “Look inside”, each from its key and value on disk.
+// Decodes the on-disk keys and values of the three column families into readable rows for the “Look inside” view.
 
 import { hexOf, type Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -20,12 +20,12 @@ interface Decoded {
   /** A description of the rest of the record. */
   readonly note: string;
   readonly lock?: { readonly isPrimary: boolean };
-  /** A version's key ends in its timestamp. */
+  /** The timestamp at the end of the key, if the row is an MVCC version. */
   readonly ts?: number;
 }
 
 export interface InsideRow extends Omit<Decoded, 'ts'>, Pick<DiskRow, 'durability' | 'entry'> {
-  /** A row keeps its id when it is synced. */
+  /** An ID that stays the same when the row is synced to disk. */
   readonly id: string;
   /** The encoded key without its timestamp, which all versions of a key share. */
   readonly bound: Bytes;
@@ -68,7 +68,7 @@ const DECODERS: Readonly<Record<Cf, (world: World, row: DiskRow) => Decoded>> = 
   default: defaultRow,
 };
 
-/** A lock or a version stores its value inline, unless the value is long. */
+/** Describes the change that a lock or write record makes. Only a short value is stored inline, so a long one is not shown. */
 function changeWords(type: string, shortValue: Bytes | null): string {
   if (type === 'Put') return shortValue === null ? t('long value') : shown(shortValue);
   if (type === 'Rollback') return t('rolled back');

@@ -1,5 +1,5 @@
-// At random moments of storms, the rows that Look inside draws as on disk are those that a real power cut leaves.
-// `LOOM_INSIDE_STORMS=100 npm run unit -- inside/inside.slow` tries more.
+// Tests that the rows that the “Look inside” view shows as on disk are exactly those that survive a power cut, at random
+// moments of randomized fault runs. `LOOM_INSIDE_STORMS=100 npm run unit -- inside/inside.slow` tries more.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -29,7 +29,7 @@ test.each(Array.from({ length: STORMS }, (_, i) => i + 1))('storm %d', async (se
     ? runSwarmOnce(seed, [])
     : runStorm({ seed, stores: 3, clients: 3, profile, seconds: 8 }));
   const rng = newRng(seed, 'inside');
-  // One inspector goes back and forth, as it does under the playhead.
+  // Reuse one inspector while jumping back and forth in time, as happens when the user drags the playhead.
   const inspector = new DiskInspector();
   for (let moment = 0; moment < MOMENTS; moment++) {
     const { at } = recording.commands[between(rng, 0, recording.commands.length - 1)]!;

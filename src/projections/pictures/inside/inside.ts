@@ -44,7 +44,7 @@ export interface ReplicaInside {
   readonly isDown: boolean;
   /** A message that replaces all the fields below when there is nothing to show. */
   readonly nothing: string | null;
-  /** A lesson shows this sentence below the picture. */
+  /** A one-sentence summary, which a lesson shows below the picture. */
   readonly verdict: string;
   readonly role: string;
   /** Describes what a power cut would lose now, or what a store that is down has lost and must reapply. */
@@ -114,7 +114,8 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
       (commit === applied
         ? t('committed and applied up to {applied}', { applied })
         : t('committed up to {commit}, applied up to {applied}', { commit, applied })),
-    // A new log begins after entries that never existed.
+    // Add no cell for earlier entries if the log is new, because a new log starts at an index with no real entries before
+    // it.
     before:
       before <= RAFT_INIT_LOG_INDEX
         ? null
@@ -172,7 +173,7 @@ function roleWords(world: World, store: NodeId, replica: Replica | undefined): s
     : t('follower of {leader}', { leader: nodeName(leader) });
 }
 
-/** The world keeps a replica's state from when its store went down, so anything missing from the disk was lost. */
+/** Describes what a downed store has lost, by comparing its disk with the replica's last known in-memory state. */
 function downWords(world: World, { store, region, applyState, log }: ReplicaDisk): string | null {
   const before = world.replicas[store]?.[region];
   if (before === undefined || applyState === null) return null;
@@ -251,7 +252,7 @@ export const rowlessWords = ({ index, state }: InsideEntry): string =>
     ? unappliedWords(index)
     : t('none of these rows comes from entry {index}', { index });
 
-/** Returns null for data that is safely on disk. */
+/** Describes how far a row is from being durable. Returns null if it is safely on disk. */
 export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): string | null {
   if (durability === 'synced') return null;
   if (durability === 'logged') return t('only in the log so far');

@@ -33,7 +33,7 @@ export interface ReplicaQuery {
 export type Durability = 'synced' | 'unsynced' | 'removed' | 'logged';
 
 export interface DiskRow {
-  /** The key and the value are the bytes on the disk. */
+  /** The key and the value, exactly as stored on disk. */
   readonly key: Bytes;
   readonly value: Bytes;
   readonly durability: Durability;
@@ -55,7 +55,7 @@ interface DiskFamily {
 }
 
 export interface ReplicaDisk extends ReplicaQuery {
-  /** Null until the replica receives its first snapshot, and after it is removed. */
+  /** The Region as stored on this disk. Null until the replica receives its first snapshot, and after it is removed. */
   readonly described: Region | null;
   readonly hardState: { readonly written: HardState | null; readonly durable: HardState | null };
   readonly applyState: RaftApplyState | null;
@@ -63,7 +63,7 @@ export interface ReplicaDisk extends ReplicaQuery {
   /** How many older entries are on the disk, but not listed. */
   readonly earlier: number;
   readonly families: Readonly<Record<Cf, DiskFamily>>;
-  /** These counts include unlisted entries and rows. */
+  /** The number of unsynced entries and rows, including those that are not listed. */
   readonly unsynced: { readonly entries: number; readonly rows: number };
 }
 
@@ -153,7 +153,10 @@ function loggedRows({ entry, durability }: StoredEntry): (DiskRow & { cf: Cf })[
     .map(({ cf, key, value }) => ({ cf, key, value, durability: 'logged', entry: entry.index }));
 }
 
-/** Omits entries that were overwritten after a conflict, so that each index appears once. */
+/**
+ * Returns the Region's log on this disk, without entries that were overwritten after a conflict, so that each index
+ * appears once.
+ */
 function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
   const durable = new Map(logIn(disk.durable, region).map((entry) => [entry.index, entry]));
   const written = logIn(disk.written, region).map((entry) => {
@@ -165,7 +168,10 @@ function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
   return [...removed, ...written].toSorted((a, b) => a.entry.index - b.entry.index);
 }
 
-/** A row that was overwritten appears twice until the sync: with its new value, and then with the one on the disk. */
+/**
+ * Returns the Region's rows in one column family. Until it is synced, an overwritten row appears twice: first with its
+ * new value, then with the durable one.
+ */
 function rowsOf(disk: InspectedDisk, cf: Cf, region: Region): Omit<DiskRow, 'entry'>[] {
   const held = (image: DiskImage): (readonly [Bytes, Bytes])[] =>
     bytesOn(image, `cf_${cf}`).filter(([key]) => regionHolds(region, key));
@@ -188,10 +194,11 @@ function writersOf(applied: readonly Entry[], newestVersion: number) {
   for (const entry of applied.toReversed()) {
     if (!hasCommand(entry)) continue;
     const { epoch, ops, admin } = commandOf(entry);
-    // A merge brings rows that another log wrote.
+    // Stop at a merge, because it brings in rows that were written by another Region's log.
     if (admin?.type === 'commit-merge') break;
     if (admin?.type === 'batch-split' || admin?.type.endsWith('-merge')) version = epoch.version;
-    // An entry proposed for a different key range is rejected at apply time and writes nothing.
+    // Skip an entry proposed at a different epoch version (for another key range), because it is rejected at apply time
+    // and writes nothing.
     if (epoch.version !== version) continue;
     for (const op of ops.toReversed())
       if (op.type !== 'delete-range' && !writers.has(op.cf + op.key))

@@ -41,7 +41,7 @@ export interface DiagramArrow extends Placed {
 
 export interface DiagramMark extends Placed {
   readonly type: 'mark';
-  /** Null for a command that acts on no single node, such as a partition. */
+  /** The node whose lane shows the mark. Null for a command that targets no single node, such as a partition. */
   readonly lane: NodeId | null;
   readonly shape: MarkShape;
   /** The number of the command that the mark represents. */
@@ -54,13 +54,13 @@ export type LaneState = 'follower' | 'candidate' | 'leader' | 'up' | 'paused' | 
 
 export interface LaneChange {
   readonly at: Micros;
-  /** Null if the whole node changes. */
+  /** The Region whose replica changes state, or null if the whole node does. */
   readonly region: RegionId | null;
   readonly state: LaneState;
   readonly term: number;
 }
 
-/** Every node lifecycle event needs an entry, which is null if the lane does not change. */
+/** The lane state that each event leads to. Every node lifecycle event must be listed, with null if it changes nothing. */
 const STATES: Record<NodeEventType, LaneState | null> &
   Partial<Record<LoomEvent['type'], LaneState | null>> = {
   'raft/became-follower': 'follower',
@@ -100,7 +100,7 @@ export class Diagram {
     this.#showsHeartbeats = showsHeartbeats;
   }
 
-  /** Takes the records that it has not seen yet. `world` must have folded them. */
+  /** Processes the records that the diagram has not seen yet. They must already have been applied to `world`. */
   take(records: readonly JournalRecord[], world: World): this {
     for (let i = Math.max(0, this.next - (records[0]?.n ?? 0)); i < records.length; i++) {
       this.#take(records[i]!, world);
@@ -174,7 +174,10 @@ export class Diagram {
     this.ownSpan = { from: this.ownSpan?.from ?? at, to: at };
   }
 
-  /** A kill or a restart is drawn on its node's lane, in place of the command. */
+  /**
+   * Removes the mark of the command behind a node event, such as a kill, because the event is drawn on the node's lane
+   * instead.
+   */
   #replaceCommand({ cause }: JournalRecord): number | null {
     const issued = this.#command;
     if (issued === null || cause === null || !sameId(issued.id, cause)) return null;
@@ -238,7 +241,7 @@ export class Diagram {
 export const recordOf = (item: DiagramItem): number =>
   item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
 
-/** A message belongs to a causal past only if its arrival does. */
+/** Checks whether an item is in a causal past. A message counts only if its arrival does. */
 export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
   item.type === 'mark'
     ? isInPast(past, item.lane, item.n)
@@ -246,7 +249,7 @@ export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
 
 const rank = (node: NodeId): number => ['c', 'p', 's'].indexOf(node.charAt(0));
 
-/** Clients first, then PD, then the stores. */
+/** Returns the nodes that need a lane, in display order: clients, then PD, then stores. */
 export function lanesOf(items: readonly DiagramItem[], more: readonly NodeId[] = []): NodeId[] {
   const used = items.flatMap((item) =>
     item.type === 'message' ? [item.from, item.to] : (item.lane ?? []),

@@ -40,7 +40,10 @@ export interface StatePeriod extends Interval {
   readonly term: number;
 }
 
-/** The journal may no longer contain the change that led to a node's state, but the world still has the result. */
+/**
+ * Returns a node's state changes. If the journal has dropped the change behind its current state, that state is taken
+ * from `world`.
+ */
 function changesOf(diagram: Diagram, world: World, node: NodeId): LaneChange[] {
   const changes = diagram.changes.get(node) ?? [];
   const known = new Set(changes.map(({ region }) => region));
@@ -60,7 +63,7 @@ export interface DiagramLane {
   readonly stints: readonly StatePeriod[];
 }
 
-/** Roles are drawn only if the diagram covers a single Region, since a store has a separate role in each. */
+/** Builds a node's lane. Raft roles are shown only if the diagram covers a single Region, since a store has a role in each. */
 export function laneIn(
   diagram: Diagram,
   world: World,

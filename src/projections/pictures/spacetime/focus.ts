@@ -30,7 +30,10 @@ export function regionOfRecord({ event }: JournalRecord): RegionId | null {
   return typeof event.region === 'number' ? event.region : event.region.id;
 }
 
-/** `records` is the journal so far. It is needed because a transaction's first operation starts before it has a timestamp. */
+/**
+ * Creates the filter for `focus`. `records` is the journal so far, needed because a transaction's first operation starts
+ * before it has a timestamp.
+ */
 export function filterFor(focus: DiagramFocus, records: readonly JournalRecord[]): RecordFilter {
   if (focus.type === 'all') return () => true;
   if (focus.type === 'region') return (record) => regionOfRecord(record) === focus.region;
@@ -58,10 +61,10 @@ class OperationTracker {
   readonly #reached = new Map<string, number>();
   /** For each client, the operations that have chosen a store and not yet sent their call. */
   readonly #routed = new Map<NodeId, number[]>();
-  /** A client runs its transactional operations one after the other. */
+  /** Each client's open transactional operations, which it runs one at a time. */
   readonly #queues = new Map<NodeId, Set<number>>();
   readonly #newest = new Map<NodeId, { op: number; at: number }>();
-  /** The latest record in which a store's CPU served a tracked call. The other records of that input are tracked too. */
+  /** The latest record of a store's CPU serving a tracked call. Other records from the same simulation step are tracked too. */
   #turn: JournalRecord | null = null;
 
   constructor(ops: readonly number[], startTs: number | null) {
@@ -106,7 +109,8 @@ class OperationTracker {
     if (event.type === 'client/op-ended') queue.delete(op);
     if (event.type === 'client/txn-ended' && event.startTs === this.#startTs)
       this.#txnClient = null;
-    // When an operation ends, the next one in the queue makes its first call without a record of its own.
+    // When an operation ends, attribute the client's next call to the next queued operation, because no event announces
+    // that it has started.
     const isOver = event.type === 'client/op-ended' || 'startTs' in event;
     const [next = op] = isOver ? queue : [];
     this.#newest.set(id.node, { op: next, at });
@@ -119,7 +123,7 @@ class OperationTracker {
     return true;
   }
 
-  /** A transaction consists of its client's operations from `begin` to `commit` or `rollback`. */
+  /** Adds an operation to the tracked transaction if its client issues it between `begin` and `commit` or `rollback`. */
   #join(client: NodeId, op: number, { type }: ClientRequest): void {
     if (this.#startTs === null) return;
     if (type === 'begin' && this.#ops.has(op)) this.#txnClient = client;

@@ -23,7 +23,7 @@ type SpecOf<Type> = (event: EventOfType<Type>) => MarkSpec | null;
 
 export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
 
-/** Every node lifecycle event needs an entry, since a lane would be misleading without its mark. Others are optional. */
+/** Every node lifecycle event must be listed, because a lane would be misleading without it. Other event types are optional. */
 type MarkSpecs = { readonly [Type in NodeEventType]: SpecOf<Type> } & {
   readonly [Type in LoomEvent['type']]?: SpecOf<Type>;
 };
@@ -36,7 +36,10 @@ const KILLED = {
 
 const noMark = (): null => null;
 
-/** The legend calls the green check “committed”, so only a write that is final gets one. */
+/**
+ * Returns the mark for a successful operation. Only a committed write gets the green check, which the legend calls
+ * “committed”.
+ */
 function resultMark(result: ClientResult): MarkSpec {
   if (result.type === 'buffered') return ['step', t('buffered')];
   const isCommitted =
@@ -92,7 +95,7 @@ const MARKS: MarkSpecs = {
 };
 
 export function markSpecOf(event: LoomEvent): MarkSpec | null {
-  // The compiler cannot tell from a lookup that each entry matches its own event type.
+  // The cast is needed because the compiler cannot tell that the looked-up function accepts this event's type.
   const spec = MARKS[event.type] as ((event: LoomEvent) => MarkSpec | null) | undefined;
   return spec?.(event) ?? null;
 }

@@ -10,12 +10,12 @@ import { lanesOf, regionsOf, type Diagram, type DiagramItem } from './diagram.ts
 import { excerptOf } from './excerpt.ts';
 import { silencesOf } from './time-axis.ts';
 
-/** Mermaid refuses a text of more than 50,000 characters, and a slide is full long before that. */
+/** The most items to export. Mermaid rejects text over 50,000 characters, and a slide is full long before that. */
 const MAX_ITEMS = 240;
 const LONGEST_TEXT = 60;
 const LONGEST_ESCAPED = 150;
 
-/** Anything that could be syntax, markup or a formula becomes an entity, so keys and values stay text. */
+/** Escapes anything that Mermaid could read as syntax, markup or a formula, so that keys and values stay plain text. */
 const withEntities = (text: string): string =>
   text.replace(/[^\p{L}\p{N} ,.?=()'’…-]/gu, (char) => `#${char.codePointAt(0)};`);
 
@@ -46,7 +46,7 @@ function lineOf(
   return item.end.lost ? arrow('x', t('{label} (lost)', { label: text })) : arrow('>>', text);
 }
 
-/** Messages are listed in the order in which they were sent. */
+/** Returns the Mermaid source for a time range of the diagram. Messages are listed in the order in which they were sent. */
 export function mermaidOf(diagram: Diagram, range: Interval): string {
   const { span, items, omitted } = excerptOf(diagram, range, MAX_ITEMS);
   const used = lanesOf(items);

@@ -13,7 +13,7 @@ import { nodeName } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
 import { laneOf } from './happens-before.ts';
 
-/** Chrome DevTools ties a flow to a slice only if their categories are the same. */
+/** All trace events share one category, because Chrome DevTools links a flow to a slice only if their categories match. */
 const CATEGORY = 'loom';
 
 interface Place {
@@ -30,7 +30,7 @@ interface Track {
   readonly open: Map<string, { readonly name: string; readonly id: string }>;
 }
 
-/** Streams its output, so a long journal need not be held in memory. */
+/** Writes a trace as a stream, so that a long journal need not be held in memory. */
 export class TraceWriter {
   readonly #write: (text: string) => void;
   readonly #tracks = new Map<string, Track>();
@@ -43,7 +43,7 @@ export class TraceWriter {
     write('{"displayTimeUnit":"ms","traceEvents":[\n');
   }
 
-  /** `world` must have folded the records. */
+  /** Adds records to the trace. They must already have been applied to `world`. */
   take(records: readonly JournalRecord[], world: World): void {
     for (const record of records) {
       inEnglish(() => this.#take(record, world));
@@ -85,10 +85,10 @@ export class TraceWriter {
   #take(record: JournalRecord, world: World): void {
     const { event, n, at, id } = record;
     const sent = 'sent' in event ? this.#inFlight.get(idText(event.sent)) : undefined;
-    // The send may be older than the first record that is kept.
+    // Skip a message whose send record has been dropped from the journal.
     if ('sent' in event && sent === undefined) return;
     const track = this.#trackOf(laneOf(record) ?? WORLD);
-    // Records take no time. Slices of one microsecond, set end to end, keep their order visible.
+    // Events take no time, so lay them end to end as 1 µs slices to keep their order visible.
     const ts = Math.max(at, track.free, (sent?.place.ts ?? -1) + 1);
     const place = { pid: track.pid, tid: track.pid, ts };
     track.free = ts + 1;
@@ -169,7 +169,7 @@ export class TraceWriter {
   }
 }
 
-/** `message` is the name of the message that the record is about. */
+/** Returns the name of a record's slice. `message` is the name of the message that was delivered or lost, if any. */
 function nameOf({ at, event }: JournalRecord, world: World, message = ''): string {
   if (event.type === 'network/sent') return `send ${rpcName(event.message)}`;
   if (event.type === 'network/delivered') return `receive ${message}`;

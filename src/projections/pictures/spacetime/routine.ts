@@ -12,12 +12,12 @@ import {
 } from '../../topics/network/message-kind.ts';
 
 /**
- * The journal does not say whether a client is waiting for a read index round, so a round that starts within this time
- * after a call is shown.
+ * A read index round that starts within this time after a client's call is shown, because the journal does not say
+ * whether a client is waiting for it.
  */
 const CALL_WINDOW: Micros = 500_000;
 
-/** Must be called with messages in journal order, because a response is routine if its request was. */
+/** Recognizes routine messages. It must see messages in journal order, because a response is routine if its request was. */
 export class RoutineFilter {
   readonly #reports = new Set<string>();
   readonly #calledAt = new Map<RegionId, Micros>();
@@ -32,7 +32,7 @@ export class RoutineFilter {
       if (isReport) this.#reports.add(`${from} ${message.id}`);
       return isReport;
     }
-    // A PD group commits a new bound for timestamps every second.
+    // Replication between PD members is routine, because PD commits a new timestamp bound every second.
     if (message.type === 'pd-raft') return isReplication(message.message.msgType);
     if (region === null) return false;
     if (kind === 'client') this.#calledAt.set(region, arrivesAt ?? at);

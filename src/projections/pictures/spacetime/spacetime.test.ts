@@ -1,4 +1,4 @@
-// The space-time diagram's model, on real runs.
+// Tests the space-time diagram's model on real runs.
 
 import { beforeAll, expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -22,7 +22,7 @@ beforeAll(async () => {
   failover = await recorded(7, {}, [3, 'put a 1', 3.1, 'kill s3', 9]);
 });
 
-/** Textbook vector clocks, computed forward. Each counts the events of every node that an event knows of. */
+/** Computes textbook vector clocks for the records, as an independent reference for causality. */
 function vectorClocks(records: readonly JournalRecord[]) {
   type Clock = Record<string, number>;
   const now: Record<string, Clock> = {};

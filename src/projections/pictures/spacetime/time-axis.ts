@@ -11,12 +11,12 @@ export interface AxisSegment extends Interval {
   readonly folded: boolean;
 }
 
-/** A shorter silence is never folded. */
+/** The shortest idle period that may be collapsed on the axis. */
 const SHORTEST_FOLD: Micros = 60_000;
-/** A message that takes longer than this crosses a fold. */
+/** A message in flight for longer than this does not keep the axis from being collapsed. */
 const LONGEST_FLIGHT: Micros = 400_000;
 const FOLD_WIDTH = 34;
-/** The maximum share of the width that folds may take. Beyond this, each fold gets narrower. */
+/** The maximum share of the width that collapsed periods may take. Beyond this, each one gets narrower. */
 const FOLDS_SHARE = 0.3;
 
 /** Returns the long intervals within the span in which nothing is drawn. */
@@ -49,7 +49,7 @@ export function axisOf(
 ): AxisSegment[] {
   const silences = silencesOf(items, span);
   const busy = silences.reduce((sum, { from, to }) => sum - (to - from), span.to - span.from);
-  // A margin keeps a mark from sitting on the edge of a fold.
+  // Leave a margin around each collapsed period, so that no mark sits on its edge.
   const margin = Math.min(
     SHORTEST_FOLD / 3,
     Math.max(1000, Math.round((busy * 14) / (right - left))),
@@ -85,7 +85,7 @@ export function timeAtX(axis: readonly AxisSegment[], x: number): Micros {
   return Math.round(between(x, [left, right], [from, to]));
 }
 
-/** Returns round tick times outside the folds, spaced at least `apart` from each other. */
+/** Returns tick times at round values outside the collapsed periods, spaced at least `apart` from each other. */
 export function ticksOf(axis: readonly AxisSegment[], apart: number): Micros[] {
   const ticks: Micros[] = [];
   for (const { from, to, left, right, folded } of axis) {

@@ -1,4 +1,4 @@
-// Builds the steps table's rows for the faults, elections and splits that happened while its transactions ran.
+// Builds the rows for faults, elections and splits in the steps table, which lists what each transaction did in order.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -16,7 +16,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { isAutomatic, type Command } from '../../../sim/command.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 
-/** Returns who issued a command, which only the page knows. */
+/** Looks up who issued a command. This is a callback, because only the UI knows. */
 export type CommandPerspective = (at: Micros, command: Command) => Perspective;
 
 export function incidentRows(
@@ -67,7 +67,7 @@ export function incidentRows(
         : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
     const held = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
-    // PD also moves leaders routinely, which matters only to a step in progress.
+    // Treat a leader change as routine unless it interrupts a step on these keys, because PD moves leaders all the time.
     const isRoutine =
       event.type === 'elected' &&
       !steps.some(

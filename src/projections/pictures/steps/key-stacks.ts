@@ -17,7 +17,7 @@ import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { newRow, type StepsRow } from './row.ts';
 
 export interface StackedVersion {
-  /** Zero for the time before the key's first version. */
+  /** The version's commit timestamp, or 0 for the period before the key's first version. */
   readonly commitTs: number;
   readonly value: Bytes | null;
   readonly stamp: string;
@@ -54,7 +54,10 @@ function rowAt(rows: readonly StepsRow[], n: number): number {
   return next < 0 ? rows.length : next;
 }
 
-/** Also returns the rows, because a gap row is inserted for a version that no row wrote. */
+/**
+ * Builds each key's stack of versions and locks. Also returns the rows, with a spacer row added for each version that no
+ * listed step wrote.
+ */
 export function stackKeys(
   world: World,
   now: Micros,
@@ -100,7 +103,7 @@ export function stackKeys(
     leader: leaderOfKey(world, key),
     versions: versions.map(({ commitTs, value, isNew, row }) => ({
       commitTs,
-      // A sample key becomes transactional at the first step.
+      // Show a sample key's raw value as its initial value, because it only becomes transactional at the first step.
       value: commitTs === 0 && world.samples.raw.includes(key) ? valueIn(world, 'raw', key) : value,
       stamp: commitTs === 0 ? '' : `@${tsWord(world, commitTs)}`,
       from: rows.findIndex((each) => each === row),
@@ -109,7 +112,8 @@ export function stackKeys(
     locks: locks.flatMap((lock): StackedLock | [] => {
       const from = rowAt(rows, lock.n);
       const to = lock.endN === null ? null : rowAt(rows, lock.endN);
-      // A transaction that is not shown may have removed the lock in the middle of the folded step that took it.
+      // Skip a lock that starts and ends within one row. A hidden transaction may have removed it during a collapsed
+      // step.
       if (to !== null && to <= from) return [];
       const holder = txnName(world, lock.startTs);
       const life = to === null ? timeLeftOf(world, now, key, lock) : null;
@@ -124,7 +128,7 @@ function lockLabel(
   { value, primary, isPrewritten, isPessimistic, endN }: HistoryLock,
   holder: string,
 ): string {
-  // In the rows where its label appears, a pessimistic lock had no value yet.
+  // Show no value for a pessimistic lock, because it had none yet in the rows where its label appears.
   if (!isPrewritten || (isPessimistic && endN !== null)) return t('{holder}’s lock', { holder });
   const role = primary === key ? t('primary') : t('ask {key}', { key: shown(primary) });
   return value === undefined ? role : `${value === null ? t('deleted') : shown(value)} · ${role}`;

@@ -15,11 +15,11 @@ import { shortList } from './step-words.ts';
 
 type Group = readonly [StepPart, ...StepPart[]];
 
-/** The keys of one request change at the same instant, and share a row. */
+/** Returns the detail rows of an expanded step. Keys that change in the same request share a row. */
 export function partRows(context: StepContext): StepsRow[] {
   const groups: [StepPart, ...StepPart[]][] = [];
   for (const part of context.step.parts) {
-    // A wait that never began and an answer that changes nothing need no rows.
+    // Skip a lock wait that was refused as a deadlock, and a status check that only found the lock still alive.
     const isRefused = context.step.parts.some(
       ({ type, key, at }) => type === 'deadlock' && key === part.key && at === part.at,
     );
@@ -140,7 +140,7 @@ function answerWords(
   return status === 'unlocked' ? t('no longer locked') : t('not committed yet');
 }
 
-/** Returns rows for the requests that a commit has not sent, because it is held or its client died. */
+/** Returns rows for the requests that a commit has not sent, because it is paused or its client died. */
 export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   const txn =
     step.does === 'commit' && attempt.end !== 'failed' ? txnOf(world, attempt.startTs ?? -1) : null;
@@ -151,7 +151,7 @@ export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   );
   if (death === undefined && !txn.heldAt) return [];
   const n = death?.n ?? world.transactions.log.at(-1)?.n ?? 0;
-  // A held commit locks its primary's Region in a step of its own.
+  // Split the prewrite of a paused commit in two, because such a commit locks the primary's Region in a separate step.
   const stages = txnStages(world, txn).flatMap(({ kind, keys }) => {
     if (kind !== 'prewrite' || !txn.heldAt) return { kind, keys };
     const home = regionOfKey(world, txn.primary ?? keys[0] ?? '');
@@ -163,7 +163,8 @@ export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   return stages.flatMap(({ kind, keys }) => {
     if (kind === 'read' || kind === 'lock') return [];
     const does = kind === 'prewrite' || kind === 'one-phase' ? 'prewrite' : 'commit';
-    // After a split, a prewrite is refused, and the held commit has yet to send the other Region's keys again.
+    // For a paused commit, count only prewrites that succeeded. One that was rejected after a split still has to be
+    // resent.
     const mustSucceed = does === 'prewrite' && death === undefined;
     const sent = txn.calls.filter(
       (call) => call.does === does && (call.hasSucceeded || !mustSucceed),

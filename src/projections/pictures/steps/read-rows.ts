@@ -54,7 +54,8 @@ function sourceOf(
       note: t('from {holder}’s lock', { holder: txnName(world, lock.startTs) }),
     };
   const all = [{ commitTs: 0, value: null }, ...versions];
-  // With one of TiKV's rules switched off, a read can return a version that its timestamp does not select.
+  // Match versions by value, because with a TiKV rule switched off, a read can return a version that its timestamp would
+  // not select.
   const alike = all.filter((each) => each.value === value);
   const source = alike.findLast(({ commitTs }) => commitTs <= readTs) ?? alike[0];
   if (source === undefined) return {};

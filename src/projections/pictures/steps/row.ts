@@ -18,7 +18,10 @@ export interface KeyLink {
 
 export interface StepsRow {
   readonly id: string;
-  /** A `gap` makes space for a version that no row wrote. An `unsent` step was reached but sent no request of its own. */
+  /**
+   * The kind of row. A `gap` is a spacer for a version that no listed step wrote. An `unsent` step sent no request of its
+   * own.
+   */
   readonly type: StepKind | StepPart['type'] | 'start' | 'planned' | 'unsent' | 'incident' | 'gap';
   /** The row's position in the journal. */
   readonly n: number;
@@ -37,17 +40,17 @@ export interface StepsRow {
   readonly bracket?: readonly Bytes[];
   /** The numbers of the records in which the row's keys changed. */
   readonly changes: readonly number[];
-  /** The row's step, as `TxnStep.n`, and the operation for Why to explain. */
+  /** The row's step, as `TxnStep.n`. `op` is the operation to explain when the user asks “Why?”. */
   readonly step?: number;
   readonly op?: number;
   readonly isPart?: boolean;
   /** Set on the first row of a step that can be collapsed or expanded. */
   readonly fold?: 'open' | 'closed';
-  /** Whether this is one of the steps that rule out every serial order. */
+  /** Whether this step is part of an anomaly, which no serial order of the transactions can explain. */
   readonly isMarked?: boolean;
-  /** The waits in the cycle that this wait would have completed, including itself. */
+  /** For a deadlock, the waits that form the cycle, including this one. */
   readonly circle?: readonly { readonly startTs: number; readonly key: Bytes }[];
-  /** The fault that this row reports, as long as it is the latest one. */
+  /** The fault command to offer an Undo for. Set only while it is the latest fault. */
   readonly undo?: { readonly at: Micros; readonly command: Command };
 }
 

@@ -12,10 +12,13 @@ import { newRow, type StepsRow } from './row.ts';
 import { shortList, stepLabel } from './step-words.ts';
 
 export interface StepRows {
-  /** Null if the step has more to show than one row can. */
+  /** The step as one collapsed row, or null if one row cannot show it. */
   readonly folded: StepsRow | null;
   readonly unfolded: readonly StepsRow[];
-  /** The detail rows add nothing to the collapsed row, unless another client's row comes between them. */
+  /**
+   * True if the detail rows add nothing to the collapsed row. They are then needed only if another client's row comes
+   * between them.
+   */
   readonly isSimple: boolean;
 }
 
@@ -43,7 +46,7 @@ export function stepRows(context: StepContext): StepRows {
   const hasMet = parts.some(({ type }) => type === 'met');
   const deadlock = parts.findLast(({ type }) => type === 'deadlock');
   const links = parts.flatMap((part) => part.links);
-  // A lock that the same step removed again is not drawn, so no line may end at it.
+  // Drop links to locks that the same step also removed, because those locks are not drawn.
   const lasting = links.filter(
     (link) =>
       link === links.findLast(({ key }) => key === link.key) &&
@@ -87,7 +90,7 @@ function unfold(
   const keys = shortList(step.keys.map(shown));
   const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
   const last = rest.at(-1);
-  // The response that grants a lock also carries the key's value.
+  // Merge the result into the row that acquires the lock, because the same response also carries the key's value.
   if (last?.type === 'locked' && !hasFailed)
     return [
       head,
@@ -132,13 +135,13 @@ function resultOf(context: StepContext): Partial<StepsRow> {
   };
 }
 
-/** The choices in the message below cannot have hyphens. */
+/** Hyphen-free names for conflict causes, because the `select` cases of an ICU message cannot contain hyphens. */
 const CAUSES: Partial<Record<ConflictCause, string>> = {
   'only-locked': 'unchanged',
   'rolled-back': 'undone',
 };
 
-/** Keeps the reason short, because the headline and Why give it in full. */
+/** Describes why a step failed. The text is short, because the headline and the “Why?” explanation give the full reason. */
 function failureOf({ world, attempt, step }: StepContext): Partial<StepsRow> {
   if (step.failure?.status === 'undetermined') return { note: t('outcome unknown') };
   const conflict = step === attempt.steps.at(-1) ? conflictOf(world, attempt) : null;

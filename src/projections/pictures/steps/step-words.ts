@@ -35,7 +35,7 @@ export const expressionWords = (expression: string): string =>
     EXPRESSION_MAX,
   );
 
-/** Shows a value of 70 that came from `-30` as `100 − 30`. Any other expression already contains all its numbers. */
+/** Formats a written value. A relative write such as `-30` is shown with its base, as `100 − 30`. */
 function writtenWords({ value, expression }: Labeled): string {
   if (expression === undefined) return shown(value ?? '');
   if (!/^[+-]\d+$/.test(expression)) return expressionWords(expression);

@@ -21,17 +21,17 @@ import { stepRows } from './step-rows.ts';
 import { MODE_WORDS } from './step-words.ts';
 
 export interface StepsTableOptions {
-  /** These keys are shown even if nobody uses them. The last has the highest priority. */
+  /** Keys to show even if no transaction uses them. The last has the highest priority. */
   readonly keys?: readonly Bytes[];
   /** How many older transactions are shown besides the newest. */
   readonly older?: number;
   /** Whether a step is expanded, by `TxnStep.n`. Only the newest read that encountered a lock is expanded by default. */
   readonly folds?: Readonly<Record<number, boolean>>;
-  /** Only the newest transactions that overlap are shown, and the earlier ones are not mentioned. */
+  /** Shows only the newest group of overlapping transactions, without mentioning that earlier ones are hidden. */
   readonly isNewestOnly?: boolean;
-  /** Only the transaction with this start timestamp is shown, unfolded. */
+  /** Shows only the transaction with this start timestamp, with its steps expanded. */
   readonly only?: number;
-  /** Overrides the verdict on the newest transactions. Null hides the verdict. */
+  /** Overrides the serializability verdict on the newest transactions. Null hides the verdict. */
   readonly verdict?: SerialVerdict | null;
   /** Rows for anything not in the journal, such as a schedule step that was never issued. */
   readonly extraRows?: readonly StepsRow[];
@@ -49,7 +49,7 @@ export interface StepsTable {
 }
 
 const KEYS_SHOWN = 4;
-/** A transaction with more steps shows only its newest. */
+/** The maximum number of steps to show per transaction. Older steps are left out. */
 const STEPS_SHOWN = 60;
 
 export function stepsTable(world: World, now: Micros, options: StepsTableOptions = {}): StepsTable {
@@ -82,10 +82,13 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
   };
 }
 
-/** A scan from a client's form runs in one of Loom's setup transactions, which provides its timestamp. */
+/**
+ * Checks whether an attempt is a scan from the user's request form. Such a scan gets its timestamp from one of Loom's
+ * internal transactions.
+ */
 const isUserScan = ({ steps }: WorkUnit['attempts'][number]): boolean => steps[0]?.does === 'scan';
 
-/** The newest step's keys come first, then the contested ones, and then those that were used last. */
+/** Ranks the keys to show: first the newest step's, then those that several transactions use, then the most recently used. */
 function rankedKeys(world: World, units: readonly WorkUnit[], wanted: readonly Bytes[]): Bytes[] {
   const uses = units
     .flatMap((unit) =>
@@ -133,7 +136,7 @@ function rowsOf(
   const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly StepsRow[] => {
     const first = everything.findIndex((row) => row.step === step.n);
     const together = everything.slice(first, first + unfolded.length);
-    // A single row cannot show that something else happened in the middle of the step.
+    // Expand the step if something else happened in the middle of it, because a single row cannot show that.
     if (folded === null || together.some((row) => row.step !== step.n)) return unfolded;
     if (isSimple) return [folded];
     const isOpen =
@@ -146,7 +149,7 @@ function rowsOf(
   return inOrder([...others, ...chosen]);
 }
 
-/** A commit that was run step by step must not collapse at its last step. */
+/** Decides whether to expand a step by default: if it ran into a lock, or if it is a commit that the user ran step by step. */
 function isWorthUnfolding(world: World, { op, parts }: TxnStep): boolean {
   const request = operation(world, op)?.request;
   return (
@@ -165,7 +168,7 @@ function startRow(world: World, { name, client, n, mode, attempts }: WorkUnit): 
       ? t('{name} uses no transaction', { name })
       : t('{name} starts at {ts}', { name, ts: tsWord(world, startTs) });
   const more = attempts.flatMap(({ steps }) => steps).length - STEPS_SHOWN;
-  // The column's heading has only the newest transaction's mode.
+  // Note the transaction's mode in its first row, because the column heading shows only the newest transaction's mode.
   const modeNote = mode === 'none' || mode === 'optimistic' ? undefined : MODE_WORDS[mode]()[0];
   const note =
     more > 0 ? t('{more, plural, one {# step} other {# steps}} left out', { more }) : modeNote;

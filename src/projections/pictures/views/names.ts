@@ -34,7 +34,7 @@ const RESOLVED = Object.fromEntries(
   ),
 ) as Readonly<Record<ViewName | DemoView, ResolvedView>>;
 
-/** A lesson without a picture defaults to `regions`. */
+/** Resolves a view name or alias. Null, for a lesson without a picture, resolves to `regions`. */
 export const resolveView = (name: ViewName | DemoView | null): ResolvedView =>
   RESOLVED[name ?? 'regions'];
 
@@ -60,18 +60,18 @@ export function figureOf(name: ViewName | DemoView | null): FigureName | null {
 
 export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 
-/** Whether lessons and Present draw this view in place of the cluster, as they do a figure. */
+/** Checks whether lessons and the Present screen draw this view instead of the cluster diagram, as they do with figures. */
 export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
   viewRowOf(resolveView(name).view).namedIn === 'lessons';
 
-/** On a phone, the lesson text makes room for a tall picture. */
+/** Checks whether a picture is tall enough that the lesson text must make room for it on a phone. */
 export const isTall = (name: DemoView | null): boolean =>
   resolveView(name).hasSides === true ||
   resolveView(name).pins === 'given' ||
   replacesCluster(name) ||
   (resolveView(name).topic ?? 'stores') !== 'stores';
 
-/** Whether a demo shows this name in Present, and not on the workbench. */
+/** Checks whether a demo shows this view on the Present screen instead of on the workbench. */
 export const isLarge = (name: DemoView): boolean =>
   resolveView(name).isLarge ?? replacesCluster(name);
 
@@ -81,5 +81,5 @@ export const addressOfView = (view: ViewName | null): ViewAddress | undefined =>
 export const viewAt = (address: string | null = null): ViewName | null =>
   VIEW_NAMES.find((view) => addressOfView(view) === address) ?? null;
 
-/** The view whose tab and stored panels this one uses. */
+/** Returns the view whose tab and saved panel layout `view` shares. */
 export const tabOf = (view: ViewName): ViewName => (familyOf(view) === 'keys' ? 'map' : view);

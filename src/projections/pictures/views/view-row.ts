@@ -9,17 +9,17 @@ export interface ViewMenuEntry {
 /** The options shared by a view's own name and its aliases. */
 interface NameOptions {
   /**
-   * A lesson names the view as `picture: NAME`, and a demo as `view('NAME')`. Demos and Present can use every name that
-   * lessons can. Without this, only the page opens the view.
+   * Who may refer to the view by this name: lessons (`picture: NAME`) or only demos (`view('NAME')`). Demos and the
+   * Present screen can also use every lesson name. If unset, only the UI opens the view.
    */
   readonly namedIn?: 'lessons' | 'demos';
   /** The editor and the manual describe the name with this phrase. */
   readonly about?: () => string;
-  /** The words that a lesson may point at as `mark:word`, which highlights elements with `data-names="mark:word"`. */
+  /** The elements that a lesson can highlight. `mark:word` highlights those with `data-names="mark:word"`. */
   readonly marks?: Readonly<Record<string, () => string>>;
-  /** The words that a lesson may list under `show`, in a picture that is not a figure. */
+  /** The options that a lesson may list under `show`. Figures declare their own. */
   readonly shows?: Readonly<Record<string, () => string>>;
-  /** Where a lesson's `try` step can put its handles, in a picture that is not a figure. */
+  /** Where a lesson's `try` step can place draggable controls. Figures declare their own. */
   readonly handles?: readonly string[];
 }
 
@@ -27,37 +27,37 @@ export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'lo
 
 /** The options with which an alias opens its view. */
 export interface ViewAlias extends NameOptions {
-  /** Whether a demo shows it in Present, and not on the workbench. */
+  /** Whether a demo shows this view on the Present screen instead of on the workbench. */
   readonly isLarge?: boolean;
-  /** The cards have no logs and no Raft numbers. */
+  /** Hides the logs and Raft numbers on the replicas' cards. */
   readonly isPlain?: true;
-  /** A lesson has no single message to follow, so its steps play fast. */
+  /** Plays the lesson's steps quickly, because there is no single message to follow. */
   readonly isBrisk?: true;
-  /** The logs are large, and the verdict compares the sides of a partition. */
+  /** Enlarges the logs, and makes the summary line compare the sides of a partition. */
   readonly hasSides?: true;
-  /** The stores are columns even before the first split. */
+  /** Draws the stores as columns even before the first split. */
   readonly isWhole?: true;
   /** The extra topic that the cluster picture shows. */
   readonly topic?: TopicName;
-  /** The figure always shows these parts. */
+  /** The optional parts that the figure always shows under this alias. */
   readonly parts?: readonly string[];
   /** Which keys are drawn as accounts: those that the lesson or demo specifies, or those that transactions use. */
   readonly pins?: 'given' | 'in-use';
 }
 
 export interface ViewRow extends NameOptions {
-  /** The views of a family share a frame. The cluster family's views are zoom levels of one tab. */
+  /** Views in the same family share a surrounding frame. The `cluster` views are zoom levels of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
-  /** The value of `?bench=`. If several views share one, it opens the first. */
+  /** The value of the `?bench=` URL parameter that opens this view. If several views share a value, the first one opens. */
   readonly address?: string;
   /** The place in the manual at which Help opens. */
   readonly manual: string;
-  /** The palette and the tab show these words. A tab's icon comes from ui/components/icon.tsx. */
+  /** The view's text in the command palette and on its tab. A tab's icon comes from ui/components/icon.tsx. */
   readonly entry?: () => ViewMenuEntry;
   /** Alt plus the digit opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
-  /** The view exists only in a cluster that an outside program uses. */
+  /** Set if the view is available only while an external program uses the cluster. */
   readonly needsProgram?: true;
-  /** When a view replaces another, the old name becomes an alias. */
+  /** Other names for the view. When one view replaces another, the old name is kept here. */
   readonly aliases?: Readonly<Record<string, ViewAlias>>;
 }

@@ -14,7 +14,7 @@ const OF_KEYS = {
 
 const WITH_TOPIC = { namedIn: 'lessons', isLarge: true, isWhole: true } as const;
 
-/** A figure's marks and text form stay with its facts in `figures/`, because the first screen loads this file. */
+/** Builds a figure's registry entry. The rest of its definition stays in `figures/`, to keep it out of the initial bundle. */
 const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
   ({
     family: 'figure',
@@ -24,7 +24,7 @@ const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
     entry,
   }) as const;
 
-/** Tabs and menus follow the order of these entries. */
+/** All views, in the order in which tabs and menus list them. */
 export const VIEWS = {
   logs: {
     ...figure('logs', () => ({

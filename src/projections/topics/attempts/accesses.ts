@@ -1,4 +1,5 @@
-// Lists the reads and writes of a unit (a transaction as the user sees it) by key, for the search for a serial order.
+// Lists each transaction's reads and writes by key, as input to the search for an equivalent serial order. A `WorkUnit`
+// is a transaction as the user sees it.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { ReadPair } from '../../state/txn-log.ts';
@@ -12,11 +13,17 @@ export interface KeyAccess {
   readonly step: TxnStep;
   readonly key: Bytes;
   readonly value: Bytes | null;
-  /** A write's commit timestamp, or the timestamp as of which a read saw the key. Null if it stayed in the buffer. */
+  /**
+   * A write's commit timestamp, or the timestamp at which a read saw the key. Null if the access never left the client's
+   * write buffer.
+   */
   readonly ts: number | null;
 }
 
-/** A scan also observes that the other keys in its range are absent, up to where its limit stopped it. */
+/**
+ * Returns what a step saw for each of `keys`. A scan also sees that keys in its range are absent, up to where its limit
+ * stopped it.
+ */
 export function seenBy(
   { values, range, endN, failure }: TxnStep,
   keys: readonly Bytes[],
@@ -34,7 +41,8 @@ export function seenBy(
 export function readTsOf(attempt: TxnAttempt, step: TxnStep, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
-  // A key that is already locked is not requested again. A scan locks only the keys in its snapshot.
+  // Find the step that actually locked this key, because a key is locked only once, and a scan locks only the keys in its
+  // snapshot.
   const locker =
     step.isLocking && step.keys.includes(key)
       ? [...earlier, step].findLast(({ forUpdate }) => forUpdate?.keys.includes(key))
@@ -42,12 +50,12 @@ export function readTsOf(attempt: TxnAttempt, step: TxnStep, key: Bytes): number
   return locker?.forUpdate?.forUpdateTs ?? step.readTs ?? attempt.startTs ?? Infinity;
 }
 
-/** A key that a transaction has inserted and deleted again gets no version. */
+/** Checks whether a transaction inserted a key and then deleted it, in which case the key gets no version. */
 export const cancelsOut = ({ steps, writes }: TxnAttempt, key: Bytes): boolean =>
   writes.some(([each, value]) => each === key && value === null) &&
   steps.find(({ isBuffered, keys }) => isBuffered && keys.includes(key))?.does === 'insert';
 
-/** A write that never took effect is left out. */
+/** Lists a transaction's reads and writes, leaving out writes that never took effect. */
 export function accessesOf(world: World, unit: WorkUnit, keys: readonly Bytes[]): KeyAccess[] {
   return unit.attempts.flatMap((attempt) => {
     const commitTs = commitTsOf(world, attempt);

@@ -9,10 +9,13 @@ export interface Anomaly {
   readonly kind:
     | 'lost-update'
     | 'dirty-read'
-    /** An aborted unit's write has stayed. */
+    /** An aborted transaction's write was not undone. */
     | 'not-undone'
     | 'non-repeatable-read'
-    /** The same, and the reader then wrote the key, from a value that only its program knows. */
+    /**
+     * Like a non-repeatable read, but the reader then wrote the key, and only its program knows which of the two values
+     * it used.
+     */
     | 'changed-before-write'
     | 'read-skew'
     | 'phantom'
@@ -24,11 +27,14 @@ export interface Anomaly {
   readonly keys: readonly Bytes[];
   /** The steps that prove the anomaly, as `TxnStep.n`. */
   readonly steps: readonly number[];
-  /** The first of those steps found no value. For a phantom, true means that the key was added, and false that it was removed. */
+  /**
+   * Whether the first of `steps` found no value. For a phantom, true means that the key was added, and false that it was
+   * removed.
+   */
   readonly wasMissing: boolean;
 }
 
-/** A dependency: the first access's unit must precede the second's. */
+/** A dependency: the transaction of the first access must precede that of the second. */
 type Edge = readonly [KeyAccess, KeyAccess];
 
 function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]): Anomaly {
@@ -96,9 +102,10 @@ const RANKING: readonly Anomaly['kind'][] = [
   'circle',
 ];
 
-/** Each cycle is listed once for every edge at which it can start. */
+/** Finds the shortest dependency cycles. Each cycle is listed once for every edge at which it can start. */
 function shortestCycles(edges: readonly Edge[]): Edge[][] {
-  // Only cycles of length two have names, so longer ones need just one edge per pair of units.
+  // Keep one edge per pair of transactions when searching for longer cycles, because only two-edge cycles map to named
+  // anomalies.
   const distinct = edges.filter(
     (edge) =>
       edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
@@ -124,7 +131,7 @@ function shortestCycles(edges: readonly Edge[]): Edge[][] {
   return cycles;
 }
 
-/** A scan missed a key that the other unit inserted. */
+/** Checks whether a scan missed a key that the other transaction inserted. */
 const isMissed = ([read]: Edge): boolean => read.step.does === 'scan' && read.value === null;
 
 function kindOf(

@@ -14,8 +14,9 @@ export type LoggedOf<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { 
 
 export interface AttemptStage {
   /**
-   * `meet` is a read that ran into a lock, and `ask` is its status check on that lock's primary. `request` is the part of
-   * a lock request before its `wait`. There is no `finish` stage, because no client waits for it.
+   * What the client is doing. `meet` is a read that ran into a lock, `ask` is its status check on that lock's primary,
+   * and `request` is the part of a lock request before its `wait`. There is no `finish` stage, because no client waits
+   * for it.
    */
   does: Exclude<StageKind, 'finish'> | 'begin' | 'meet' | 'ask' | 'request' | 'wait';
   readonly from: Micros;
@@ -43,7 +44,7 @@ export type StepPart = Readonly<
   )
 >;
 
-/** One statement, or all the requests from one button press. */
+/** One step of a transaction: a single statement, or all the requests from one button press. */
 export interface TxnStep {
   readonly does: StepKind;
   readonly n: number;
@@ -51,13 +52,13 @@ export interface TxnStep {
   readonly ops: number[];
   /** The first operation that was issued for the step. */
   readonly press?: number;
-  /** The operation that Why explains. */
+  /** The operation to explain when the user asks “Why?”. */
   op: number;
   keys: readonly Bytes[];
   range?: Range;
   /** The value that the step writes. */
   value?: Bytes | null;
-  /** As in `StepMark`. */
+  /** The expression that produced the written value, such as `-30`. */
   expression?: string | undefined;
   /** The write has reached the client's buffer. */
   isBuffered: boolean;
@@ -70,7 +71,7 @@ export interface TxnStep {
   /** The step gets its keys' values from its transaction's locks. */
   isLocking?: true;
   readonly parts: StepPart[];
-  /** Null until the client has received the last response. */
+  /** The number of the record that ended the step, or null until the client has received the last response. */
   endN: number | null;
   failure: Exclude<ClientOutcome, { status: 'ok' }> | null;
 }
@@ -82,7 +83,7 @@ export interface TxnAttempt {
   startTs: number | null;
   commitTs: number | null;
   mode: TxnMode;
-  /** The mark of the latest step that has one. */
+  /** The most recent `StepMark`, which says what the user asked for and in which transaction mode. */
   mark: StepMark | null;
   readonly origin: 'client' | 'setup' | 'program';
   /** Whether this is the client's first attempt since a restart. */
@@ -119,6 +120,6 @@ export const newAttempt = (
   ...known,
 });
 
-/** A scene (a lesson or challenge) gives such a name to a transaction that only prepares the keys. */
+/** Checks whether a transaction only prepares the keys. Lessons and challenges name those `setup…` or `reset…`. */
 export const hasSetupName = ({ name }: { readonly name: string }): boolean =>
   name.startsWith('setup') || name.startsWith('reset');

@@ -22,7 +22,7 @@ import {
 } from './steps.ts';
 
 export interface TxnHistory {
-  /** In start order. An attempt that began before the start of the log is missing. */
+  /** The attempts in start order, without those that began before the start of the log. */
   readonly attempts: TxnAttempt[];
   readonly keys: Map<Bytes, KeyHistory>;
   readonly incidents: TxnLogEntry<Incident>[];
@@ -32,11 +32,11 @@ export interface TxnHistory {
 
 interface Session {
   readonly client: NodeId;
-  /** A client runs its operations in sequence, so the first of these is in progress. */
+  /** The client's open operations. They run in sequence, so the first is in progress. */
   queue: QueuedOp[];
-  /** A read outside a transaction blocks nothing, so each runs in its own session, keyed by operation. */
+  /** Separate sessions for reads outside a transaction, keyed by operation, because those reads do not block the queue. */
   readonly aside: Map<number, Session>;
-  /** The mark of the operation that is about to start. */
+  /** The `marked` event that describes the operation about to start. */
   marked: LoggedOf<'marked'> | null;
   press: QueuedOp['press'];
   /** The client's latest attempt, which may have ended. */
@@ -45,13 +45,13 @@ interface Session {
   readonly attempts: TxnAttempt[];
 }
 
-/** Few records add to the log, so the cached result serves most frames. */
+/** Caches each world's history until its transaction log grows, which is rare compared with rendering. */
 const cache = new WeakMap<
   World,
   { readonly newest: TxnLogEntry | undefined; readonly account: TxnHistory }
 >();
 
-/** Callers share the result, and must not change it. */
+/** Returns the transaction history. The result is cached and shared, so callers must not mutate it. */
 export function txnHistoryOf(world: World): TxnHistory {
   const { log } = world.transactions;
   const newest = log.at(-1);
@@ -152,7 +152,7 @@ function startNext(session: Session, moment: LogPosition): void {
     };
     session.aside.set(first.op, own);
     session.hasDied = false;
-    // Several reads may start at the same record, but every step needs a unique number.
+    // Use the read's own record number, because several reads may start at once and every step needs a unique number.
     start(own, { n: first.n, at: moment.at });
   }
   start(session, moment);
@@ -164,7 +164,7 @@ function start(session: Session, moment: LogPosition): void {
   const { request, mark } = queued;
   const begins = request.type === 'begin' || request.type === 'move';
   let attempt = running(session);
-  // The client refuses these two cases.
+  // Skip requests that the client rejects: a statement without an open transaction, or a `begin` inside one.
   if (attempt === null ? !begins && request.type !== 'read' : begins) return;
   if (attempt === null) {
     attempt = newAttempt({
@@ -226,7 +226,7 @@ function answer(
     Object.assign(stage, { values: valuesIn(request, outcome.result) ?? [], trouble: null });
   else if (stage !== undefined) stage.trouble ??= 'refused';
   closeStage(attempt, moment.at);
-  // No transaction is open after a standalone read or a failed `begin`.
+  // End the attempt if it has no start timestamp, because it was then a standalone read or a failed `begin`.
   if (attempt.startTs === null)
     finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
 }
@@ -246,7 +246,7 @@ function advance(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): 
   }
 }
 
-/** A transfer does not report its reads, but each balance that it writes is the one it read, changed by the amount. */
+/** Infers the balance that a bank transfer read from the one that it writes, because a transfer does not report its reads. */
 function readForMove(
   attempt: TxnAttempt,
   { from, amount }: MoveRequest,
@@ -259,7 +259,10 @@ function readForMove(
   if (step !== undefined) step.values = [...(step.values ?? []), read];
 }
 
-/** A program never reports that a read-only transaction has ended, so an attempt counts as open only after its first lock. */
+/**
+ * Applies an external program's event. Its attempt counts as open only after its first lock, because a read-only
+ * transaction never reports its end.
+ */
 function followProgram(
   { client, attempts }: Session,
   moment: LogPosition,

@@ -72,7 +72,8 @@ function endLock(
   part: StepPart,
 ): void {
   if (lock) lock.endN = part.n;
-  // A one-phase commit, a rollback and a failed statement end pessimistic locks without saying so first.
+  // Find the owner's step that may have ended the lock. A one-phase commit, a rollback and a failed statement all release
+  // pessimistic locks without an earlier event.
   const own = owner?.steps.findLast(
     ({ does, forUpdate }) =>
       !lock?.isPessimistic ||
@@ -112,7 +113,7 @@ function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | 
   return encounters.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
-/** Corrects `endLock`'s guess, because several clients may have tried to remove the same lock. */
+/** Credits a lock's removal to the client that did it. `endLock` can only guess, because several clients may have tried. */
 export function creditRemover(
   attempts: readonly TxnAttempt[],
   at: Micros,
@@ -126,7 +127,8 @@ export function creditRemover(
     keys.includes(part.key) &&
     (part.type === 'committed' || part.type === 'unlocked');
   for (const attempt of attempts) {
-    // A transaction releases its own pessimistic locks with the same request.
+    // Leave the removal with the lock's owner if the owner sent the request, as it does to release its own pessimistic
+    // locks.
     const isOwn = attempt.startTs === startTs && attempt.client === by;
     if (isOwn && resolver === undefined) continue;
     for (const { parts } of attempt.steps)

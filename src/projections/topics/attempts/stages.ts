@@ -21,7 +21,8 @@ function open(
 ): void {
   closeStage(attempt, at);
   const last = attempt.stages.at(-1);
-  // Fetching the start timestamp is too brief for a bar of its own, and so is a stage that took no time.
+  // Merge the previous stage into this one if it only fetched the start timestamp or took no time, since it is too brief
+  // to draw.
   const isAbsorbed =
     last?.to === at && (last.does === 'begin' || (last.from === at && last.does !== 'read'));
   if (isAbsorbed) attempt.stages.pop();

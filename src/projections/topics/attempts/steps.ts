@@ -14,9 +14,9 @@ export type LogPosition = Pick<TxnLogEntry, 'n' | 'at'>;
 
 export interface QueuedOp extends Pick<LoggedOf<'client/op-started'>, 'op' | 'request'> {
   readonly n: number;
-  /** The first operation of the step. After an Undo, the client may refuse that one and still run the others. */
+  /** The first operation of this step. After an Undo, the client may reject that operation and still run the others. */
   readonly press: number;
-  /** Null for Loom's setup, and undefined for an unmarked request. */
+  /** The step that the user issued. Null if Loom ran the operation to prepare the cluster, and undefined for a plain request. */
   readonly mark: StepMark | null | undefined;
 }
 
@@ -99,7 +99,7 @@ export function answerStep(
   else if (isReading(step)) step.values = valuesIn(request, outcome.result) ?? step.values;
 }
 
-/** A transfer or an external program issues no statements, so its steps are inferred from its client's events. */
+/** Infers steps from a client's events, for a bank transfer or an external program, neither of which issues statements. */
 export function implyStep(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
   const next: typeof addStep = (...args) => {
@@ -134,7 +134,7 @@ export function followStep(
     noteLock(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
 }
 
-/** A waiting step encounters the same lock repeatedly. Only the first encounter and each new response become parts. */
+/** Records a step's encounter with a lock. A waiting step polls, so only the first encounter and each new status are kept. */
 function noteLock(
   { parts }: TxnStep,
   lock: Pick<StepPart, 'n' | 'at' | 'key' | 'lockTs'>,
@@ -156,7 +156,10 @@ function noteLock(
   }
 }
 
-/** Returns the write conflict that failed an attempt. A transfer that restarts reports none, so the store's rejection is used. */
+/**
+ * Returns the write conflict that failed an attempt. A bank transfer that retries reports no error, so the store's
+ * rejection is used instead.
+ */
 export function conflictOf(
   world: World,
   { steps, startTs, end }: Readonly<TxnAttempt>,

@@ -9,14 +9,14 @@ import { hasSetupName, type TxnAttempt } from './attempt.ts';
 import { txnHistoryOf } from './attempts.ts';
 
 export interface WorkUnit {
-  /** Empty for a read outside a transaction. */
+  /** The transaction's name, or empty for a read outside a transaction. */
   readonly name: string;
   readonly client: NodeId;
   readonly mode: Mode;
   readonly isSetup: boolean;
   readonly attempts: TxnAttempt[];
   readonly n: number;
-  /** Infinite while the unit is open. */
+  /** The number of the record that ended the unit, or Infinity while it is open. */
   endN: number;
   status: 'open' | 'committed' | 'aborted' | 'unknown';
 }
@@ -27,7 +27,10 @@ function modeOf({ mark, mode }: TxnAttempt): Mode {
   return mode.pessimistic ? 'pessimistic' : 'optimistic';
 }
 
-/** The stores decide the outcome, so a transaction may have committed without its client knowing. */
+/**
+ * Returns an attempt's commit timestamp. The stores' state is checked too, because a transaction can commit without its
+ * client knowing.
+ */
 export function commitTsOf(world: World, { commitTs, startTs }: TxnAttempt): number | null {
   const txn = commitTs === null && startTs !== null ? txnOf(world, startTs) : null;
   if (txn === null || txn.committedAt === null) return commitTs;
@@ -69,7 +72,7 @@ export function unitsOf(world: World): WorkUnit[] {
     if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')
       Object.assign(unit, { status: outcomeOf(world, attempt), endN: attempt.endN ?? Infinity });
   }
-  // Between two of its steps, a unit without a transaction has no attempt that its client's death would end.
+  // Check separately for a client's death in the `none` mode, where no attempt is open between steps to record it.
   for (const unit of units.filter(({ mode }) => mode === 'none')) {
     const death = incidents.find(
       ({ n, node, event }) =>

@@ -1,4 +1,5 @@
-// The verdict on every order of four classic examples, and on a transaction that stays open under a load.
+// Tests the serializability verdict for every interleaving of four classic examples, and for a transaction that stays
+// open under load.
 
 import { expect, test } from 'vitest';
 import { MODES, type Mode } from '../../../sim/mark.ts';
@@ -19,7 +20,10 @@ const ordersOf = (left: readonly number[]): number[][] =>
         count === 0 ? [] : ordersOf(left.with(who, count - 1)).map((rest) => [who, ...rest]),
       );
 
-/** A step that waits holds up only its own program, and a deadlock's victim rolls back. */
+/**
+ * Runs the programs in this order and checks for an anomaly. A blocked step delays only its own program, and a deadlock
+ * victim rolls back.
+ */
 async function isWrong(
   programs: readonly string[],
   order: readonly number[],

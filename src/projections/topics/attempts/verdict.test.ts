@@ -1,4 +1,5 @@
-// Tests each verdict with the shortest steps that produce it, and what the Race figure says about those steps.
+// Tests each serializability verdict with the shortest steps that produce it, and how the Race figure describes those
+// steps.
 
 import { expect, test } from 'vitest';
 import { byHand, tableOf } from '../../../testing/harness/drivers/by-hand.ts';

@@ -11,7 +11,7 @@ import { txnHistoryOf } from './attempts.ts';
 import { fullHistory } from './key-histories.ts';
 import { commitTsOf, newestOverlap, unitsOf, type WorkUnit } from './units.ts';
 
-/** Six transactions have 720 orders. */
+/** The most transactions to check together. The check may try every order, and six transactions already have 720. */
 export const JUDGED_MAX = 6;
 
 export type SerialVerdict = Readonly<
@@ -24,7 +24,7 @@ export type SerialVerdict = Readonly<
 
 type Values = ReadonlyMap<Bytes, Bytes | null>;
 
-/** Returns null unless the latest transactions overlapped and have all ended. */
+/** Checks the latest transactions for serializability. Returns null unless they overlapped and have all ended. */
 export function verdictOf(
   world: World,
   all: readonly WorkUnit[] = unitsOf(world),
@@ -33,7 +33,7 @@ export function verdictOf(
   return units.filter(({ isSetup }) => !isSetup).length < 2 ? null : judgeUnits(world, units);
 }
 
-/** Judges these units together, whether or not they overlapped. Returns null while any of them is open. */
+/** Checks these transactions for serializability, whether or not they overlapped. Returns null while any of them is open. */
 export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerdict | null {
   const n = Math.max(...units.map(({ endN }) => endN));
   if (n === Infinity) return null;
@@ -61,13 +61,16 @@ export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerd
   };
 }
 
-/** A program's library hides some of its steps, and the log lacks a transaction that began too long ago. */
+/**
+ * Checks that all relevant steps are known. An external program's client library hides some, and the log omits old
+ * transactions.
+ */
 function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   const { attempts, erasedN = -1 } = txnHistoryOf(world);
   const own = units.flatMap((unit) => unit.attempts);
   const from = own[0]?.from ?? 0;
   const firstTs = Math.min(...own.map(({ startTs }) => startTs ?? Infinity));
-  // A dead client's commit may arrive after its transaction seemed to be over.
+  // Detect another transaction that committed during this period, as a dead client's delayed commit can.
   const isLate = (other: TxnAttempt): boolean =>
     !own.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
   return (
@@ -82,7 +85,7 @@ function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   );
 }
 
-/** A committed value counts even while it is still in its lock. */
+/** Returns a key's value at timestamp `ts`. A committed value counts even while it is still in its lock. */
 export function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
   const { attempts, keys } = txnHistoryOf(world);
   const written = attempts.flatMap((attempt) => {
@@ -122,7 +125,10 @@ function serialOrder(
   return null;
 }
 
-/** Returns the resulting values, or null if a read would get a different value or an insert would fail. */
+/**
+ * Replays one transaction on `before` and returns the resulting values, or null if a read would differ or an insert would
+ * fail.
+ */
 function runAlone(accesses: readonly KeyAccess[], before: Values): Values | null {
   const values = new Map(before);
   for (const { type, step, key, value } of accesses) {

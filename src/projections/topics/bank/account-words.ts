@@ -17,14 +17,15 @@ export function transferInFocus({ transfers }: Bank): TrackedTxn | null {
     buffer.length === 0 && txn.met.some((met) => met.client === client && met.status !== null);
   const open = transfers.find(isOpen);
   if (open === undefined) return transfers.at(-1) ?? null;
-  // A reader that has cleaned up after a dead client leaves the focus on that client.
+  // If the open transaction is a reader that has resolved a dead client's locks, keep describing the dead client's
+  // transaction.
   return transfers.find((txn) => txn.phase === 'abandoned' && isSettledBy(txn, open)) ?? open;
 }
 
-/** Only a transaction that moves money is called a transfer. */
+/** Checks whether a transaction moves money, in which case the captions call it a transfer. */
 export const movesMoney = (world: World, txn: TrackedTxn): boolean =>
   (txn.move ?? transferOf(world, txn)) !== null;
 
-/** The state as the transaction's client sees it. An unknown outcome stays unknown until its locks are resolved. */
+/** Returns a transaction's state as its client sees it. An unknown outcome stays unknown until the locks are resolved. */
 export const stateFor = (txn: TrackedTxn): TxnState =>
   txn.phase === 'undetermined' && lockedKeys(txn).length > 0 ? 'undetermined' : txnState(txn);

@@ -162,7 +162,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   const { lab, now, headline } = await bank(true);
   await runAll(lab, [`kill c1 at ${step}`, 'move 30 ann bob', 'wait 1500ms']);
   expect(headline()).toContain(says);
-  // The timeline marks the client's death, not only the click that planned it.
+  // The timeline marks the client's actual death, not only the click that scheduled it.
   expect(lab.world.timeline.faults.at(-1)?.at).toBe(now().tellers[0]?.deadSince);
   const { accounts } = now();
   expect(accounts.map(({ state }) => state).join(' ')).toBe(left);
@@ -184,7 +184,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   expect(now().accounts.some(({ state }) => state === 'locked' || state === 'expired')).toBe(false);
 });
 
-/** Everything that the bank says at this moment, in the picture and in the panel. */
+/** Returns all the text that the bank view currently shows, in the picture and in the panel. */
 function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
   const { world } = lab;
   const shown = bankOf(world, lab.conductor.now, keys);

@@ -19,7 +19,7 @@ import {
 import type { World } from '../../state/world.ts';
 import { expiryOf, isTorn, finishedAt, txnOf } from '../transactions/transaction.ts';
 
-/** `committed` and `undone` apply only while the transfer responsible is still shown. */
+/** An account's state. `committed` and `undone` last only while the transfer that caused them is still shown. */
 export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
 
 export interface BankAccount {
@@ -28,7 +28,7 @@ export interface BankAccount {
   readonly stored: Bytes | null;
   /** What a new read would return under the current rules. Null if it would find nothing or get no response. */
   readonly read: Bytes | null;
-  /** That read would miss a commit, because a rule is switched off. */
+  /** True if a new read would miss a commit, because a safety rule is switched off. */
   readonly isMisread: boolean;
   readonly state: AccountState;
   /** The transaction behind this state. */
@@ -44,18 +44,21 @@ export interface Bank {
   /** The transfers that are in progress or have just ended, in start order. */
   readonly transfers: readonly TrackedTxn[];
   readonly tellers: readonly Teller[];
-  /** The totals, or null if a value is not a number. */
+  /** The totals of the stored balances and of what a read would return, or null if a value is not a number. */
   readonly stored: number | null;
   readonly read: number | null;
   /** Why the result of a new read cannot be predicted, or null if it can. */
   readonly outage: BankOutage | null;
-  /** A read sees only part of a transaction. */
+  /** True if a read would see only part of a transaction. */
   readonly isWrong: boolean;
   /** False if a key holds something other than a number, in which case the keys are not accounts. */
   readonly isMoney: boolean;
 }
 
-/** PD hands out no timestamp, a Region has no majority, or a broken rule leaves the result to a race. */
+/**
+ * Why a read's result cannot be predicted: PD issues no timestamps, a Region has no majority, or a disabled rule causes a
+ * race.
+ */
 export type BankOutage =
   | { readonly type: 'pd' | 'race' }
   | { readonly type: 'region'; readonly key: Bytes };
@@ -90,7 +93,8 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
 function outageOf(world: World, keys: readonly Bytes[]): BankOutage | null {
   const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
   if (pdLeader(world) === null) return { type: 'pd' };
-  // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
+  // Detect a race: a reader waits at each lock of an async commit, and unless it checks the primary, it acts on whichever
+  // lock expires first.
   const isAwaited = (key: Bytes) => {
     const lock = versionsOfKey(world, key)?.lock;
     return (
@@ -177,8 +181,8 @@ function transfersOf(world: World, keys: readonly Bytes[]): TrackedTxn[] {
 }
 
 /**
- * A transfer reads or locks accounts in order to change them. A write-only transaction just opens accounts, so it counts
- * only while it is in progress.
+ * Checks whether a transaction reads or locks accounts in order to change them. A write-only transaction just opens
+ * accounts, so it counts only while it is in progress.
  */
 function isTransfer(txn: TrackedTxn, keys: readonly Bytes[]): boolean {
   const { reads, buffer, phase, move } = txn;

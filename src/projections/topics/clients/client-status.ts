@@ -19,7 +19,7 @@ export type ClientStatus =
   | { readonly type: 'held'; readonly startTs: number; readonly step: CommitStep }
   | { readonly type: 'blocked'; readonly key: Bytes; readonly lockTs: number };
 
-/** A waiter stays `blocked` while it polls its lock. */
+/** Returns a client's status. A client that is only polling a lock counts as `blocked`, not `busy`. */
 export function clientStatus(world: World, client: NodeId): ClientStatus {
   if (!isAlive(world, client)) return { type: 'down' };
   if (busyOperations(world, client).length > 0 || hasWorkPending(world, client))
@@ -32,7 +32,10 @@ export function clientStatus(world: World, client: NodeId): ClientStatus {
     : { type: 'idle' };
 }
 
-/** Whether only another step or a lock's expiry can change the clients' results. `ignored` operations do not count. */
+/**
+ * Checks whether the clients have come to rest, so that only the user's next step or a lock's expiry can change their
+ * results. Operations in `ignored` do not count.
+ */
 export function isSettled(world: World, ignored: ReadonlySet<number> = NO_OPS): boolean {
   const clients = Object.keys(world.clients);
   const isBusy = (client: NodeId): boolean =>
@@ -47,7 +50,7 @@ export function isSettled(world: World, ignored: ReadonlySet<number> = NO_OPS): 
 
 const NO_OPS: ReadonlySet<number> = new Set();
 
-/** The open operations that are neither held nor blocked, nor queued behind one that is. */
+/** Returns the open operations that can make progress: not paused, not blocked by a lock, and not queued behind one that is. */
 export function busyOperations(world: World, client: NodeId): Operation[] {
   const open = world.clients[client]?.open.filter(({ op }) => !isLoadOp(op)) ?? [];
   if (open.length === 0) return [];
@@ -72,7 +75,10 @@ function blockingLocks(world: World, client: NodeId): BlockingLock[] {
   return pendingOf(world, client).locks.filter(({ by }) => open.some(({ op }) => op === by.op));
 }
 
-/** Whether a call or a backoff is under way that does more than poll a lock, such as the commit of a secondary. */
+/**
+ * Checks whether a client has a call or backoff pending that does more than poll a lock, such as the commit of a
+ * secondary key.
+ */
 export function hasWorkPending(
   world: World,
   client: NodeId,
@@ -86,11 +92,14 @@ export function hasWorkPending(
   return [...counted, ...sleeps].some(({ op }) => !ignored.has(op));
 }
 
-/** Whether the waiter's next attempt would find the same lock still in force. As in the client, the primary decides. */
+/**
+ * Checks whether a waiter's next attempt would find the same lock still in force. As in the client, the primary's state
+ * decides that.
+ */
 function blocks(world: World, { key, lockTs, found, by }: BlockingLock): boolean {
   const lock = versionsOfKey(world, key)?.lock;
   if (found === null || lock?.startTs !== lockTs || !isAlive(world, by.to)) return false;
-  // A load's transaction ends on its own.
+  // A lock held by a generated workload does not count as blocking, because that transaction finishes by itself.
   const holder = txnOf(world, lockTs);
   if (holder?.endedAt === null && isLoadOp(holder.lastOp)) return false;
   if (leaderOfKey(world, lock.primary) === null) return false;
@@ -101,7 +110,7 @@ function blocks(world: World, { key, lockTs, found, by }: BlockingLock): boolean
   return !isDecided && expiryOf(world, lock) > world.at;
 }
 
-/** A prewrite that waits at one key fails at its next attempt if somebody has taken another of its keys since. */
+/** Checks whether a blocked prewrite may fail on its next attempt, because another of its keys has changed since it was sent. */
 function mayMeetConflict(world: World, { key, by: { request, sentAt } }: BlockingLock): boolean {
   if (request?.type !== 'prewrite') return false;
   return keysOf(request).some(

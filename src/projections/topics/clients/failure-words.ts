@@ -46,7 +46,7 @@ export function whyWords(
   outcome: Exclude<ClientOutcome, { status: 'ok' }>,
   cause: HiddenCause | null = null,
 ): string {
-  // The store's error alone would put the blame on another client.
+  // Name the recovery as the cause, because the store's error alone would suggest that another client removed the lock.
   if (outcome.why.type === 'txn-refused' && cause?.type === 'lost-lock')
     return t('an unsafe recovery lost its lock on {key} ({error})', {
       key: shown(cause.key),
@@ -166,7 +166,10 @@ export function callErrorWords(error: CallError): string {
 
 type StoreError = Extract<CallError, { type: 'refused' }>['error'];
 
-/** A client knows only the error, so these wordings must also be true of a transferring leader or a starting store. */
+/**
+ * A clause for each store error. The client sees only the error, so each must also hold for a transferring leader or a
+ * starting store.
+ */
 const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
   NotLeader: () => t('it has found no leader that takes the request'),
   RegionNotFound: () => t('the store is not serving the Region'),

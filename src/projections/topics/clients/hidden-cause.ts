@@ -14,13 +14,14 @@ import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
 
-/** `world` is the state at the moment when the operation ends with this outcome. */
+/** Returns the hidden cause of an outcome, if any. `world` is the state at the moment when the operation ends. */
 export function hiddenCauseOf(
   world: World,
   operation: Operation,
   outcome: ClientOutcome,
 ): HiddenCause | null {
-  // A commit may succeed, or end in doubt, although one of its locks is gone.
+  // Check for a lost lock even if the operation did not fail, because a commit can succeed or stay undetermined despite
+  // one.
   const lock = outcome.status === 'failed' ? null : lostLockOfCommit(world, operation);
   if (lock !== null) return lock;
   if (outcome.status === 'ok') return lostRead(world, operation.request);
@@ -145,7 +146,10 @@ function lostLockOn(world: World, key: Bytes, startTs: number | 'max'): LostEntr
   );
 }
 
-/** A store only knows that the lock is gone. One lost lock is enough for others to roll back the rest. */
+/**
+ * Checks whether a “lock not found” error was caused by a recovery. All the transaction's keys are checked, because one
+ * lost lock lets others roll back the rest.
+ */
 function lostLock(world: World, error: PlainTxnError): HiddenCause | null {
   const isGone =
     error.kind === 'TxnLockNotFound' ||
@@ -187,7 +191,7 @@ function lastIfLost(
     const lost = regionHolds(keys, bound) ? entries.findLast(test) : undefined;
     if (lost === undefined) continue;
     const isRedone = recovery.applied.some((entry) => entry.at >= at && test(entry));
-    // If entries have been dropped since the loss, one of them may have redone the change.
+    // Claim a loss only if all entries since then are still tracked, because a dropped entry may have redone the change.
     const isKnown =
       Object.keys(recovery.dropped).length === 0 || (recovery.applied[0]?.at ?? 0) <= at;
     return isRedone || !isKnown ? null : { region: lost.region.id, index: lost.index, at };

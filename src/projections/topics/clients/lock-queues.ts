@@ -1,6 +1,6 @@
-// Finds a safe moment to issue the next step while pessimistic transactions are waiting. A store times out a waiter
-// periodically, and the deadlock detector forgets it until it retries. If a step completed a cycle then, that waiter
-// would become the victim.
+// Finds a safe moment to issue the next step while pessimistic transactions are waiting for locks. A store times out each
+// waiter periodically, and the deadlock detector forgets the waiter until it retries. If a step closed a cycle during
+// that gap, the wrong transaction would become the deadlock victim.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/lock-wait-timeout.ts';
@@ -11,14 +11,15 @@ import { defaultTiming, type World } from '../../state/world.ts';
 /** The approximate number of one-way trips that it takes for a new or retried request to reach a lock queue. */
 const TRIPS_TO_QUEUE = 10;
 
-/** Whether every waiter is queued, is known to the detector, and will stay long enough for another step to arrive. */
+/** Checks that every waiter is queued, is known to the deadlock detector, and will stay queued until another step can arrive. */
 export function areQueuesSteady(world: World, locks: readonly BlockingLock[]): boolean {
   const ages = locks.flatMap(({ queuedAt }) => (queuedAt === null ? [] : world.at - queuedAt));
   if (ages.length === 0) return true;
   if (world.flights.some((flight) => isDetecting(world, flight)) || hasCycle(locks)) return false;
   const oldest = Math.max(...ages);
   if (oldest <= WAIT_FOR_LOCK_TIMEOUT / 2) return true;
-  // Staggered waiters are never all freshly queued. The best moment is then just after one of them has requeued.
+  // Waiters with staggered timeouts are never all freshly queued, so settle for the moment just after one of them has
+  // requeued.
   const trip = slowestTrip(world, locks);
   const round = WAIT_FOR_LOCK_TIMEOUT + TRIPS_TO_QUEUE * trip;
   const newest = Math.min(...ages);
@@ -32,7 +33,10 @@ function slowestTrip(world: World, locks: readonly BlockingLock[]): Micros {
   return Math.max(defaultTiming(world).latency, ...links.map(({ latency }) => latency));
 }
 
-/** A store looks up a Region only to find the detector. */
+/**
+ * Checks whether a message is part of deadlock detection. That includes a store's Region lookups, which only serve to
+ * find the detector.
+ */
 function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Flight): boolean {
   if (arrivesAt === null || from in clients || to in clients) return false;
   if (message.type === 'pd-request') return message.call.type === 'get-region';
@@ -40,7 +44,10 @@ function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Fligh
   return message.type === 'deadlock-request' || message.type === 'deadlock-response';
 }
 
-/** A detector that has missed a wait finds the cycle on a later attempt. */
+/**
+ * Checks for a wait cycle that is still unresolved. If the detector missed one of the waits, it finds the cycle on a
+ * later retry.
+ */
 function hasCycle(locks: readonly BlockingLock[]): boolean {
   const behindWaiters = locks.filter(({ lockTs }) =>
     locks.some(

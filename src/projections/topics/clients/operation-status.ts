@@ -10,13 +10,13 @@ export type OperationStatus =
   /** The operation needs PD before it can call a store, as a commit does between its two phases. */
   | { readonly kind: 'asking-pd'; readonly wants: 'region' | 'timestamp' }
   | { readonly kind: 'waiting'; readonly store: NodeId }
-  /** Its last call failed, and it waits before the next one. */
+  /** The last call failed, and the operation is backing off before the next one. */
   | { readonly kind: 'retrying'; readonly backoff: NonNullable<Operation['waiting']> }
-  /** Its client lost power, so it will never have an outcome. */
+  /** The client lost power, so the operation will never have an outcome. */
   | { readonly kind: 'abandoned' }
   | { readonly kind: 'ok'; readonly outcome: Outcome<'ok'> }
   | { readonly kind: 'failed'; readonly outcome: Outcome<'failed'> }
-  /** It may or may not have happened. */
+  /** The operation may or may not have taken effect. */
   | { readonly kind: 'unknown'; readonly outcome: Outcome<'undetermined'> };
 
 export function operationStatus(operation: Operation): OperationStatus {

@@ -11,7 +11,7 @@ import type { World } from '../../state/world.ts';
 import { conflictOf, conflictReason } from '../transactions/conflict-words.ts';
 import { readReason } from './read-details-words.ts';
 
-/** Returns null if the operation does not exist or is too old to be kept. */
+/** Describes an operation in a sentence. Returns null if it does not exist or is too old to be kept. */
 export function operationSentence(world: World, op: number | null): string | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;

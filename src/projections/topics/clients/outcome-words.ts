@@ -114,7 +114,10 @@ function fallbackNote(request: ClientRequest, fallback: ReadFallback): string {
   return statements(note, rest);
 }
 
-/** Only an optimistic transaction locks keys without learning their values. */
+/**
+ * Warns that `--wait` or `--nowait` has no effect in an optimistic transaction, which is recognized by a lock result
+ * without values.
+ */
 function idleWaitNote(request: ClientRequest, result: ClientResult): string | null {
   if (request.type !== 'lock' || request.wait === null) return null;
   if (result.type !== 'lock' || result.values.length > 0) return null;
@@ -246,14 +249,14 @@ function lockedWords(
   { values }: Extract<ClientResult, { type: 'lock' }>,
 ): string {
   const keys = 'keys' in request ? request.keys : [];
-  // An optimistic transaction has not looked at the values.
+  // List only the keys for an optimistic transaction, whose lock request returns no values.
   if (values.length === 0) return series(keys.map(shown));
   return series(
     values.map(([key, value]) => (value === null ? shown(key) : pairWords(key, value))),
   );
 }
 
-/** A sentence lists this many keys or pairs, and counts the rest. */
+/** The most keys or pairs to list in a sentence. The rest are only counted. */
 const LISTED = 4;
 
 const foundWords = <Item>(found: readonly Item[], words: (item: Item) => string): string =>
@@ -262,7 +265,7 @@ const foundWords = <Item>(found: readonly Item[], words: (item: Item) => string)
 const pairsWords = (pairs: readonly (readonly [Bytes, Bytes])[]): string =>
   foundWords(pairs, ([key, value]) => pairWords(key, value));
 
-/** The answer alone, for a table that shows the request next to it: `written`, `a = 3`, `not found`. */
+/** Describes only the result, for a table that shows the request next to it: `written`, `a = 3`, `not found`. */
 export function answerWords(outcome: ClientOutcome, cause?: HiddenCause | null): string {
   if (outcome.status === 'failed')
     return t('failed: {reason}', { reason: whyWords(outcome, cause) });

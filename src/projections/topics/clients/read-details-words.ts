@@ -1,5 +1,5 @@
-// Explains which version a read returned, and why it was not the newest. The headline, Why and the console share these
-// sentences.
+// Explains which version a read returned, and why it was not the newest. The headline, the “Why?” explanation and the
+// console share these sentences.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -32,7 +32,7 @@ export function readSentence(world: World, operation: Operation): string {
     : t('{read}, not the newer {value}.', { read, value: shown(newer) });
 }
 
-/** Returns null if the operation read nothing that Loom can explain. */
+/** Explains why a read got its result. Returns null if the operation read nothing that Loom can explain. */
 export function readReason(world: World, operation: Operation): string | null {
   const { reading, request, client, calls } = operation;
   if (reading === undefined) return null;

@@ -15,8 +15,8 @@ import { stepAround } from './step-requests.ts';
 const KEYS_EXPLAINED = 3;
 
 /**
- * Call this when the operation ends. Returns null if it read no transactional key, or if the known versions do not
- * explain its result.
+ * Infers the versions behind a read that has just ended. Returns null if it read no transactional key, or if the known
+ * versions do not explain its result.
  */
 export function readDetailsOf(
   world: World,
@@ -33,7 +33,7 @@ export function readDetailsOf(
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
       : keyReading(world, operation, moment.ts, [key, value]);
     if (read === null) return null;
-    // A key that has long been missing is irrelevant to a scan, which never named it.
+    // For a scan, skip keys that have long been absent, because the request never named them.
     if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
   }
   keys.sort((a, b) => relevanceOf(b) - relevanceOf(a));
@@ -87,7 +87,7 @@ function keyReading(
   const inLock = rows && versionInLock(world, rows);
   const all = [inLock ?? [], rows === null ? [] : versionsIn(rows)].flat();
   const [newest = null, previous = null] = all;
-  // The latest value may have been replaced while the answer was on its way.
+  // Use the previous version if the newest one was written while the response was in flight.
   const isOvertaken = newest?.value !== value && (inLock || (rows?.changedAt ?? 0) > startedAt);
   const latest = isOvertaken ? previous : newest;
   const version = ts === null ? latest : (all.find(({ commitTs }) => commitTs <= ts) ?? null);
@@ -118,7 +118,7 @@ const versionsIn = (rows: KeyVersions): ReadVersion[] =>
     value: write.writeType === 'Put' ? valueOf(rows, write) : null,
   }));
 
-/** The lock of a committed transaction already counts as a version. */
+/** Returns the value in a lock as a version if the lock's transaction has committed, and null otherwise. */
 function versionInLock(world: World, { lock, values }: KeyVersions): ReadVersion | null {
   if (lock?.lockType !== 'Put' && lock?.lockType !== 'Delete') return null;
   const commitTs = commitOfLock(world, lock);

@@ -19,7 +19,7 @@ const ERRORS: ByType<RegionError, string> = {
         }),
   RegionNotFound: ({ regionId }) => t('it has no replica of Region {region}', { region: regionId }),
   KeyNotInRegion: ({ region }) => t('the key is not in Region {region}', { region: region.id }),
-  // The store may be the one that is behind.
+  // The wording blames neither side, because the store may be the one with the older epoch.
   EpochNotMatch: () => t('the Region has changed, and the client has a different epoch'),
   StaleCommand: () => t('the Region’s leadership has changed'),
   StoreNotMatch: ({ actual, requested }) =>
@@ -48,7 +48,7 @@ const ERRORS: ByType<RegionError, string> = {
 /** The reasons for a rejection that the error's name does not reveal. A leader is `unready` if it cannot accept another entry. */
 export type HiddenReason = 'transferring' | 'unready' | 'starting';
 
-/** Returns null if the error can be taken at face value for a store in this state. */
+/** Returns the real reason behind a misleading Region error, or null if the error can be taken at face value. */
 export function hiddenReason(
   error: string | undefined,
   state: ReplicaState | undefined,

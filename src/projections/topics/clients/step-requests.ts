@@ -13,7 +13,7 @@ import { operation } from '../cluster/selectors.ts';
 import { txnOf } from '../transactions/transaction.ts';
 
 export interface IssuedStep extends StepMark {
-  /** The request that defines the step's purpose. */
+  /** The step's main request, such as the `put` in a write step. */
   readonly request: ClientRequest;
   /** The operation that failed or is under way, or else the one that did the step's work on the stores. */
   readonly asked: Operation;
@@ -21,7 +21,7 @@ export interface IssuedStep extends StepMark {
 
 type Types = readonly ClientRequest['type'][];
 
-/** A step's purpose is the first of these request types that it contains. */
+/** For each kind of step, the request types that can be its main request, in order of preference. */
 const PURPOSES: Readonly<Record<StepKind, Types>> = {
   read: ['txn-get', 'read', 'lock'],
   lock: ['txn-get', 'lock'],
@@ -42,7 +42,7 @@ export const isWriteStep = ({ does }: StepMark): boolean =>
 const clientOf = ({ command }: UserCommand): string | null =>
   'client' in command ? command.client : null;
 
-/** Returns null if the operation was not issued as part of a step. */
+/** Returns the step that an operation belongs to, or null if it was not issued as part of one. */
 export function stepAround(world: World, op: number | null): IssuedStep | null {
   const issued = world.deeds.list.findLast((each) => each.op === op);
   if (op === null || issued?.step === undefined) return null;
@@ -62,12 +62,12 @@ export function stepAround(world: World, op: number | null): IssuedStep | null {
   return { ...issued.step, request, asked };
 }
 
-/** The step that an action's own commands make up, or null if they are not a step. It needs no `World`. */
+/** Returns the step that these commands make up, or null if they are not a step. Unlike `stepAround`, this needs no `World`. */
 export function stepInCommands(
   asked: readonly Command[],
   step: StepMark | undefined,
 ): (Pick<IssuedStep, 'does' | 'request'> & Pick<Operation, 'client'>) | null {
-  // A step's purpose is its last request, except that a scan locks its keys afterward.
+  // The main request is the last one, except in a scan, where the lock requests come after it.
   const purpose = asked.at(step?.does === 'scan' ? 0 : -1);
   if (step === undefined || purpose?.type !== 'request') return null;
   return { does: step.does, request: purpose.request, client: purpose.client };
@@ -93,7 +93,8 @@ export function txnStepWords({ does, request }: Pick<IssuedStep, 'does' | 'reque
   if (does === 'commit')
     return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');
   if (does === 'rollback') return t('roll back (context: a step)');
-  // The write itself is issued only once its lock is granted or queued.
+  // A write step may consist of only its lock request so far, because the write is issued once the lock is granted or
+  // queued.
   if (does === 'write' && request.type === 'lock') return t('write {keys}', { keys });
   if (does === 'delete' && request.type === 'lock') return t('delete {keys}', { keys });
   if (does === 'lock' && keys !== '') return t('lock {keys}', { keys });

@@ -13,7 +13,7 @@ import { wordOf } from '../wording/console-word.ts';
 import { pairWords } from './request-words.ts';
 import { keysWord, tsWord } from '../transactions/txn-words.ts';
 
-/** The time until the lock expires. Null means that it has expired. */
+/** Formats the time until a lock expires. Returns null if it has already expired. */
 export function timeToExpiry(world: World, lock: LockRow): string | null {
   const left = expiryOf(world, lock) - world.at;
   return left <= 0 ? null : duration(Math.ceil(left / 1000) * 1000);
@@ -46,7 +46,7 @@ function lockRowWords(world: World, lock: LockRow): string {
     : t('{startTs} {type}, primary {primary}, expires in {time}', { startTs, type, primary, time });
 }
 
-/** The output of `mvcc KEY`. */
+/** Returns the output of the console command `mvcc KEY`. */
 export function mvccText(world: World, key: Bytes): string {
   const store = storeOfKey(world, key);
   const versions = store === null ? null : versionsOn(world.transactions, store, key);
@@ -80,7 +80,7 @@ export function mvccText(world: World, key: Bytes): string {
 const section = (head: string, rows: readonly string[]): string[] =>
   rows.map((row, i) => `${(i === 0 ? head : '').padEnd(8)} ${row}`);
 
-/** The output of `locks`. */
+/** Returns the output of the console command `locks`. */
 export function locksText(world: World, from: Bytes, to: Bytes): string {
   const rows = versionsNow(world).flatMap(({ key, lock }) =>
     lock !== null && key >= from && (to === '' || key < to)
@@ -101,14 +101,14 @@ const PHASES: Readonly<Record<TxnPhase, () => string>> = {
   abandoned: () => t('abandoned'),
 };
 
-/** The stores may have committed a transaction without its client's knowledge. */
+/** Describes a transaction's phase, and notes if the stores have committed it without its client knowing. */
 function phaseWords(phase: TxnPhase, isCommitted: boolean): string {
   if (isCommitted && (phase === 'abandoned' || phase === 'undetermined'))
     return t('{state}, but committed', { state: PHASES[phase]() });
   return PHASES[isCommitted ? 'committed' : phase]();
 }
 
-/** The output of `txn` and `txn NAME`. */
+/** Returns the output of the console commands `txn` and `txn NAME`. */
 export function transactionsText(world: World, name: string | null): string {
   const all = world.transactions.list.filter((txn) => name === null || txn.name === name);
   if (all.length === 0)
@@ -134,7 +134,7 @@ export function transactionsText(world: World, name: string | null): string {
     .join('\n');
 }
 
-/** The output of `read at TIMESTAMP`. */
+/** Returns the output of the console command `read at TIMESTAMP`. */
 export function snapshotText(world: World, readTs: number): string {
   const rows = versionsNow(world).flatMap((versions) => {
     const { value, asked } = settledRead(world, versions, readTs);

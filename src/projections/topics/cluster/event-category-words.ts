@@ -23,7 +23,7 @@ const MEANINGS: Readonly<Record<EventCategory, () => string>> = {
   region: () => t('A Region is split or merged, or its members change'),
 };
 
-/** A noun, as in “next election”. */
+/** Returns a category's name as a noun that fits a phrase such as “next election”. */
 export const categoryName = (category: EventCategory): string => NAMES[category]();
 
 export const categoryMeaning = (category: EventCategory): string => MEANINGS[category]();

@@ -41,7 +41,7 @@ test.each([
         expect(met).toEqual([]);
         return;
       }
-      // The other records of the same input are included too.
+      // The result also includes the other records from the same simulation step.
       expect(met.length).toBeGreaterThan(0);
       const input = records.at(-1)?.at;
       expect(met.every(({ at }) => at === input)).toBe(true);

@@ -1,5 +1,5 @@
 // Defines the categories of events that the timeline can stop at, such as elections, commits and faults. Each is defined
-// twice: as a predicate for searching backward, and as a lab expression for running forward.
+// twice: as a predicate for searching backward, and in Loom's expression language for running forward.
 // Untranslated file: its texts are expressions.
 
 import type { EventOfType, LoomEvent } from '../../../sim/record.ts';

@@ -22,7 +22,7 @@ export const pdNode = ({ pd }: Pick<PdWorld, 'pd'>): NodeId => pd.group.last ?? 
 
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'elected';
 
-/** An `elected` member is the group's Raft leader, but not PD's leader. */
+/** Returns a PD member's role. `elected` means that it has won the Raft election but is not serving as PD's leader. */
 export function memberRole({ pd: { group } }: Pick<PdWorld, 'pd'>, member: NodeId): MemberRole {
   if (group.leader === member) return 'leader';
   const role = group.roles[member]?.role ?? 'Follower';

@@ -7,7 +7,7 @@ import { cutFrom } from './reach.ts';
 import { nameIn } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
-/** `cut off`, `no link to S2`, `sees 3 stores`, `no link to 3 nodes`; null if none of its links is cut. */
+/** Returns a label such as `cut off`, `no link to S2` or `sees 3 stores`, or null if none of the client's links is cut. */
 export function cutWords(world: World, client: NodeId): string | null {
   const lost = cutFrom(world, client);
   const [first] = lost;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { pdNode } from './pd-group.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
 
-/** A request needs the link in both directions, so that its response can come back. */
+/** Checks that the link is open in both directions, because a request also needs its response to come back. */
 export const canTalk = ({ links }: StableWorld, a: NodeId, b: NodeId): boolean =>
   links[linkKey(a, b)]?.cut !== true && links[linkKey(b, a)]?.cut !== true;
 

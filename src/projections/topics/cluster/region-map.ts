@@ -58,7 +58,10 @@ export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): stri
   return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
 }
 
-/** When both kinds of keys exist, a boundary must show its kind, or the boundaries would seem out of order. */
+/**
+ * Prefixes a Region boundary with its key space. When raw and transactional keys both exist, boundaries would otherwise
+ * seem out of order.
+ */
 export function withKind(bound: Bytes, key: string | null): string | null {
   const space = keyOfBound(bound)?.space;
   if (key === null || space === undefined) return key;
@@ -120,7 +123,7 @@ export function groupsOf(world: StableWorld): NodeId[][] {
   return groups;
 }
 
-/** Whether this store and the working voters that it can talk to are a majority. */
+/** Checks whether a store and the working voters that it can reach form a majority. */
 export const reachesMajority = (world: StableWorld, region: RegionId, store: NodeId): boolean =>
   canDecide(
     world,

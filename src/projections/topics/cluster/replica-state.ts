@@ -7,11 +7,11 @@ import type { World } from '../../state/world.ts';
 import type { ServedPath } from '../../state/clients.ts';
 import type { RegionError } from '../../../tikv/raftstore/message.ts';
 
-/** These facts come from the world for the present, and from the journal for the past. */
+/** The inputs to `stateFrom`. They come from the `World` for the present, and from the journal for the past. */
 interface StateFacts {
   readonly isDown: boolean;
   readonly isStarting: boolean;
-  /** Null if the store has no replica. */
+  /** The replica's Raft role, or null if the store has no replica. */
   readonly role: Role | null;
   readonly hasData: boolean;
   readonly isLearner: boolean;
@@ -57,6 +57,9 @@ export function readMethodOf(path: ServedPath, state: ReplicaState): ReadMethod 
   return state === 'learner' ? state : 'follower';
 }
 
-/** Whether the store, rather than the client that sent this version, had missed a split or a merge. */
+/**
+ * Checks whether an EpochNotMatch error means that the store, and not the client, missed a split or merge. `version` is
+ * the one that the client sent.
+ */
 export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
   error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;

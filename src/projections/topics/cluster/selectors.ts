@@ -30,10 +30,10 @@ export const storesOf = (world: StableWorld): NodeId[] =>
     .filter((node) => node.kind === 'store')
     .map((node) => node.id);
 
-/** With several Regions, a sentence has to say which one it means. */
+/** Checks whether the cluster has several Regions, in which case text has to say which one it means. */
 export const hasManyRegions = ({ regions }: World): boolean => Object.keys(regions).length > 1;
 
-/** The node has power. A paused node counts as alive. */
+/** Checks whether a node has power. A paused node counts as alive. */
 export function isAlive(world: StableWorld, node: NodeId): boolean {
   const status = world.nodes[node]?.status;
   return status === 'up' || status === 'paused';
@@ -61,7 +61,7 @@ export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
   for (const store in world.replicas) {
     const replica = world.replicas[store]?.[region];
     if (replica === undefined || !leads(world, replica)) continue;
-    // Two leaders can share a term only under a broken rule. In that case, the first store is chosen.
+    // Two leaders can share a term only if a Raft rule is switched off. In that case, pick the lowest-numbered store.
     if (
       newest === null ||
       (replica.term - newest.term || nodeRank(newest.store) - nodeRank(store)) > 0
@@ -154,8 +154,8 @@ export function operationOfCall(world: World, node: NodeId, call: number): Opera
 }
 
 /**
- * When a follower should have heard from its leader at the latest. Null if it expects nothing, as while either of them
- * hibernates. The wait starts again when they wake.
+ * Returns the time by which a follower should have heard from its leader. Returns null if no heartbeat is expected, as
+ * when either is hibernating. The wait restarts when they wake.
  */
 export function heartbeatDue(world: World, replica: Replica): Micros | null {
   if (replica.role !== 'follower' || replica.leader === null || replica.heardAt === null)
@@ -184,7 +184,7 @@ export interface LeaderLease {
   readonly until: Micros;
 }
 
-/** The lease of a leader at `now`, in virtual time, although it counts on the store's own clock. Null if it has none. */
+/** Returns a leader's lease at `now`, converted from the store's own clock to virtual time. Returns null if it has none. */
 export function leaseOf(
   world: World,
   { store, role, lease }: Replica,

@@ -5,20 +5,20 @@ import type { StableWorld } from '../../state/world.ts';
 import { storesOf } from './selectors.ts';
 import { canTalk } from './reach.ts';
 
-/** If several things are wrong with a store, the first in this list is its status. */
+/** A store's status. If several of these apply, the first one wins. */
 export type StoreStatus =
   /** The store is down, and its disk is gone. */
   | { readonly kind: 'destroyed'; readonly since: Micros }
-  /** `panic` is the text of the bug that stopped it, or null after a power loss. */
+  /** The store is down. `panic` is the message of the bug that stopped it, or null after a power loss. */
   | { readonly kind: 'down'; readonly since: Micros; readonly panic: string | null }
   | { readonly kind: 'paused'; readonly since: Micros }
-  /** It runs, but its disk takes no new entries. */
+  /** The store is running, but its disk accepts no new entries. */
   | { readonly kind: 'disk-trouble'; readonly fault: 'stuck' | 'full' }
-  /** It runs, but can exchange messages with no other store. */
+  /** The store is running, but cannot exchange messages with any other store. */
   | { readonly kind: 'cut-off' }
-  /** PD is moving its replicas away. */
+  /** PD is moving the store's replicas away. */
   | { readonly kind: 'retiring' }
-  /** PD has removed it from the cluster, but it still runs. */
+  /** PD has removed the store from the cluster, but it is still running. */
   | { readonly kind: 'retired' }
   | { readonly kind: 'running' };
 
@@ -35,7 +35,7 @@ export function statusInCluster(world: StableWorld, store: NodeId): StoreStatus 
   return { kind: state === 'Tombstone' ? 'retired' : 'running' };
 }
 
-/** A store counts toward a majority if it runs and its disk takes new entries. */
+/** Checks whether a store can count toward a majority: it is running, and its disk accepts new entries. */
 export const canServe = (world: StableWorld, store: NodeId): boolean =>
   failureOf(world, store) === null;
 

@@ -11,7 +11,7 @@ export const zoneOf = (world: StableWorld, node: NodeId): string | null =>
 export const nodesIn = (world: StableWorld, zone: string | null): NodeId[] =>
   Object.keys(world.nodes).filter((node) => zoneOf(world, node) === zone);
 
-/** The zones come in the order of their first nodes. */
+/** Returns the zone names, ordered by each zone's first node. */
 export const zoneNames = (world: StableWorld): string[] => [
   ...new Set(Object.keys(world.nodes).flatMap((node) => zoneOf(world, node) ?? [])),
 ];
@@ -19,7 +19,7 @@ export const zoneNames = (world: StableWorld): string[] => [
 export const timingBetween = (world: StableWorld, a: string | null, b: string | null): LinkTiming =>
   zoneTiming(world.geography, a, b) ?? defaultTiming(world);
 
-/** No message on a healthy link takes longer than this. */
+/** Returns the longest time that a message can take on any healthy link. */
 export function maxLatency(world: StableWorld): Micros {
   const zones = zoneNames(world);
   const timings = zones.flatMap((a) => [...zones, null].map((b) => timingBetween(world, a, b)));

@@ -1,4 +1,4 @@
-// The event list lines and short labels for client commands: reads, writes, transactions and loads.
+// Defines the event list text and short labels for client commands: reads, writes, transactions and workloads.
 
 import { rich, t } from '../../../language/translate.ts';
 import type { ClientsCommand } from '../../../sim/commands/clients.ts';
@@ -9,7 +9,7 @@ import { requestWords, loadName, loadWords } from '../clients/request-words.ts';
 import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './words-table.ts';
 
 export const clientCommands: WordsTable<ClientsCommand['type']> = {
-  // The client's own events report these two commands.
+  // `request` and `outside` get no line in the event list, because the client's own events report them.
   request: {
     line: null,
     mark: ({ request }) => request.type,

@@ -41,7 +41,10 @@ const COMMANDS: WordsTable<Command['type']> = {
   ...settingCommands,
 };
 
-/** The compiler cannot tell from a lookup that each entry matches its own command type. */
+/**
+ * Looks up a command's wording. The cast is needed because the compiler cannot tell that the entry matches the command's
+ * type.
+ */
 const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
@@ -64,13 +67,13 @@ function markKind(command: Command, { restoresLinks }: MarkFacts): CommandMark['
 /** Labels a command in two or three words. */
 export function commandMark(command: Command, world: MarkFacts = LONE_PD): CommandMark {
   const kind = markKind(command, world);
-  // A trap is only a plan. The client's death gets the mark of a fault.
+  // Don't mark `kill-at` as a fault, because it only schedules a kill. The client's death gets its own fault mark.
   const isPlan = kind === 'fault' && faultOf(command)?.kind === 'trap';
   const text = commandWords(command).mark(command, { ...world, ...namesOf(command, world) });
   return { text, kind: isPlan ? 'asked' : kind };
 }
 
-/** The mark of a command that `world` has already folded. Only a world can tell a repair of a link from a fault. */
+/** Labels a command that has already been applied to `world`, which is needed to tell a link repair from a fault. */
 export const earlierMark = (world: LaterWorld, at: Micros, command: Command): CommandMark =>
   commandMark(command, issuedEarlier(world, { at, command }));
 
@@ -114,7 +117,7 @@ export function commandClause(issued: IssuedCommand, actor: string): string {
   return textOfParts(lineOf(issued, context)?.parts ?? []);
 }
 
-/** The clause that Why uses instead of the command's line. Null if the line serves. */
+/** Returns the command's special wording for “Why?” explanations, or null if its event list line should be used. */
 export function ownClause(issued: IssuedCommand, perspective: Perspective): string | null {
   const { clause } = commandWords(issued.command);
   if (clause === 'bold') return boldText(commandLine(issued, perspective)?.parts ?? []);
@@ -133,7 +136,7 @@ export const commandButton = (command: Command, world: World, isOneOfSeveral: bo
 export const whatIfWords = (command: Command, perspective: WhatIfActor): WhatIfWords | null =>
   commandWords(command).whatIf?.(command, { ...perspective, ...namesOf(command, LONE_PD) }) ?? null;
 
-/** The event list shows only a request's results, so the request itself is worded here. */
+/** Describes a client request. It has its own wording because the event list shows only a request's result. */
 export const requestText = (command: Command): string =>
   command.type === 'request'
     ? t('{client} asks to {operation}', {

@@ -93,7 +93,10 @@ const INVERSES: {
   upgrade: noUndo,
 };
 
-/** `world` is the state before the command. The compiler cannot tell that each entry matches its own command type. */
+/**
+ * Returns the inverse of a command, given the state before it. The cast is needed because the compiler cannot tell that
+ * the entry matches the command's type.
+ */
 export const inverseOf: Inverse<Command> = (command, world) =>
   (INVERSES[command.type] as Inverse<Command>)(command, world);
 
@@ -110,7 +113,7 @@ function linksOf(command: Command, { nodes, links }: World): LinkState[] {
   );
 }
 
-/** Opens the links that the command cuts. If no other link was cut, one `heal` of `node` does that. */
+/** Returns the commands that restore the links that `command` cuts. If no other link was cut, a single `heal` is enough. */
 function reopening(command: Command, world: World, node: NodeId | null = null): Command[] {
   const fresh = linksOf(command, world).filter(({ cut }) => !cut);
   if (fresh.length > 1 && !hasCuts(world)) return [{ type: 'heal', node }];

@@ -5,7 +5,7 @@ import { isPdNode } from '../../../tikv/ids.ts';
 import { nameIn, type WithPds } from '../../state/format.ts';
 import type { Irreversible } from '../../state/timeline.ts';
 
-/** `line` is the command in console syntax. */
+/** Explains why a command cannot be undone. `line` is the command in console syntax. */
 export function irreversibleWords(why: Irreversible, line: string, world: WithPds): string {
   switch (why.type) {
     case 'disk-gone': {

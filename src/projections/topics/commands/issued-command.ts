@@ -1,4 +1,5 @@
-// Captures the few facts from the world that a command's line in the event list needs, so that it can be written later.
+// Captures the few facts about the cluster that are needed to describe a command, so that its event list line can be
+// written later.
 
 import { equalPlain } from '../../../base/plain.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -16,7 +17,7 @@ import { actorSubject, type Perspective } from '../wording/perspective.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { soleTargetOf } from '../../../sim/commands/fault.ts';
 
-/** For callers that no longer have the world from when the command was issued. */
+/** Wraps a command with default facts, for callers that no longer have the cluster state from when it was issued. */
 export const issuedAlone = (command: Command, { settings }: WithPds = LONE_PD): IssuedCommand => ({
   command,
   settings: { 'pd.members': settings['pd.members'] ?? 1 },
@@ -28,7 +29,7 @@ export const issuedAlone = (command: Command, { settings }: WithPds = LONE_PD): 
 /** The parts of a world that `issuedEarlier` reads. */
 export type LaterWorld = WithPds & { readonly timeline: Pick<Timeline, 'faults'> };
 
-/** For callers that have a later world, whose timeline records whether the command repaired links. */
+/** Rebuilds the facts of an earlier command from a later world, whose timeline records whether the command repaired links. */
 export function issuedEarlier(
   world: LaterWorld,
   { at, command }: Pick<FaultMark, 'at' | 'command'>,
@@ -48,7 +49,7 @@ export const withMark = (issued: IssuedCommand, { mark }: Marked): IssuedCommand
 export const issuerOf = (issued: IssuedCommand, { actor }: Perspective): string =>
   issued.isSetup ? 'Loom' : actorSubject(actor);
 
-/** `world` is as it was before the command. */
+/** Captures the facts about a command from `world`, which must be the state just before the command. */
 export function issuedIn(world: World, command: Command): IssuedCommand {
   const fault = faultOf(command);
   const stops = fault?.does === 'break' && (fault.kind === 'power' || fault.kind === 'pause');

@@ -1,4 +1,4 @@
-// The event list lines and short labels for the commands that act on links and in-flight messages.
+// Defines the event list text and short labels for the commands that act on links and in-flight messages.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { LinkPattern } from '../../../sim/commands/fault.ts';

@@ -1,5 +1,5 @@
-// The event list lines and short labels for the commands that act on nodes, disks and clocks, including the power cuts
-// and crashes that a host reports.
+// Defines the event list text and short labels for the commands that act on nodes, disks and clocks, including power cuts
+// and crashed worker threads.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { NodesCommand } from '../../../sim/commands/nodes.ts';

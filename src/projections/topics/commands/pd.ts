@@ -1,4 +1,5 @@
-// The event list lines and short labels for requests to PD. PD reports its response or refusal in a separate event.
+// Defines the event list text and short labels for requests to PD. PD reports its response or rejection in a separate
+// event.
 
 import { printable } from '../../../base/printable.ts';
 import { rich, t } from '../../../language/translate.ts';
@@ -36,12 +37,12 @@ interface RequestWords {
   /** A short label, such as `R5 lead to S2`. */
   readonly mark: string;
   readonly stores?: readonly StoreId[];
-  /** It names no Region, because that may have another number in the lesson. */
+  /** The label of the request's button in a generated lesson. It names no Region, because the ID may differ in the lesson. */
   readonly button?: string;
   readonly icon?: CommandIcon;
 }
 
-/** The member of the union that can have this type. */
+/** Selects the `PdCommand` variant whose `type` includes `Type`. */
 type Of<Type, Request = PdCommand> = Request extends { readonly type: infer Types }
   ? Type extends Types
     ? Request

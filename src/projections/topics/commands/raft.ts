@@ -1,4 +1,4 @@
-// The event list lines and short labels for Raft commands: elections, timers and admin requests.
+// Defines the event list text and short labels for Raft commands: elections, timers and admin requests.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { printable } from '../../../base/printable.ts';
@@ -98,7 +98,7 @@ type ChangeTable = Readonly<Record<RequestedChange['do'], (store: string) => str
 
 const addVoter = (store: string): string => t('add {store} as a voter', { store });
 
-/** Each is an infinitive phrase, because one request can list several changes. */
+/** Describes each membership change as an infinitive phrase, so that several can be listed in one sentence. */
 const CHANGES: ChangeTable = {
   join: addVoter,
   'add-peer': addVoter,

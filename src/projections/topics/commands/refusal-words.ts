@@ -10,7 +10,7 @@ import { mistakeWords } from '../wording/expression-mistake-words.ts';
 import { asSentence, withoutPeriod } from '../wording/line.ts';
 import { advice } from '../wording/advice.ts';
 
-/** One sentence says what is wrong. The advice is for someone who typed the command. */
+/** A sentence that says what is wrong, and optional advice for a user who typed the command. */
 type Words = readonly [problem: string, advice?: string | null];
 
 type Table = {
@@ -19,7 +19,7 @@ type Table = {
   ) => Words;
 };
 
-/** Each task is an infinitive phrase. */
+/** What a node was asked to do, as an infinitive phrase that completes “so it cannot …”. */
 const TASKS: Readonly<Record<NodeTask, () => string>> = {
   commit: () => t('commit anything'),
   request: () => t('ask for anything'),
@@ -257,7 +257,10 @@ function noPowerWords({
   return isDestroyed ? [problem] : [problem, startIt(node)];
 }
 
-/** The compiler cannot tell from a lookup that each entry matches its own kind. */
+/**
+ * Looks up a refusal's wording. The cast is needed because the compiler cannot tell that the entry matches the refusal's
+ * kind.
+ */
 const wordsFor = (refusal: CommandRefusal): Words =>
   (WORDS[refusal.kind] as (refusal: CommandRefusal) => Words)(refusal);
 
@@ -267,7 +270,7 @@ export function refusalWords(refusal: CommandRefusal): string {
   return paragraph([problem, remedy]);
 }
 
-/** Says only what is wrong, for a command that nobody typed. */
+/** Says what is wrong without giving advice, for a command that the user did not type. */
 export const refusalWithoutAdvice = (refusal: CommandRefusal): string => wordsFor(refusal)[0];
 
 /** Says why a recording does not replay. */

@@ -1,4 +1,5 @@
-// The event list lines and short labels for the commands that change settings or the seed, or deliberately break rules.
+// Defines the event list text and short labels for the commands that change settings or the seed, or deliberately break
+// protocol rules.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { SettingsCommand } from '../../../sim/commands/settings.ts';

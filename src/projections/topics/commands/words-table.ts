@@ -16,11 +16,11 @@ export interface CommandMark {
   readonly kind: 'fault' | 'mend' | 'asked';
 }
 
-/** The names of what a command acts on, which most of its wordings need. Each is empty if the command has none. */
+/** The display names of the node and link that a command acts on. Each is empty if the command has none. */
 export interface CommandNames {
-  /** `S1` */
+  /** The node's name, such as `S1`. */
   readonly node: string;
-  /** `S1 to S2` */
+  /** The link's name, such as `S1 to S2`. */
   readonly link: string;
 }
 
@@ -28,8 +28,8 @@ export const linkName = (world: WithPds, from: NodeId, to: NodeId): string =>
   t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
 
 /**
- * The facts that a line needs besides the command itself. A line never reads the world, so that the page can rewrite it
- * from a lesson's perspective. If it needs another fact, add that in issued-command.ts.
+ * The facts that a command's event list line needs besides the command itself. A line never reads the `World`, so that it
+ * can be reworded later from a lesson's perspective. To add a fact, see issued-command.ts.
  */
 export interface LineFacts extends Circumstances, CommandNames {
   /** Who issued the command, worded to start a sentence: `You`, `The lesson`. */
@@ -37,13 +37,16 @@ export interface LineFacts extends Circumstances, CommandNames {
   readonly isRuleSecret: boolean;
 }
 
-/** The facts that a mark needs besides the command itself. */
+/** The facts that a command's short label needs besides the command itself. */
 export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
 
-/** A line's glyph follows from the command's fault, and its nodes are those that the command names, unless it says otherwise. */
+/**
+ * A command's line in the event list. By default, its icon follows from the kind of fault, and its nodes are those that
+ * the command names.
+ */
 export type CommandLine = TextPart[] | (Partial<EventLine> & Pick<EventLine, 'parts'>);
 
-/** The icons of commands. A button for several commands gets the first one that any of them has. */
+/** The icons of commands, in priority order. A button that issues several commands uses the first icon that applies. */
 export const COMMAND_ICONS = [
   'kill',
   'restart',
@@ -62,15 +65,15 @@ export type CommandIcon = (typeof COMMAND_ICONS)[number];
 
 /** The phrases from which “What if” builds its sentences about a command. */
 export interface WhatIfWords {
-  /** `the kill` */
+  /** The command as a noun, such as `the kill`. */
   readonly noun: string;
-  /** It follows the actor: `kill S1`, `kills S1`. */
+  /** The present-tense phrase that follows the subject, such as `kill S1` or `kills S1`. */
   readonly does: string;
-  /** It follows “had”: `killed S1`. */
+  /** The phrase that follows “had”, such as `killed S1`. */
   readonly done: string;
 }
 
-/** A verb agrees with who gave the command: “you kill”, but “the lesson kills”. */
+/** Who issued the command, so that the verb can agree: “you kill”, but “the lesson kills”. */
 export interface WhatIfActor {
   readonly isYou: boolean;
   readonly isRuleSecret: boolean;
@@ -82,15 +85,18 @@ export interface CommandWords<C> {
   /** Two or three words, for the timeline and for diagrams. */
   readonly mark: (command: C, world: MarkFacts & CommandNames) => string;
   readonly icon: CommandIcon | ((command: C) => CommandIcon | null) | null;
-  /** The clause that Why continues with its effect. `bold` takes the line's bold part, and null the whole line. */
+  /**
+   * How a “Why?” explanation names the command before stating its effect. `bold` uses the bold part of `line`, and null
+   * all of it.
+   */
   readonly clause: ((command: C, facts: LineFacts) => string | null) | 'bold' | null;
-  /** The label of the button that gives it in a lesson made from a run. Null takes the mark. */
+  /** The label of the button that issues the command in a lesson generated from a run. If null, `mark` is used. */
   readonly button: ((command: C, world: World, isOneOfSeveral: boolean) => string) | null;
-  /** With null, “What if” quotes its console line. */
+  /** The wording for the “What if” view. If null, that view quotes the command in console syntax. */
   readonly whatIf: ((command: C, names: WhatIfActor & CommandNames) => WhatIfWords | null) | null;
 }
 
-/** For a command whose line and mark serve everywhere. */
+/** Defaults for a command that needs no wording besides its `line` and `mark`. */
 export const LINE_ONLY = { clause: null, button: null, whatIf: null } as const;
 
 export const boldText = (parts: readonly TextPart[]): string =>

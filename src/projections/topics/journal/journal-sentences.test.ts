@@ -19,7 +19,7 @@ const PINNED = readFileSync(
   .split(/\r?\n/)
   .map((line) => JSON.parse(line) as string);
 
-/** The pinned texts that need no entry, by the reason why. */
+/** The engine's fixed texts that need no translation entry, grouped by reason. */
 const WITHOUT_ENTRY: Readonly<Record<string, readonly string[]>> = {
   'It is a part of a sentence that has an entry.': [
     ' and ',
@@ -79,7 +79,7 @@ const WITHOUT_ENTRY: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Example sentences as the engine builds them. For any other kind, each placeholder is filled with 7. */
+/** Sample sentences as the engine builds them. For kinds not listed here, each placeholder is filled with 7. */
 const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
   'too-few-stores': [
     'S1 cannot be removed: 0 other stores would be left, and every Region needs 3. Add a store first',
@@ -106,7 +106,7 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
   'written-rule': ['`term > 1` is `2 > 1` here'],
 };
 
-/** The engine's own sentence would mislead the reader here. */
+/** Sentences that the UI rewords, because the engine's own wording would mislead the reader. */
 const REWORDED: Partial<Record<JournalKind, string>> = {
   'deadline-exceeded': 'the request waited too long to be answered in time',
   'expired-at-latch': 'the request waited too long for a key’s latch',
@@ -122,7 +122,8 @@ test('every pinned sentence has an entry, or a reason for needing none', () => {
   const excused = Object.values(WITHOUT_ENTRY).flat();
   expect(PINNED.filter((text) => !entries.includes(text) && !excused.includes(text))).toEqual([]);
   expect(excused.filter((text) => !PINNED.includes(text))).toEqual([]);
-  // The engine writes these two with one template, whose last placeholder may be empty.
+  // These two kinds are the exception, because the engine builds both from one template whose last placeholder may be
+  // empty.
   expect(KINDS.filter((kind) => !PINNED.includes(JOURNAL_SENTENCES[kind][0]))).toEqual([
     'change-pending',
     'change-unanswered',

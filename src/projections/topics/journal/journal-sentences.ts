@@ -1,6 +1,6 @@
-// Translates the English refusals and reasons that the engine writes into the journal, whose text is fixed because it is
-// hashed. This is the only code that parses those messages: it extracts each one's kind and values, then rewords it in
-// the user's language.
+// Translates the English refusals and reasons that the engine writes into the journal. Their text cannot change, because
+// the journal is hashed. This is the only code that parses those messages: it extracts each one's kind and values, then
+// rewords it in the user's language.
 
 import { escapeControls } from '../../../base/printable.ts';
 import type { SentenceEntry, SentenceValues } from './sentence-entry.ts';

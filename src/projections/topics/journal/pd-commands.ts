@@ -148,7 +148,8 @@ export const PD_COMMANDS = {
   ],
   'nothing-to-split': [
     'Name a Region or a key to split at.',
-    // Every verb and button names a key or a Region, and the engine's sentence is fixed by stored journals.
+    // The UI always supplies a key or a Region, so report the real cause. The engine's text cannot be changed, because
+    // saved journals contain it.
     () => t('PD knows no Region for the key yet.'),
   ],
   'already-split': [

@@ -6,7 +6,7 @@ import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: The first text of each entry is the engine's.
 export const PD_REASONS = {
-  // An operator cannot be planned.
+  // Reasons why an operator cannot be planned
   'region-joint': [
     'Region {} is in a joint configuration',
     ([region]) => t('Region {region} is in a joint configuration', { region }),
@@ -30,7 +30,7 @@ export const PD_REASONS = {
     () => t('the learner is not ready to vote'),
   ],
 
-  // An operator ends early.
+  // Reasons why an operator ends early
   'operator-canceled': ['you canceled it', () => t('you canceled it')],
   'recovery-runs': ['an unsafe recovery is running', () => t('an unsafe recovery is running')],
   'operator-replaced': [
@@ -87,7 +87,7 @@ export const PD_REASONS = {
     ([region]) => t('another split moved the key to Region {region}', { region }),
   ],
 
-  // A step is stuck.
+  // Reasons why an operator's step is stuck
   'region-unreported': [
     'no leader reports the Region to PD',
     () => t('no leader reports the Region to PD'),
@@ -126,7 +126,7 @@ export const PD_REASONS = {
       t('{leader} has not changed the members, and S{id} does not answer it', { leader, id }),
   ],
 
-  // PD refuses a call from a node.
+  // Reasons why PD rejects a node's call
   'not-bootstrapped': [
     'the cluster is not bootstrapped',
     () => t('the cluster is not bootstrapped'),
@@ -166,7 +166,7 @@ export const PD_REASONS = {
     () => t('timestamps of this millisecond are used up'),
   ],
 
-  // An unsafe recovery fails.
+  // Reasons why an unsafe recovery fails
   'recovery-aborted': ['you aborted it', () => t('you aborted it')],
   'recovery-timed-out': [
     'it timed out while it waited for {}',

@@ -1,22 +1,25 @@
-// Traces the work on a queued request back to the request's own message. A store serves its queue from a timer, so the
-// journal names the previous turn on the CPU as the cause instead.
+// Traces the work on a queued request back to the request's own message. This is needed because a store serves its queue
+// from a timer, so the journal gives the previous request's turn on the CPU as the cause.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
 import type { RecordOf } from './search.ts';
 
-/** The record with which a request leaves the queue. */
+/** The journal record of a request leaving a store's queue, either served or dropped. */
 export type QueueTurn = RecordOf<'cpu/served' | 'cpu/dropped'>;
 
 type Numbered = (n: number) => JournalRecord | null | undefined;
 
-/** Whether one node wrote both records while handling the same input. */
+/** Checks whether a node wrote both records while handling the same message, timer or command. */
 export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
   a.at === b.at &&
   a.id.node === b.id.node &&
   (a.cause === null || b.cause === null ? a.cause === b.cause : sameId(a.cause, b.cause));
 
-/** One input serves a request and may then drop others. All its messages come after all its events. */
+/**
+ * Finds the queued request that a record belongs to by scanning backward. In one step, a store serves a request and may
+ * then drop others, and it sends all its messages after all its events.
+ */
 function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
   const own = record.event;
   const isDropOf = ({ client, request }: QueueTurn['event']): boolean =>
@@ -39,7 +42,10 @@ function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
 
 const requests = new WeakMap<QueueTurn, RecordId | null>();
 
-/** Returns the record's `cause` or, for work on a queued request, that request. Returns null if its arrival is no longer kept. */
+/**
+ * Returns a record's `cause` or, for work on a queued request, that request's message. Returns null if the journal has
+ * dropped its arrival.
+ */
 export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
   const { id, cause } = record;
   const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, numbered) : null;

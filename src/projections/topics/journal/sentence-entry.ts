@@ -5,12 +5,15 @@ import { listed } from '../../state/format.ts';
 /** The values that the engine put into a message's placeholders, in order. No message has more than five. */
 export type SentenceValues = readonly [string, string, string, string, string];
 
-/** The engine's text has `{}` for each placeholder. `inner` translates a value that is itself an engine message. */
+/**
+ * An engine message, with `{}` for each placeholder, and the function that translates it. `inner` translates a value that
+ * is itself an engine message.
+ */
 export type SentenceEntry = readonly [
   pinned: string,
   words: (values: SentenceValues, inner: (sentence: string) => string) => string,
 ];
 
-/** The engine puts “and” between all the names of a list. */
+/** Reformats a list from the engine, which puts “and” between all names, in the user's language. */
 export const andList = (names: string): string =>
   names.split(/ and /).reduce((others, last) => listed([others, last]));

@@ -5,7 +5,7 @@ import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: The first text of each entry is the engine's.
 export const STORE_REASONS = {
-  // A store cannot serve.
+  // Reasons why a store cannot serve a request
   'disk-empty': [
     'PD knows a store {}, but this disk is empty',
     ([id]) => t('PD knows a store {id}, but this disk is empty', { id }),
@@ -42,7 +42,7 @@ export const STORE_REASONS = {
     () => t('it kept sending appends without committing anything'),
   ],
 
-  // A replica refuses an order or an admin command.
+  // Reasons why a replica rejects an order from PD or an admin command
   'no-replica-of': [
     'the store has no replica of Region {}',
     ([region]) => t('the store has no replica of Region {region}', { region }),
@@ -308,7 +308,7 @@ export const STORE_REASONS = {
     () => t('CheckNotExists in a pessimistic prewrite'),
   ],
 
-  // The details of admin commands and of written rules
+  // Details of admin commands and of student-written rules
   'hash-of': ['hash of {}', ([index]) => t('hash of {index}', { index })],
   'compact-to': ['compact to {}', ([index]) => t('compact to {index}', { index })],
   'leave-joint': ['leave joint', () => t('leave joint')],

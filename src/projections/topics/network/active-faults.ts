@@ -75,7 +75,7 @@ export function repairAll(world: World): Command[] {
     .flatMap(({ mend: repair }) => repair)
     .filter((each) => faultOf(each)?.links.length === 0);
   const starts = ofNodes.filter((command) => bringsBack(faultOf(command)));
-  // A disk and a clock are repaired before their node runs again.
+  // Repair disks and clocks before restarting their nodes.
   return [...commands, ...ofNodes.filter((command) => !starts.includes(command)), ...starts];
 }
 
@@ -101,7 +101,7 @@ function nodeFaults({ id: node, status, incarnation, diskFault, clock }: NodeSta
   return found;
 }
 
-/** Clients that will be killed in their next commit. */
+/** Lists the clients that are set to be killed during their next commit. */
 const traps = (world: World): ActiveFault[] =>
   Object.values(world.clients)
     .filter(({ trap }) => trap !== null)

@@ -9,7 +9,7 @@ import { timingWords } from '../cluster/zone-words.ts';
 export const linkWords = (link: LinkProperties): string =>
   series([timingWords(link), ...faultRateWords(link)]);
 
-/** The shares of its messages that a link loses, duplicates or reorders. */
+/** Describes the fractions of messages that a link loses, duplicates or reorders. */
 export function faultRateWords(link: LinkProperties): string[] {
   const { lossPerMillion: lost, duplicatePerMillion: doubled, reorderPerMillion: reordered } = link;
   return [

@@ -1,4 +1,4 @@
-// Computes each square in the table of links: the state and message rate of one direction between two stores.
+// Computes each cell (square) of the network links table: the state and message rate of one direction between two stores.
 
 import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
@@ -20,12 +20,12 @@ export interface LinkSquare {
   readonly lossy: boolean;
   /** The number of messages in the last full virtual second. */
   readonly rate: number;
-  /** The end that is down, if there is one. */
+  /** The node at either end of the link that is down, if any. */
   readonly gone: NodeId | null;
   readonly properties: LinkProperties;
 }
 
-/** Returns a square for every ordered pair of stores. */
+/** Returns a table cell for every ordered pair of stores. */
 export const linkSquares = (world: World, stores: readonly NodeId[], now: Micros): LinkSquare[][] =>
   stores.map((from) => stores.map((to) => linkSquare(world, from, to, now)));
 

@@ -12,7 +12,7 @@ import { keysOf } from '../../../tikv/txn/request.ts';
 import type { MessageKind } from '../../state/messages.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 
-/** The fields of a flight that depend only on its message. */
+/** The fields of an in-flight message (`Flight`) that depend only on its content. */
 export interface MessageTraits {
   kind: MessageKind;
   region: number | null;
@@ -25,7 +25,7 @@ type PeerMessage = Extract<NodeMessage, { type: 'raft' }>;
 /** The messages that peers exchange outside of Raft. */
 export type PeerExtra = NonNullable<PeerMessage['extra']>;
 
-/** Has every field, because a spread that adds a field is many times slower. */
+/** Default traits. Every field is listed, because a spread that adds a new field is many times slower. */
 const DEFAULTS: MessageTraits = { kind: 'client', region: null, term: null, beads: 0, sign: null };
 
 export function traitsOf(message: NodeMessage): MessageTraits {
@@ -77,7 +77,10 @@ export function traitsOf(message: NodeMessage): MessageTraits {
   return assertNever(message);
 }
 
-/** Raft among PD's members belongs to no Region. Its heartbeats also renew the leader's lease. */
+/**
+ * Classifies a Raft message between PD members. It belongs to no Region, and a heartbeat's context renews the leader's
+ * lease instead of confirming a read.
+ */
 function memberTraits(message: RaftCoreMessage): MessageTraits {
   const term = message.term === 0 ? null : message.term;
   if (message.msgType === 'MsgHeartbeat') return { ...DEFAULTS, kind: 'heartbeat', term };
@@ -109,7 +112,7 @@ function peerTraits({ isTombstone, extra, message }: PeerMessage): RaftTraits {
   return extra === undefined ? raftTraits(message) : { kind: EXTRA_KINDS[extra] };
 }
 
-/** A heartbeat with a context confirms a read index, because a store that answers it still has this leader. */
+/** Checks whether a heartbeat confirms leadership for a ReadIndex request, which is the case if it has a context. */
 export const isReadCheck = ({ context = '' }: RaftCoreMessage): boolean => context !== '';
 
 function raftTraits(message: RaftCoreMessage): RaftTraits {
@@ -154,7 +157,7 @@ export function keysIn(message: NodeMessage | OutsideMessage): readonly Bytes[] 
   return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
 }
 
-/** TiKV's name for the error in an answer, or null if the request was carried out. */
+/** Returns TiKV's name for the error in a response, or null if the request succeeded. */
 export function responseErrorOf({ result }: KvResponse | TxnKvResponse): string | null {
   if (!result.ok) return result.error.type;
   const { response } = result;
@@ -168,15 +171,15 @@ const BACKGROUND: ReadonlySet<NodeMessage['type']> = new Set([
   'health-check-response',
 ] as const);
 
-/** Nodes send these on a timer, for resolved-ts or to find out whether a store is back. No operation waits for them. */
+/** Checks for periodic messages that no operation waits for: resolved-ts traffic, routine PD calls and health checks. */
 export const isBackground = (message: NodeMessage): boolean =>
   message.type === 'pd-request' || message.type === 'pd-response'
     ? isRoutineCall(message.id)
     : BACKGROUND.has(message.type);
 
-/** Heartbeats are only counted. They are hidden at high speed, and never get a line of their own. */
+/** Checks for heartbeats, which are only counted. They are hidden at high speed, and never appear in the event list. */
 export const isHeartbeat = (kind: MessageKind): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-answer';
 
-/** The calls that go to PD on a timer. */
+/** Matches the types of the periodic calls to PD. */
 export const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;

@@ -119,7 +119,7 @@ function appendLabel({ entries, commit }: RaftCoreMessage): string {
     : entriesWord(first.index, last.index);
 }
 
-/** Among PD's members, a heartbeat's context renews the lease and confirms no read. */
+/** Labels a Raft message between PD members, where a heartbeat's context renews the lease instead of confirming a read. */
 function memberLabel(message: RaftCoreMessage): string {
   if (message.msgType === 'MsgHeartbeat') return t('heartbeat');
   if (message.msgType === 'MsgHeartbeatResponse') return t('heartbeat answer');
@@ -163,7 +163,7 @@ function rawLabel(request: RawRequest): string {
   return assertNever(request);
 }
 
-/** The other requests go by TiKV's name for them. */
+/** Labels for common transactional requests. The others use their TiKV names. */
 const TXN_REQUESTS: Readonly<Partial<Record<TxnRequest['type'], () => string>>> = {
   get: () => t('get'),
   prewrite: () => t('prewrite'),

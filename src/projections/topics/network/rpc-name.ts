@@ -31,7 +31,7 @@ export function rpcName(message: NodeMessage): string {
       return message.message.msgType;
     case 'snapshot-chunk':
       return 'SnapshotChunk';
-    // The end of the call: its answer, or a gRPC status.
+    // A snapshot stream ends with either a `Done` response or a gRPC error status.
     case 'snapshot-answer':
       return message.ok ? 'Done' : 'RpcStatus';
     case 'kv-request':
@@ -55,7 +55,7 @@ export function rpcName(message: NodeMessage): string {
       return capitals(message.type);
     case 'pd-request':
       return pdName(message.call.type);
-    // PD's orders come on the stream of answers to Region heartbeats.
+    // PD sends its orders on the response stream of Region heartbeats.
     case 'pd-order':
       return 'RegionHeartbeatResponse';
     case 'pd-response':

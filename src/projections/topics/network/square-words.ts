@@ -1,4 +1,4 @@
-// Describes the link and traffic behind a square in the table of links.
+// Describes the link and traffic behind a cell (square) of the network links table.
 
 import { t } from '../../../language/translate.ts';
 import { nodeName, series } from '../../state/format.ts';
@@ -13,7 +13,7 @@ const trafficWords = ({ state, rate }: LinkSquare): string[] =>
     ? [t('{rate, plural, one {# message} other {# messages}} a second', { rate })]
     : [];
 
-/** Names a square, as in `S1 to S2, cut`. */
+/** Returns a table cell's name, such as `S1 to S2, cut`. */
 export function squareName(square: LinkSquare): string {
   const { from, state, gone, slow, lossy } = square;
   if (state === 'self') return t('{store} itself', { store: nodeName(from) });
@@ -27,7 +27,10 @@ export function squareName(square: LinkSquare): string {
   ]);
 }
 
-/** `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. The rate is left out where the square shows it. */
+/**
+ * Describes a link, as in `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. Callers omit the rate if the cell already
+ * shows it.
+ */
 export function squareWords(square: LinkSquare, withRate = true): string {
   const quality = square.state === 'cut' ? t('cut') : linkWords(square.properties);
   return t('{link}: {state}', {

@@ -1,4 +1,4 @@
-// Tests how the console, the world and `why` describe a merge.
+// Tests how the console, the derived cluster state and `why` describe a merge.
 
 import { expect, test } from 'vitest';
 import { mergedOn } from './merge.ts';

@@ -8,11 +8,11 @@ import type { MoveMark, SplitMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
 
-/** A single second's count is mostly noise. */
+/** The minimum number of seconds for which a move must have been measured, because a single second's count is mostly noise. */
 const LEAST_SECONDS = 2;
-/** This share of all requests counts as significant load. With many Regions, so does half of an even share. */
+/** A move is significant if it carries this share of all requests, or half of an average Region's share if that is less. */
 const BUSY_SHARE = 0.08;
-/** More moves than this are counted, not named. */
+/** The most moves to describe individually. With more, only their number is given. */
 const MOST_NAMED = 2;
 
 const isMeasured = ({ seconds, allRequests }: MoveMark): boolean =>
@@ -31,7 +31,7 @@ export interface MoveCredits {
 }
 
 export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros): MoveCredits {
-  // A move in the last moments came too late to matter, so it does not cancel an earlier one either.
+  // Skip moves that are too recent to have been measured, so that they neither count nor cancel an earlier move.
   const moves = timeline.moves.filter(
     (move) => move.at >= from && move.at <= to && isMeasured(move),
   );
@@ -53,7 +53,8 @@ function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[
   );
   if (before === undefined) return [...held, move];
   const others = held.filter((each) => each !== before);
-  // The earlier move took the whole range along, which was not enough if a part had to move again.
+  // If the Region has split or merged since the earlier move, credit only the new move, because the earlier one was not
+  // enough.
   if (before.region.epoch.version !== region.epoch.version) return [...others, move];
   if (before.from === move.to) return others;
   return before.by === move.by ? withMove(others, { ...move, from: before.from }) : [...held, move];

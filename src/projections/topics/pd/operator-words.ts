@@ -80,7 +80,7 @@ const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
 
 type Change = Extract<OperatorStep, { readonly promote: readonly PeerAt[] }>;
 
-/** A single change needs no joint configuration, although the step has the same name. */
+/** Checks for more than one membership change. A single change uses the same step type, but no joint configuration. */
 const isJointChange = ({ promote, demote }: Change): boolean => promote.length + demote.length > 1;
 
 const storesOf = (peers: readonly PeerAt[]): string =>
@@ -134,7 +134,7 @@ const DONE: ByType<OperatorStep, string, [region: RegionId]> = {
   SplitRegion: (_, region) => t('Region {region} was split', { region }),
 };
 
-/** A finished step: `S4 caught up as a learner of Region 5`. */
+/** Describes a finished step, as in `S4 caught up as a learner of Region 5`. */
 export const stepDoneWords = (region: RegionId, step: OperatorStep): string =>
   byType(DONE, step, region);
 
@@ -260,7 +260,7 @@ export function encodedRangeWords({ startKey, endKey }: KeyRange): string {
 
 type Waiting = ReturnType<typeof storesAwaitingSpace>[number];
 
-/** Why a store keeps its replicas although PD wants to move them, and what helps. */
+/** Explains that PD has nowhere to move a store's replicas, and suggests adding a store. */
 export const noSpaceWords = ({ store: { node, state }, regions }: Waiting): string =>
   paragraph([
     state === 'Offline'

@@ -47,7 +47,7 @@ export interface OrderedMap {
   readonly gap: string | null;
 }
 
-/** Cached, because several views request the map between records, and most records only move a message. */
+/** Caches the map, because several views ask for it after each event, and most events change no data. */
 const cache = perLanguage(
   () => new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>(),
 );
@@ -100,7 +100,7 @@ const rawEntries = ({ regions, samples }: World, id: RegionId): MapEntry[] =>
     .filter(([key]) => !samples.converted.includes(key))
     .map(([key, value]) => ({ space: 'raw', key, value, locked: false }));
 
-/** A sample that is being converted has its raw value until its first version is committed. */
+/** Lists the transactional keys. A sample key being converted from raw keeps its raw value until its first commit. */
 function txnEntries(world: World): MapEntry[] {
   const entries = new Map<Bytes, MapEntry>();
   const add = (key: Bytes, value: Bytes | null, locked: boolean): void => {
@@ -123,7 +123,7 @@ export const versionsGap = (world: World): string | null =>
 export const intervalNotation = ({ from, to }: Pick<MapRegion, 'from' | 'to'>): string =>
   `[${from ?? '−∞'}, ${to ?? '+∞'})`;
 
-/** The operations of all clients that have ended, in the order in which they began. */
+/** Returns the finished operations of all clients, in the order they started. */
 export const endedOperations = (world: World): Operation[] =>
   Object.values(world.clients)
     .flatMap(({ ended }) => ended)

@@ -28,7 +28,7 @@ const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
 /** Why a member stopped leading PD, as a complete clause. */
 export const stepDownReason = (why: StepDownReason): string => STEP_DOWN_REASONS[why]();
 
-/** Whether some running member can talk to a majority. */
+/** Checks whether any running PD member can reach a majority. */
 export function canElect(world: StableWorld): boolean {
   const members = pdMembers(world);
   const running = members.filter((member) => world.nodes[member]?.status === 'up');
@@ -36,7 +36,7 @@ export function canElect(world: StableWorld): boolean {
   return running.some((member) => around(member).length * 2 > members.length);
 }
 
-/** Describes what a group without a leader is waiting for. */
+/** Describes what PD's members are waiting for while they have no leader. */
 export function leaderlessWords(world: StableWorld): string {
   const { heir, last } = world.pd.group;
   const members = pdMembers(world).length;
@@ -66,7 +66,7 @@ export const needsPdWords = (world: StableWorld): string =>
 
 type MemberState = MemberRole | Exclude<NodeStatus, 'up'>;
 
-/** A running member's role, or else why it has none. */
+/** Returns a PD member's role if it is running, and otherwise its node status. */
 export function memberState(world: StableWorld, member: NodeId): MemberState {
   const status = world.nodes[member]?.status ?? 'down';
   return status === 'up' ? memberRole(world, member) : status;
@@ -85,7 +85,7 @@ export const STATE_LABELS: Readonly<Record<MemberState, () => string>> = {
 export const memberWords = (world: StableWorld, member: NodeId): string =>
   STATE_LABELS[memberState(world, member)]();
 
-/** Describes the failures that the group can survive, or what it is waiting for. */
+/** Says who leads PD and whether it can survive another failure, or what PD is waiting for if it has no leader. */
 export function groupWords(world: StableWorld): readonly [what: string, then: string] {
   const leader = pdLeader(world);
   if (leader === null) return [noPdLeader(), leaderlessWords(world)];

@@ -36,7 +36,7 @@ export interface KeyPlacement {
   readonly written: readonly Bytes[];
 }
 
-/** The latest `parts` scans count as one, for a client that scans each Region separately. */
+/** Treats the last `parts` scans as a single scan, to support a client that scans each Region separately. */
 export function placementOf(world: World, parts = 1): KeyPlacement {
   const done = endedOperations(world).filter(({ outcome }) => outcome?.status === 'ok');
   const scans = done.filter(({ request }) => request.type === 'scan').slice(-parts);

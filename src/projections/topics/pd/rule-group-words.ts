@@ -1,4 +1,4 @@
-// Prints PD's placement rules, for console lines and for sentences.
+// Formats PD's placement rules as text, for use in console commands and explanations.
 
 import type { RuleGroup } from '../../../tikv/pd/placement-rules.ts';
 

@@ -58,7 +58,7 @@ export function explainCall(
   return { head, say, stamp };
 }
 
-/** Returns the latest matching note between these two times. */
+/** Returns the latest cluster event (note) between `from` and `to` that satisfies `fits`. */
 function noteNear(log: CallLog, from: Micros, to: Micros, fits: (note: CallNote) => boolean) {
   return log.items.findLast(
     (item): item is CallNote =>
@@ -177,7 +177,7 @@ function failureWords(world: World, log: CallLog, call: ApiCall): string {
   ]);
 }
 
-/** Without a start timestamp, the program's own retry looks the same as the library's, so it may have seen an error. */
+/** Claims "no error" only for transactions. In a raw call, the retry may have been the program's own, after an error. */
 const delayWords = ({ startTs }: ApiCall, delay: Micros): string =>
   startTs === null
     ? t('Your program waited {time} longer.', { time: duration(delay) })

@@ -4,10 +4,10 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { ProgramRpc } from '../../state/program.ts';
 import { requestStatusOf, requestKeys, txnAnswerIn, type RequestStatus } from './wire.ts';
 
-/** A request in a call. `exchange` is replaced when the answer comes. */
+/** One request of an API call. `exchange` is replaced when the response arrives. */
 export interface CallRequest {
   exchange: ProgramRpc;
-  /** Another request of the call repeats this one. */
+  /** True if a later request of the same call retries this one. */
   isRetried: boolean;
   isRetry: boolean;
   /** A `call` request does the call's own work. The others prepare for it or clean up. */
@@ -22,7 +22,7 @@ export interface ApiCall {
   /** Null outside a transaction. */
   readonly startTs: number | null;
   at: Micros;
-  /** In the order in which they were sent. */
+  /** The call's requests, in the order they were sent. */
   readonly requests: CallRequest[];
   /** The number of requests dropped because there were too many. */
   dropped: number;
@@ -44,7 +44,7 @@ export type CallItem = ApiCall | CallNote;
 /** Whether the call sends a request to each store, instead of to each Region. */
 export const asksEveryStore = ({ name }: ApiCall): boolean => name === 'unsafe-destroy-range';
 
-/** The requests whose answers the program waits for, without those that were sent again. */
+/** Returns the requests that determine the call's result, leaving out attempts that were retried. */
 export const decidingRequests = ({ requests }: ApiCall): CallRequest[] =>
   requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);
 
@@ -88,7 +88,7 @@ export const hasProblem = ({ requests }: ApiCall): boolean =>
       isRetry || isRetried || /retry|error/.test(requestStatusOf(exchange)),
   );
 
-/** Measures up to the last response, or up to `now` while one is pending. Cleanup does not count. */
+/** Returns the time until the call's last response, or until `now` if one is pending. Cleanup requests do not count. */
 export function callDuration(call: ApiCall, now: Micros): Micros {
   let end = call.at;
   for (const { exchange, part, isRetried } of call.requests)

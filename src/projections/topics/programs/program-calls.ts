@@ -91,16 +91,16 @@ export class CallLog {
   #slow = SLOW;
   #relay: NodeId | null = null;
   readonly #open = new Map<number, { readonly request: CallRequest; call: ApiCall | null }>();
-  /** The answered Tso requests, keyed by each timestamp that they returned. */
+  /** Completed Tso requests, keyed by each timestamp they returned. */
   readonly #stamps = new Recent<number, CallRequest>();
   readonly #begun = new Recent<number, true>();
-  /** The last call of each shape, which a request of the same shape may continue. */
+  /** The latest call for each signature (start timestamp, name, key, value), so that later requests can join that call. */
   readonly #last = new Recent<string, ApiCall>();
   /** The call that last ran into a lock, by the lock's timestamp. */
   readonly #blocked = new Recent<number, ApiCall>();
   readonly #leaders = new Map<RegionId, NodeId>();
   readonly #killed = new Set<NodeId>();
-  /** Lookups whose answer led nowhere. A dead store's port is closed, so Loom sees nothing else of such an attempt. */
+  /** PD lookups that named no live leader. A dead store's port is closed, so the lookup is all Loom sees of the attempt. */
   readonly #deadEnds = new WeakSet<CallRequest>();
   readonly #asked = new Map<RegionId, NodeId>();
 
@@ -109,7 +109,7 @@ export class CallLog {
     return this.#slow;
   }
 
-  /** The threshold scales with link latency, which is much higher in a lesson than in a playground. */
+  /** Scales the slow-call threshold with link latency, which is much higher in a lesson than in a playground. */
   setLatency(latency: Micros): void {
     this.#slow = Math.max(SLOW, 20 * latency);
   }
@@ -178,7 +178,7 @@ export class CallLog {
     if (repeated !== undefined) repeated.isRetried = true;
     if (type === 'commit') {
       this.#claimStamp(call, message.request.commitTs, 'commit-ts');
-      // The transaction is decided, and the program has its answer.
+      // Once the transaction has committed, the program is no longer waiting, so further commit requests are cleanup.
       if (isCommitted(call)) part = 'cleanup';
     }
     this.#claimLookups(call, exchange);
@@ -187,7 +187,7 @@ export class CallLog {
     return { call, request };
   }
 
-  /** Claims the lookup that led to this request, and the dead ends for the same keys before it. */
+  /** Adds to the call the PD lookup that led to this request, and any earlier failed lookups for the same keys. */
   #claimLookups(call: ApiCall, next: ProgramRpc): void {
     let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
     if (later !== undefined) this.#claim(call, later);
@@ -228,7 +228,7 @@ export class CallLog {
     this.#claimStamp(this.#newCall('begin', startTs, stamp.exchange.sentAt), startTs, 'start-ts');
   }
 
-  /** Clients ask for many timestamps at once, so one Tso can serve several calls. */
+  /** Adds the Tso request that returned `ts` to the call. Clients batch timestamps, so one Tso can serve several calls. */
   #claimStamp(call: ApiCall, ts: number, part: CallRequest['part']): void {
     const stamp = this.#stamps.get(ts);
     if (stamp === undefined || call.requests.some(({ exchange }) => exchange === stamp.exchange))
@@ -247,7 +247,7 @@ export class CallLog {
     const { op, sentAt } = request.exchange;
     requests.splice(requests.findLastIndex(({ exchange }) => exchange.op < op) + 1, 0, request);
     if (requests.length > REQUESTS_KEPT) {
-      // The first and last attempts are the most informative.
+      // Drop a request from the middle, because the first and last attempts are the most informative.
       requests.splice(REQUESTS_KEPT / 2, 1);
       call.dropped += 1;
     }
@@ -331,7 +331,7 @@ const newRequest = (exchange: ProgramRpc, part: CallRequest['part']): CallReques
   isRetry: false,
 });
 
-/** Whether a request of the same shape still belongs to this call. */
+/** Checks whether `next` is a retry or another part of `call`, rather than the start of an identical new call. */
 function continuesCall(call: ApiCall, next: ProgramRpc): boolean {
   if (call.name === 'commit' || call.name === 'rollback') return true;
   if (asksEveryStore(call) && call.requests.every(({ exchange }) => exchange.to !== next.to))

@@ -60,7 +60,7 @@ export function requestAnswer(world: World, call: ApiCall | null, request: CallR
   return responseWords(world, exchange);
 }
 
-/** What happened to a node, without a period: `S1 was killed`. */
+/** Describes a node event without a final period, as in `S1 was killed`. */
 export function noteStatement(world: World, note: CallNote): string {
   const node = nodeName(note.node);
   switch (note.what) {
@@ -92,7 +92,7 @@ export interface CallFilter {
   readonly errors: boolean;
 }
 
-/** Notes are kept when filtering for slow or failed calls, because they often explain them. */
+/** Filters the call log. The slow and error filters keep cluster events (notes), which often explain those calls. */
 export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): readonly CallItem[] {
   const { key, slow, errors } = filter;
   if (key === '' && !slow && !errors) return log.items;
@@ -110,7 +110,7 @@ export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): re
 /** The console shows this many of the newest calls. */
 const LISTED = 20;
 
-/** The calls among these records, with the requests behind each. */
+/** Formats the API calls found in these journal records for the console, each followed by its requests. */
 export function callsText(
   world: World,
   records: readonly JournalRecord[],

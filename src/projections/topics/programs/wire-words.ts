@@ -16,7 +16,7 @@ import type { World } from '../../state/world.ts';
 import { firstFew, pairWords } from '../clients/request-words.ts';
 import { tsWord } from '../transactions/txn-words.ts';
 
-/** A row names this many keys, and counts the rest. */
+/** How many keys a summary lists by name before it just counts the rest. */
 const NAMED = 3;
 
 /** Returns the requested keys, such as `ann, bob`, or `from ann` for a range. */
@@ -130,7 +130,7 @@ const lockedWords = (count: number): string =>
     count,
   });
 
-/** `count` is the number of keys in the request. */
+/** Summarizes the response to a transactional request. `count` is the number of keys in the request. */
 function txnWords(answer: TxnAnswer, count: number): string {
   switch (answer.type) {
     case 'get':

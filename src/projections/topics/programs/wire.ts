@@ -29,7 +29,7 @@ export const endedBy = (exchange: ProgramRpc, event: RequestEndEvent, at: Micros
     ? { ...exchange, endedAt: at, answer: event.answer }
     : { ...exchange, endedAt: at, silence: event.why };
 
-/** The keys that a request names. For a range, that is its first key. */
+/** Returns the keys in a request, or the start key for a range request. */
 export function requestKeys(message: OutsideMessage): readonly Bytes[] {
   if (message.type === 'pd-request') {
     const key = 'key' in message.call ? keyOfBound(message.call.key)?.key : undefined;
@@ -62,7 +62,7 @@ export function requestStartTs(message: OutsideMessage): number | null {
   return 'startTs' in request ? request.startTs : null;
 }
 
-/** The Region that a request goes to, or that PD has named in its answer. */
+/** Returns the Region that a request targets or, for a PD lookup, the Region in the response. */
 export function requestRegion({ message, answer }: ProgramRpc): RegionId | null {
   if (message.type !== 'pd-request') return message.context.regionId;
   if (answer?.type !== 'pd-response') return null;
@@ -70,7 +70,7 @@ export function requestRegion({ message, answer }: ProgramRpc): RegionId | null 
   return 'region' in answer.answer ? (answer.answer.region?.id ?? null) : null;
 }
 
-/** The leader that PD has named in its answer to a lookup: null if it knew none, undefined for any other exchange. */
+/** Returns the leader in PD's response to a Region lookup: null if PD knew of none, undefined for any other RPC. */
 export function leaderNamed({ answer }: ProgramRpc): NodeId | null | undefined {
   if (answer?.type !== 'pd-response' || !('region' in answer.answer && 'leader' in answer.answer))
     return undefined;
@@ -95,7 +95,7 @@ export function errorsIn(answer: TxnAnswer | RawResponse | null): readonly Plain
   return hasPairs ? answer.pairs.flatMap(({ error }) => error ?? []) : [];
 }
 
-/** Key errors that a client library deals with itself. */
+/** Key errors that client libraries retry automatically. */
 const RETRIED: ReadonlySet<PlainTxnError['kind']> = new Set([
   'KeyIsLocked',
   'CommitTsExpired',

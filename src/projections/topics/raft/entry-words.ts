@@ -22,7 +22,7 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
     t('a batch of {count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': (range) => t('delete {keys}', { keys: keyRangeWords(range) }),
   txn: (content, world) => txnEntryWords(world, content),
-  // The console prints TiKV's own name of the command.
+  // Show admin commands under their TiKV names.
   admin: ({ command }) => command,
 };
 

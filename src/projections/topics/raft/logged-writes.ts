@@ -15,14 +15,14 @@ export interface LoggedWrite {
   readonly entry: LogEntry;
 }
 
-/** A store that is down has only the entries on its disk. */
+/** Returns the replica's log entries after `index`. For a store that is down, only entries on disk count. */
 export function entriesAfter(world: StableWorld, replica: Replica, index: number): LogEntry[] {
   const { entries, firstKept } = replica.log;
   const placeAfter = (each: number): number => Math.max(0, each + 1 - firstKept);
   return entries.slice(placeAfter(index), placeAfter(lastIndexOf(world, replica)));
 }
 
-/** The value that these entries leave for each key that they change. */
+/** Returns the final value of each key that these entries write. */
 export function loggedWrites(
   world: StableWorld,
   { store }: Replica,

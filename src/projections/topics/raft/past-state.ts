@@ -14,7 +14,7 @@ import { nodeName } from '../../state/format.ts';
 type RoleChange = keyof typeof ROLE_AFTER;
 const ROLE_CHANGES = Object.keys(ROLE_AFTER) as RoleChange[];
 
-/** The record with which a replica took its newest role. */
+/** Returns the journal record of the replica's last role change before `limit`. */
 export const lastRole = (
   query: Query,
   member: ReplicaRef,
@@ -37,7 +37,7 @@ export const lastStart = (
 const isAfter = (record: JournalRecord | null, ...others: (JournalRecord | null)[]): boolean =>
   record !== null && latest([record, ...others]) === record;
 
-/** Returns the Region as this store knew it then, or as it is now if those records are gone. */
+/** Returns the Region's metadata as this store knew it at `limit`, or the current metadata if the records are gone. */
 export function regionAt(query: Query, member: ReplicaRef, limit: Limit): Region | undefined {
   const known = latest(
     (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
@@ -60,7 +60,7 @@ export function pastPeerName(query: Query, region: RegionId, peer: PeerId): stri
   return started === null ? peerName(query.world, region, peer) : nodeName(started.id.node);
 }
 
-/** A store's state for a Region at `at`: just before record `n` if that is set, and otherwise after the whole instant. */
+/** A replica's state at time `at`: just before journal record `n`, or after all events at that time if `n` is null. */
 export interface PastState extends ReplicaRef {
   readonly state: ReplicaState;
   readonly at: Micros;
@@ -81,7 +81,7 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
     last(query, type, limit, isOurs),
   );
   const made = latest([started, created]);
-  // A replica may be older than every record that is kept.
+  // The replica may have been created before the oldest record that the journal still holds.
   const isOld = made === null && destroyed === null && (life?.n ?? -1) < query.records.wholeFrom;
   const present = query.world.replicas[store]?.[region];
   const exists = isOld ? present !== undefined : isAfter(made, destroyed, life);
@@ -100,7 +100,7 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
   return { store, region, state, at, n };
 }
 
-/** The timeline remembers a leader whose election is no longer on record. */
+/** Looks up the role in the timeline's term history, for when the journal has already discarded the election. */
 function roleOnTimeline({ world }: Query, { store, region }: ReplicaRef, at: Micros): Role {
   const hasLed = termSpans(world, region).some(
     ({ leader, leaderFrom, leaderTo }) =>

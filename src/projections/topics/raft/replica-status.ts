@@ -21,7 +21,7 @@ export const asksForVotes = (status: string): boolean =>
 /** The status shown on a replica's card, which distinguishes more cases than the drawing does. */
 export type DetailedStatus = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
 
-/** Returns a running replica's role. For a follower, a snapshot or membership change in progress takes precedence. */
+/** Returns a running replica's role, unless it is a follower in the middle of a snapshot or membership change. */
 export function roleOf(replica: Replica): DetailedStatus {
   const status = replicaStatus(replica, true);
   if (status !== 'follower' && status !== 'learner') return status;
@@ -32,7 +32,7 @@ export function roleOf(replica: Replica): DetailedStatus {
   return members.outgoing.length > 0 && !members.outgoing.includes(peer) ? 'new-voter' : status;
 }
 
-/** A store that is down or paused shows that instead of its replica's role. */
+/** Returns `down` or `paused` if the replica's store is in that state, and otherwise the replica's role. */
 export function detailedStatusOf(world: World, replica: Replica): DetailedStatus {
   const { kind } = storeStatus(world, replica.store);
   if (kind === 'down' || kind === 'destroyed') return 'down';

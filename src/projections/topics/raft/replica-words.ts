@@ -19,6 +19,6 @@ const WORDS: Readonly<Record<DetailedStatus, () => string>> = {
 
 export const roleLabel = (status: DetailedStatus): string => WORDS[status]();
 
-/** The same word for a narrow card or row. */
+/** Like `roleLabel`, but abbreviated to fit a narrow card or row. */
 export const shortRoleLabel = (status: DetailedStatus): string =>
   status === 'pre-candidate' ? t('pre-cand.') : roleLabel(status);

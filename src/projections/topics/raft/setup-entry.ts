@@ -11,7 +11,7 @@ export function isSetupEntry(
   region: RegionId,
   { index, term, content }: Omit<LogEntry, 'digest'>,
 ): boolean {
-  // A transaction's other keys are committed after its operation has ended.
+  // Match transactions by name, because their secondary keys are committed after the client operation has ended.
   if (content.type === 'txn') return txnOf(world, content.startTs)?.name === SETUP_TXN;
   return world.samples.setupEntries.some(
     (it) => it.index === index && it.term === term && it.region === region,

@@ -8,7 +8,10 @@ import { linkKey, type World } from '../../state/world.ts';
 import { termSpans } from '../cluster/selectors.ts';
 import { reachesMajority } from '../cluster/region-map.ts';
 
-/** Call this just before `successor` takes over. Returns null if the previous leader could have continued. */
+/**
+ * Returns the leaderless period that ends as `successor` takes over, or null if the old leader could have continued. Call
+ * this just before the takeover.
+ */
 export function leaderGap(
   world: World,
   region: RegionId,

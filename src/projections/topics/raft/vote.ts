@@ -12,7 +12,7 @@ export const votersFor = (campaign: Campaign | null | undefined): NodeId[] =>
     .filter(({ answer }) => answer === 'own' || answer === 'granted')
     .map(({ store }) => store);
 
-/** Returns this term's candidates if each can reach a majority, but too many of those stores have voted for another. */
+/** Returns the candidates of a split vote: each can reach a majority, but too many stores have voted for a rival. */
 export function tiedCandidates(world: World, region: RegionId, term: number): NodeId[] {
   const voted = replicasOf(world, region).filter((each) => each.term === term && each.vote !== 0);
   const candidates = voted.filter(({ role }) => role === 'candidate').map(({ store }) => store);

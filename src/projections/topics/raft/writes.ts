@@ -15,7 +15,7 @@ export interface RecentWrite {
   readonly entry: { readonly index: number; readonly term: number } | null;
 }
 
-/** `memory` means not yet on the replica's disk, and `open` means on disk but not committed. */
+/** An entry's status on a replica: `yes` is committed, `open` is on disk but uncommitted, `memory` is not on disk yet. */
 type HasEntry = 'yes' | 'open' | 'memory';
 
 /** Returns each key's newest value in any log, in write order. */
@@ -36,7 +36,7 @@ export function recentWrites(world: World, region: RegionId, most: number): Rece
   return [...older, ...logged].slice(-most);
 }
 
-/** Returns the status of an entry in this replica's log. It counts as committed as soon as any store knows that it is. */
+/** Returns the entry's status on this replica. An entry on disk counts as committed once any replica knows that it is. */
 export function hasEntry(world: World, replica: Replica, { index, term }: LogEntry): HasEntry {
   if (entryState(world, replica, index) === 'memory') return 'memory';
   const knows = ({ commit, log }: Replica) => commit >= index && entryAt(log, index)?.term === term;

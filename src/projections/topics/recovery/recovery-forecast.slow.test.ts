@@ -1,4 +1,5 @@
-// The forecast of an unsafe recovery names what is still undecided, and the judges excuse only what was really gone.
+// Tests that an unsafe recovery's forecast names what is still undecided, and that the invariant checkers excuse only
+// data that was really lost.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -14,7 +15,7 @@ import { CORRECTIONS } from '../../../tikv/node/all-rules.ts';
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
 const LOSE = 'destroy s1; destroy s2; heal; wait 3500ms';
 
-/** S1 leads the keys before m, in Region 1001, and S2 leads the others, in Region 1. */
+/** Starts a cluster in which S1 leads Region 1001 (keys before m) and S2 leads Region 1 (the rest). */
 async function cluster(space: 'raw' | 'txn', broken: readonly string[] = []) {
   const records: JournalRecord[] = [];
   const settings = { ...QUIET_PD, 'raftstore.raft-heartbeat-ticks': 4 };
@@ -42,7 +43,8 @@ async function cluster(space: 'raw' | 'txn', broken: readonly string[] = []) {
 const WRITE = 'put kim 2; put tom 2; wait 200ms';
 
 test.each([
-  // The primary is kim. An async commit can go on without that lock, and a two-phase commit only without the other.
+  // The primary key is kim. An async commit can proceed without the primary's lock, but a two-phase commit only without
+  // the secondary's.
   ['begin async as T', 'cut s1 s3; cut s2 c1', ['kim', 'tom'], 'c2 read kim = 1, tom = 2'],
   ['begin as T', 'cut s2 s3; cut s1 c1', ['tom', 'kim'], 'c2 read kim = 2, tom = 1'],
 ])('an open commit that loses a lock is torn: %s', async (begin, cuts, [lost, other], after) => {

@@ -23,9 +23,9 @@ export interface LostWrite {
   readonly value: Bytes | null;
   readonly client: NodeId;
   readonly confirmedAt: Micros;
-  /** The client's operation, for a raw write. */
+  /** The number of the client operation. Set only for raw writes. */
   readonly op: number | null;
-  /** The transaction's name, for a transactional one. */
+  /** The name of the transaction. Set only for transactional writes. */
   readonly txn: string | null;
 }
 
@@ -34,13 +34,13 @@ export interface RegionForecast {
   readonly region: Region;
   /** The store that will lead the Region, or null if PD will create an empty one. */
   readonly survivor: NodeId | null;
-  /** The Region that it will be merged into, because the survivor's log holds the CommitMerge. */
+  /** The Region that this one will merge into, if that Region's surviving log contains the CommitMerge. */
   readonly mergesInto: RegionId | null;
-  /** Only an outdated replica has these keys, so they will get a new Region with its data. */
+  /** True if only an outdated replica has these keys, so PD will create a new Region from that replica's data. */
   readonly isSalvaged: boolean;
   /** A store that may still delete these keys, which makes the rest of the forecast uncertain. */
   readonly atRiskOn: NodeId | null;
-  /** A survivor may yet get some of what it lacks. */
+  /** True if a surviving store may still receive some of the entries that it lacks. */
   readonly isCatchingUp: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
@@ -50,11 +50,11 @@ export interface RegionForecast {
   readonly reverts: readonly Write[];
   /** Raw writes in the survivor's log that were never confirmed, and will take effect. */
   readonly appearing: readonly Write[];
-  /** More may be lost than `lost` names: writes that are too old to be remembered, or that a program sent. */
+  /** True if `lost` may be incomplete, because some writes are too old to trace or came from an external program. */
   readonly hasMore: boolean;
 }
 
-/** A transaction of which some keys will certainly keep their values, and others certainly will not. */
+/** A transaction that the recovery will leave partly applied: some of its writes survive and others are lost. */
 export interface TornTxn {
   readonly name: string;
   readonly kept: readonly Bytes[];
@@ -66,7 +66,7 @@ export interface RecoveryForecast {
   /** The Regions that have lost their majority, in key order. */
   readonly regions: readonly RegionForecast[];
   readonly torn: readonly TornTxn[];
-  /** Every transaction that will or may lose a write or a lock, whether it has ended or not. */
+  /** Every transaction, open or finished, that will or may lose a write or a lock. */
   readonly transactions: readonly TxnForecast[];
   /** Confirmed writes in Regions that keep their majority, lost because another Region loses their commit record. */
   readonly lostElsewhere: readonly LostWrite[];
@@ -167,7 +167,7 @@ function forecastRegion(
 export const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>
   content.type === 'delete-range' ? before.map(([key]) => [key, null]) : writesIn(content);
 
-/** The operation that was under way when the entry was applied, and asked for this write. */
+/** Finds the client operation that requested this write and was in progress when the entry was applied. */
 function writerOf(
   operations: readonly Operation[],
   { at }: AppliedEntry,
@@ -196,7 +196,7 @@ function writerOf(
   return confirmed[0] ?? fitting.findLast(({ outcome }) => outcome?.status !== 'ok');
 }
 
-/** Returns the raw writes of unapplied entries. A range delete removes the keys that the survivor has by then. */
+/** Returns the raw writes in the survivor's unapplied entries, expanding each range delete into single-key deletes. */
 function appearingIn(
   world: World,
   pending: readonly EntryContent[],

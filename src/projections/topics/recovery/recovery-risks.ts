@@ -79,8 +79,8 @@ export function isCatchingUp(world: World, keys: Region, failed: readonly StoreI
 }
 
 /**
- * Whether every surviving store has reported to PD for this recovery. A store that has reported ignores the failed
- * stores, and any message that says that one of its replicas was removed.
+ * Checks whether every surviving store has sent PD its report for this recovery. From then on, the stores ignore messages
+ * from the failed stores, and any message saying that one of their replicas was removed.
  */
 function isAcknowledged({ recovery }: World, failed: readonly StoreId[]): boolean {
   const { run } = recovery;
@@ -88,7 +88,7 @@ function isAcknowledged({ recovery }: World, failed: readonly StoreId[]): boolea
   return failed.every((id) => run.failed.includes(id));
 }
 
-/** The kinds of the messages that the failed stores sent to this replica, and that have yet to arrive. */
+/** Returns the kinds of messages that are still in flight from the failed stores to this replica. */
 function lateKinds(world: World, { store, region }: Replica, failed: readonly StoreId[]): string[] {
   const senders = new Set(failed.map(storeNode));
   return [...world.flights, ...(world.nodes[store]?.waiting ?? [])]
@@ -112,8 +112,7 @@ function hasLeaseEnded(
   if (leader === undefined || !isOn(removalLease, broken) || !isOn(keepLastCopy, broken))
     return false;
   const disconnect = microsOf(settings['pd.max-store-disconnect']);
-  // A PD that has just started shows every store as Disconnected. That state therefore counts only once PD has been
-  // running for the length of a lease.
+  // A newly started PD shows every store as Disconnected, so trust that state only after one full lease period.
   const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLeaseOf(settings);
   const isGivenUp = (id: StoreId): boolean => {
     const state = pd.stores[id]?.state;

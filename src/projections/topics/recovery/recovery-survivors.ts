@@ -24,17 +24,17 @@ export interface RecoveredRange {
   /** Null if no replica is left. */
   readonly store: NodeId | null;
   readonly log: SurvivingLog;
-  /** The entries of that log that nobody has applied, and that will take effect. */
+  /** Entries in the surviving log that no replica has applied yet, but that will take effect after the recovery. */
   readonly pending: readonly EntryContent[];
-  /** The Region whose surviving log holds the CommitMerge of this one. */
+  /** The Region that this one merges into, if that Region's surviving log contains the CommitMerge. */
   readonly mergesInto: RegionId | null;
-  /** Only an outdated replica of `region` has these keys, so they get a new Region with its data. */
+  /** True if only an outdated replica of `region` has these keys, so PD will create a new Region from its data. */
   readonly isSalvaged: boolean;
-  /** The only store with these keys, which has not yet received the split that `store` has. */
+  /** Set if the keys exist only on another store, which has not yet received the split that `store` has. */
   readonly holder?: NodeId;
 }
 
-/** A store that is down, or has not started its replicas yet, comes back with what its disk has. */
+/** Checks whether the store is down or still starting, in which case the replica will have only what is on disk. */
 export function startsFromDisk({ nodes }: World, { store, since }: Replica): boolean {
   const { status, bootedAt = 0 } = nodes[store] ?? {};
   return status === 'down' || since <= bootedAt;
@@ -53,13 +53,16 @@ function survivorsOn(world: World, store: StoreId): Survivor[] {
   });
 }
 
-/** A write that follows one of these in the log was proposed in the epoch before it, and is refused. */
+/**
+ * The split and merge commands, which bump the Region's epoch version. Writes after one of them in the log have a stale
+ * epoch and are rejected.
+ */
 const ENDS_EPOCH = ['batch-split', 'prepare-merge', 'commit-merge', 'rollback-merge'];
 
 interface Tail {
   readonly terms: readonly number[];
   readonly pending: readonly EntryContent[];
-  /** The Regions that these entries merge into the survivor's. */
+  /** The source Regions that the unapplied entries merge into the survivor's Region. */
   readonly sources: readonly RegionId[];
 }
 
@@ -108,13 +111,16 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   const lost = lostRegions(reports);
   const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
   const chosen = newest.flatMap((region) => {
-    // PD's choice is final, even if another survivor's log has grown since its report.
+    // If PD has already chosen the forced leader, keep that choice, even if another survivor's log has grown since.
     const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
     const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
     const best = bestSurvivor(region, candidates, world.broken);
     return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
   });
-  /** `logged` has the id of the log that governs the keys, and the last version in which they received surviving writes. */
+  /**
+   * Builds a range that continues from this survivor's log. `logged` gives the id of the Region whose log covers the
+   * keys, and the last epoch version in which they received surviving writes.
+   */
   const from = (
     { best, tail }: (typeof chosen)[number],
     region: Region,
@@ -153,7 +159,7 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
     const region = { ...unknownRegion(0), ...hole };
     return { region, store: null, log: null, pending: [], mergesInto: null, isSalvaged: false };
   });
-  // What is left belongs to a chosen survivor that has yet to apply the split that takes these keys away.
+  // Any keys not covered above still belong to a chosen survivor, which has yet to apply the split that moves them.
   const placed = [...complete, ...salvaged, ...empty].map(({ region }) => region);
   const unsplit = chosen.flatMap((own) =>
     partsOutside(own.best.region, placed).map((part) => from(own, part, own.best.region)),
@@ -163,7 +169,10 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   );
 }
 
-/** The survivors may still be counting on a majority that a membership change in their logs takes away. */
+/**
+ * Checks whether the Region has moved on without the survivors: its latest membership has no majority left, or it has
+ * applied entries that they lack.
+ */
 function isOutrun(
   world: World,
   { region, log }: RecoveredRange,

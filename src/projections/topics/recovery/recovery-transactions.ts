@@ -12,20 +12,20 @@ import { lacks, type AppliedEntry } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 import type { RecoveredRange } from './recovery-survivors.ts';
 
-/** A transaction that a recovery harms. Each key that it writes is in `kept`, `lost` or `undecided`. */
+/** A transaction damaged by an unsafe recovery. Each key that it writes is in `kept`, `lost` or `undecided`. */
 export interface TxnForecast {
   readonly name: string;
   readonly client: NodeId;
   readonly startTs: number;
-  /** With `open`, the commit has not begun. With `unconfirmed`, the client is dead or got a result other than "committed". */
+  /** `open` means that the commit has not begun, and `unconfirmed` that the client died or did not get "committed". */
   readonly standing: 'open' | 'committing' | 'confirmed' | 'unconfirmed';
   /** The keys that will get the transaction's value, whatever happens next. */
   readonly kept: readonly Bytes[];
-  /** The keys that will not get its value, whatever happens next. */
+  /** The keys whose write from this transaction is certain to be lost. */
   readonly lost: readonly Bytes[];
-  /** Keys that get its value only if it commits, or if a client that knows of its commit reaches them first. */
+  /** Keys whose write survives only if the transaction commits, or a client that knows of the commit gets there first. */
   readonly undecided: readonly Bytes[];
-  /** Keys whose lock is lost, pessimistic or prewritten. */
+  /** Keys on which the transaction loses a pessimistic or prewrite lock. */
   readonly lostLocks: readonly Bytes[];
 }
 
@@ -49,13 +49,13 @@ const rank = (mark: Mark): number => MARKS.indexOf(mark);
 
 interface KeyState {
   readonly key: Bytes;
-  /** The state that some replica has applied. */
+  /** The key's state before the recovery, as applied by any replica. */
   readonly before: Mark;
-  /** The state that the survivors will have applied. */
+  /** The key's state on the surviving replicas after the recovery. */
   readonly after: Mark;
-  /** The survivors never received the key's lock. A lock released by an entry in their log does not count as lost. */
+  /** True if the survivors never received the key's lock. A lock that their own log releases does not count. */
   readonly lacksLock: boolean;
-  /** Garbage collection has removed the key's commit record, so the key no longer reveals the outcome. */
+  /** True if GC has removed the key's commit record, so the key no longer shows that the transaction committed. */
   readonly isCollected: boolean;
 }
 
@@ -104,7 +104,7 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const firstKept = rescue?.log === null ? 'none' : first;
   const kept = markAfter(contents(surviving), firstKept);
   const after = markAfter([...contents(surviving), ...(rescue?.pending ?? [])], firstKept);
-  // A client that never learns of a lost rollback keeps relying on its lock.
+  // If the client has not heard about a rollback, it still believes that it holds the prewrite lock.
   const isRollbackUnheard =
     txn.endedAt === null &&
     before === 'rolled-back' &&
@@ -121,8 +121,8 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
 }
 
 /**
- * A rollback whose start_ts is another transaction's commit_ts writes that commit record again, with a mark. Its entry
- * looks like a second commit, and is turned into the rollback that it is.
+ * Relabels overlapped rollbacks. When a rollback's start_ts equals another transaction's commit_ts, TiKV rewrites that
+ * commit record with a rollback flag, so the log entry looks like a second commit.
  */
 function withRollbackMarks(
   contents: readonly EntryContent[],
@@ -137,7 +137,7 @@ function withRollbackMarks(
   );
 }
 
-/** Returns the key's state in the transaction before the oldest remembered entry. */
+/** Infers the key's state in this transaction just before the oldest applied entry that Loom still tracks. */
 function forgottenMark({ recovery }: World, txn: TrackedTxn, key: Bytes): Mark {
   const since = recovery.applied[0]?.at ?? Infinity;
   const known = txn.keys.find((each) => each.key === key);
@@ -169,7 +169,7 @@ function resolutionOf(
   return all.some(isRecorded) ? 'either' : 'rollback';
 }
 
-/** Whether the client has received, or may still receive, a success for its latest request of this kind on the key. */
+/** Returns whether a success response to the client's latest `does` request on this key has arrived or is on its way. */
 function answerTo(
   world: World,
   { client, calls }: TrackedTxn,
@@ -191,7 +191,7 @@ function answerTo(
   return isComing ? 'coming' : 'none';
 }
 
-/** Whether a request that would write or commit one of its locks is still on its way to a store that runs. */
+/** Checks whether a prewrite or commit request of this transaction is still in flight to a running store. */
 const isUnderWay = ({ flights, nodes }: World, { startTs }: TrackedTxn): boolean =>
   [...flights, ...Object.values(nodes).flatMap(({ waiting }) => waiting)].some(
     ({ doomed, message }) =>
@@ -214,7 +214,7 @@ const STATUSES: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
 
 type WriteOutcome = 'kept' | 'lost' | 'undecided';
 
-/** Returns null if the transaction ends as it could have without the recovery, and loses no lock that it relies on. */
+/** Forecasts the damage to a transaction. Returns null if the recovery allows a normal outcome and loses no needed lock. */
 function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): TxnForecast | null {
   const { name, client, startTs, phase } = txn;
   const status = STATUSES[phase];
@@ -227,7 +227,7 @@ function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): Txn
   const undecided = having('undecided');
   if (written.length > 0 && kept.length === written.length) return null;
   const withoutLock = states.filter(({ lacksLock }) => lacksLock);
-  // A commit resends a prewrite until it is acknowledged.
+  // Ignore a lost lock whose prewrite is still unacknowledged, because the committing client will resend it.
   const isCountedOn = ({ key, before }: KeyState): boolean =>
     status !== 'committing' ||
     before === 'pessimistic' ||
@@ -239,7 +239,8 @@ function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): Txn
   const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
   const wasCommitted = txn.committedAt !== null && !isOver;
   const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);
-  // A reader remembers a rollback that is lost, and applies it to the locks that the client writes afterward.
+  // Losing a rollback is harmful too: a reader may have cached it, and would roll back locks that the client writes
+  // later.
   const losesRollback =
     txn.endedAt === null && states.some(({ before }) => before === 'rolled-back');
   const isHarmed = mayTear || wasCommitted || ((lostLocks.length > 0 || losesRollback) && !isOver);
@@ -265,10 +266,10 @@ function outcomesIn(
     primary !== undefined &&
     (primary.after === 'rolled-back' ||
       (primary.after === 'none' && hasAck('prewrite', primary.key)));
-  // Without its primary's lock, a two-phase commit is refused, unless the answer to an earlier attempt still arrives.
+  // A two-phase commit fails once its primary lock is gone, unless an earlier commit attempt has already succeeded.
   const isDoomed =
     txn.path === '2pc' && isPrimaryGone && answerTo(world, txn, 'commit', primary.key) === 'none';
-  // A rollback record refuses every prewrite that the client still has to send.
+  // The transaction cannot commit if a key that it still has to prewrite has a rollback record.
   const isBarred = states.some(
     ({ key, after }) =>
       after === 'rolled-back' &&
@@ -279,7 +280,7 @@ function outcomesIn(
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
   const mayStillCommit = (key: Bytes): boolean =>
     txn.phase === 'committed' && isAlive && !hasAck('commit', key);
-  // A new commit record decides the other locks too, if it is the primary's or belongs to an async commit.
+  // Committing the primary, or any key of an async commit, would also decide the transaction's other locks.
   const mayBeDecided = states.some(
     ({ key, after }) =>
       after === 'prewritten' && (key === txn.primary || txn.path !== '2pc') && mayStillCommit(key),

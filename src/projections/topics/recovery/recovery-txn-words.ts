@@ -6,7 +6,7 @@ import type { TxnForecast } from './recovery-transactions.ts';
 import { counted, listed } from '../../state/format.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
-/** The worst harm comes first. */
+/** The ways in which a recovery can damage a transaction, worst first. */
 const HARMS = ['torn', 'torn-if-it-commits', 'in-doubt', 'undone', 'unlocked'] as const;
 type Harm = (typeof HARMS)[number];
 
@@ -61,7 +61,7 @@ const itsWrites = (keys: readonly Bytes[]): string =>
 const lossSentence = ({ lost }: TxnForecast): string =>
   t('It will lose {writes}.', { writes: itsWrites(lost) });
 
-/** Says what the undecided keys depend on. Returns null if there are none. */
+/** Explains what decides whether the transaction's undecided writes survive. Returns null if there are none. */
 function doubtSentence({ standing: status, undecided }: TxnForecast): string | null {
   if (undecided.length === 0) return null;
   const writes = itsWrites(undecided);

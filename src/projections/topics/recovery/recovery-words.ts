@@ -75,7 +75,7 @@ export function riskSentences({ regions }: RecoveryForecast): string[] {
   return sentences.length === 0 ? [] : [...new Set(sentences), t('If nothing changes:')];
 }
 
-/** Writes that the text lists for one Region. The rest are counted. */
+/** The maximum number of lost writes listed per Region. The rest are only counted. */
 const WRITES_LISTED = 20;
 
 const indented = (line: string): string => `  ${line}`;
@@ -205,7 +205,7 @@ const regionsWords = (ids: readonly RegionId[]): string =>
     ids: listed(ids.map(String)),
   });
 
-/** What PD tells one store to do: `S1 leads Regions 1 and 1001 by force.` */
+/** Describes PD's recovery plan for one store, in sentences such as `S1 leads Regions 1 and 1001 by force.` */
 export function planSentences(plan: StorePlan): string[] {
   const { force = [], demote = [], salvage = [], bury = [], create = [] } = plan;
   const store = nodeName(storeNode(plan.store));

@@ -108,7 +108,7 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'pd/store-changed': (_, { event }) =>
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
   'client/routed': cachedRoute,
-  // A client checks whether it may take its commit timestamp before it has locked any key.
+  // In two-phase commit, the client asks once before any prewrite whether it may get its commit_ts, and is told no.
   'client/txn-prewriting': (asked, { n, event: { path, keys } }) =>
     path === '2pc' && overrideAt(asked, commitTsAfterPrewrite, n) === null
       ? no(commitTsAfterPrewrite.id, { prewritten: 0, keys: keys.length })
@@ -232,7 +232,7 @@ function tooFewCopies(query: Query, record: OfReplica, index: number): ImpliedVe
     );
   };
   const holders = voters.filter(hasEntry).length;
-  // After a broken rule has damaged the logs, a leader can be stuck even though it has enough copies.
+  // If a disabled rule has corrupted the logs, the leader may fail to commit despite a majority, so infer nothing.
   return 2 * holders > voters.length
     ? null
     : no('raft/commit-quorum', { index, holders, voters: voters.length });
@@ -281,7 +281,7 @@ function compactedLog(
   return nextIndex < firstIndex ? yes('raft/needs-snapshot', { nextIndex, firstIndex }) : null;
 }
 
-/** Returns the index at which the replica's log began, or null if that is unknown or changed in this very step. */
+/** Returns the replica's first log index at this record, or null if it is unknown or changed in the same step. */
 function firstIndexAt(query: Query, record: OfReplica): number | null {
   const replica = replicaOf(record);
   const change = latest<
@@ -319,7 +319,7 @@ function waitingSecondaries(
   if (during(query, 'client/txn-committing', lifetime, isOurs)[0]?.n !== record.n) return null;
   const prewritten = last(query, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
   const keys = prewritten.filter((key) => !batch.includes(key));
-  // A key that was inserted and then deleted is prewritten without a lock, so a deleted key may not be a secondary.
+  // An inserted and then deleted key is prewritten without a lock, so a deleted key is not necessarily a secondary.
   const mayBeUnlocked = during(query, 'client/txn-buffered', lifetime, isOurs).some(
     ({ event }) => event.value === null && keys.includes(event.key),
   );

@@ -1,5 +1,5 @@
-// Finds what overrode a rule at some point in the journal: a switch that disabled it, an older edition (version) of the
-// engine that lacks it, or an expression that a user wrote to replace it.
+// Finds out whether a rule was overridden at a given point in the journal. It may have been switched off, missing from an
+// older edition (engine version), or replaced by a user's expression.
 
 import type { Command } from '../../../sim/command.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
@@ -26,7 +26,7 @@ function commandsAround<Type extends Command['type']>(
   return { before, since };
 }
 
-/** The edition that the cluster ran at record `n`. */
+/** Returns the edition (engine version) that the cluster was running at journal record `n`. */
 export function editionAt(query: Query, n: number): number {
   const { edition = NEWEST_EDITION, firstEdition = edition, records } = query;
   const { before, since } = commandsAround(query, 'upgrade', n);
@@ -37,7 +37,7 @@ export function editionAt(query: Query, n: number): number {
 }
 
 /**
- * Returns the switches that were active at record `n`, oldest first. It starts from the current switches and undoes the
+ * Returns the rules that were switched off at record `n`, oldest first. Works backward from the current set by undoing
  * later commands, because the earlier commands may have been dropped from the journal.
  */
 function switchesAt(query: Query, n: number): string[] {
@@ -51,7 +51,7 @@ function switchesAt(query: Query, n: number): string[] {
   return [...names].toSorted((a, b) => order.lastIndexOf(a) - order.lastIndexOf(b));
 }
 
-/** The edition or the switch that had turned the rule off at record `n`, or null if it was on. */
+/** Returns why the rule was off at record `n` (a switch or an older engine version), or null if it was on. */
 export function switchAt(query: Query, rule: AnyRule, n: number): RuleOverride | null {
   if (rule.edition !== undefined) {
     const edition = editionAt(query, n);

@@ -1,5 +1,5 @@
-// Some verdicts are recorded without all the facts that their predicates use. This file reconstructs the missing facts
-// from the recorded ones, where that is possible.
+// A verdict (the recorded result of a rule check) may omit some of the rule's inputs, which are called facts. This file
+// reconstructs the missing facts from the recorded ones where possible.
 
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 
@@ -10,8 +10,7 @@ type Facts = Verdict['facts'];
  * returns null if the rule's expression needs an input that cannot be reconstructed.
  */
 const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts | null>> = {
-  // Only the switched-off rule reads `leaderHasIt`. If that rule committed an entry without a majority, the leader must
-  // have had the entry.
+  // `leaderHasIt` is used only when the rule is switched off. A commit without a majority implies that it was true.
   'raft/commit-quorum': ({ holders, voters, broken }) =>
     broken === true && Number(holders) <= Number(voters) / 2 ? { leaderHasIt: true } : {},
   // `acks` also counts learners and outgoing voters. If the quorum was reached with the smallest possible number of
@@ -21,8 +20,8 @@ const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts |
     const isSmallest = quorum === true && acks === Math.floor(Number(voters) / 2) + 1;
     return isSmallest ? { voterAcks: acks, awaitsOldVoters: false } : null;
   },
-  // `passed` is the first reason that the read had to ignore the lock. For any reason not listed here, the rule's
-  // expression returns before it evaluates `isBypassed`, so that value is not needed.
+  // `passed` is the first reason the read found to ignore the lock. For reasons not listed here, the expression
+  // short-circuits before `isBypassed`, so that input is not needed.
   'mvcc/lock-blocks-read': ({ passed }) =>
     passed === null || passed === 'resolved' || passed === 'latest-of-primary'
       ? { isBypassed: passed !== null }

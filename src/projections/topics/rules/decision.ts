@@ -1,12 +1,13 @@
-// Describes one decision that a rule made. Why and the lessons pass it to the panel that shows the rule's code.
+// Defines `Decision`: one evaluation of an engine rule, with its inputs and result. The “Why?” explanations and the
+// lessons pass it to the panel that shows the rule's code.
 
 import type { Plain } from '../../../base/plain.ts';
 
-/** Something that decided in place of the rule's own predicate. */
+/** What replaced the rule's own predicate when the decision was made. */
 export type RuleOverride =
   /** The rule was switched off or weakened. `name` is the id of the rule or of a mutation. */
   | { readonly type: 'switch'; readonly name: string }
-  /** The cluster ran this edition, which lacks the rule. */
+  /** The cluster was running an older edition (engine version) that lacks the rule. */
   | { readonly type: 'edition'; readonly edition: number }
   /** A user's expression replaced the rule. `name` is the rule's id or the name of an exercise. */
   | { readonly type: 'written'; readonly name: string; readonly text: string };

@@ -1,4 +1,5 @@
-// Reads the decisions of rules from the journal. It never evaluates a predicate, so it reports only what happened.
+// Builds `Decision`s (one rule check each, with its inputs and result) from the journal. Rules are never re-evaluated
+// here, so the results show only what actually happened.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { ALL_RULES, ruleById } from '../../../tikv/node/all-rules.ts';
@@ -39,8 +40,8 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
 export function decisionOf(query: Query, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
   const override = switchBehind(query, record, verdict, rule);
-  // Even during an exercise, the engine's own rule decides special cases. Only the fact `written` proves that the
-  // student's expression made this decision.
+  // In an exercise, the built-in rule still handles edge cases, so credit the student's expression only if `written` is
+  // set.
   const written = 'written' in verdict.facts ? writtenDecision(query, record, verdict, rule) : null;
   const { holds } = verdict;
   return (
@@ -70,10 +71,7 @@ function switchBehind(
   return typeof name === 'string' ? { type: 'switch', name } : null;
 }
 
-/**
- * Returns an empty set of values if a switch replaced the rule with a constant, because a constant needs no facts.
- * Otherwise it returns null, which means that the values are unknown.
- */
+/** Returns no values (`{}`) if a switch made the rule constant, since it then has no inputs, and null (unknown) otherwise. */
 const noValuesNeeded = (rule: AnyRule, override: RuleOverride | null): Decision['values'] =>
   override?.type === 'switch' &&
   rule.holds !== undefined &&
@@ -114,7 +112,7 @@ const overrideBy = ({ rule: name, text }: RuleAnswer): RuleOverride => ({
   text,
 });
 
-/** For each exercise that replaces two rules, the rule under which its results are shown: the majority check. */
+/** Some exercises replace two rules at once. Their results are shown under the rule that checks for a majority. */
 const MAIN_RULES: Readonly<Record<string, string>> = {
   commit: 'raft/commit-quorum',
   read: 'raft/read-index-quorum',
@@ -137,7 +135,7 @@ export function impliedDecision(query: Query, record: JournalRecord): Decision |
   const values = assumesRule && override !== null ? noValuesNeeded(rule, override) : implied.facts;
   if (override?.type === 'written')
     return writtenDecision(query, record, { rule: id, holds, facts: values ?? {} }, rule);
-  // While a rule is switched off, a refusal may have come from another check.
+  // If the rule was overridden, the rejection may have come from a different check, so infer nothing.
   return override !== null && !holds
     ? null
     : { rule: id, record: record.n, override, holds, values };

@@ -1,5 +1,5 @@
-// Describes a journal record as evidence for a failed safety check. Unlike a line of the event list, the sentence does
-// not depend on the cluster's state before the record.
+// Describes a journal record as evidence for an invariant violation. Unlike the text in the event list, these sentences
+// need no knowledge of the cluster's state before the record.
 
 import { t } from '../../../language/translate.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
@@ -17,7 +17,7 @@ export interface RecordEvidence {
 
 const of = (words: string, index: number | null = null): RecordEvidence => ({ words, index });
 
-/** `world` supplies only the names of transactions and timestamps, so it may be from a later moment. */
+/** Uses `world` only to name transactions and timestamps, so it may be newer than the record. */
 export function evidenceOf(world: World, { id, event }: JournalRecord): RecordEvidence {
   const store = nodeName(id.node);
   switch (event.type) {
@@ -110,7 +110,7 @@ export function evidenceOf(world: World, { id, event }: JournalRecord): RecordEv
       return of(
         transactionWords(world, event, store) ??
           regionWords(event, store) ??
-          // Any other event is named by its type, which is an identifier.
+          // For any other event, fall back to its type name.
           t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }),
       );
   }

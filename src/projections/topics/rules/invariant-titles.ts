@@ -54,5 +54,5 @@ const TITLES: Readonly<Record<string, () => string>> = {
   'same-total': () => t('Same total'),
 };
 
-/** Falls back to the judge's name if it has no title. */
+/** Returns the invariant's title, or the name of its checker (`judge`) if it has none. */
 export const invariantTitle = (judge: string): string => TITLES[judge]?.() ?? judge;

@@ -112,5 +112,5 @@ const STATEMENTS: Readonly<Record<string, () => string>> = {
   'same-total': () => t('Transactions never change the total of the accounts that a scene names.'),
 };
 
-/** Falls back to the judge's name if it has no statement. */
+/** Returns the sentence that states the invariant, or the name of its checker (`judge`) if there is none. */
 export const invariantWords = (judge: string): string => STATEMENTS[judge]?.() ?? judge;

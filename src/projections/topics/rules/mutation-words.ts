@@ -53,7 +53,7 @@ export const equivalentMutation = (id: string): string | undefined =>
 /** Returns the name that users type for a mutation or a rule, such as `M03` or `raft/vote-log`. */
 export const brokenName = (id: string): string => id.replace(/^mut:/, '');
 
-/** Says what nodes do while `id` is switched off. Without a matching mutation, it states the ignored rule. */
+/** Describes how nodes misbehave while the rule or mutation `id` is broken. Falls back to quoting the ignored rule. */
 export function brokenWords(id: string): string {
   const mutation = id in HARMLESS_ALONE ? undefined : equivalentMutation(id);
   const known = MUTATIONS[mutation ?? id];

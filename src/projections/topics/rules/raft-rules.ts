@@ -1,4 +1,4 @@
-// The sentences that describe each of Raft's rules and its verdicts.
+// Describes each of Raft's rules in a sentence, and what a check of that rule (a verdict) found.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

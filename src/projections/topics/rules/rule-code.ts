@@ -1,5 +1,5 @@
-// Defines the form in which `scripts/rule-code.mjs` extracts a rule's source text, and combines that text with the
-// values of one decision for display.
+// Prepares a rule's source code for display, annotated with the values from one decision (evaluation of the rule). Also
+// defines the format in which `scripts/rule-code.mjs` extracts that code.
 
 import type { Plain } from '../../../base/plain.ts';
 import { printable } from '../../../base/printable.ts';
@@ -38,7 +38,7 @@ export interface RuleCode {
   readonly variants: Readonly<Record<string, PredicateCode>>;
 }
 
-/** One token of an expression. A use of a fact, such as `keys.length` or `physicalOf(lockTs)`, counts as one token. */
+/** One token of an expression. An access to a rule input, such as `keys.length` or `physicalOf(lockTs)`, is one token. */
 export interface CodePiece {
   readonly text: string;
   /** The name of the rule input that this token reads, or null for an operator, a literal or a space. */
@@ -62,10 +62,7 @@ export interface ShownCode {
   readonly timestamps: 'numbered' | 'full' | null;
 }
 
-/**
- * Matches one token. If the token could be a fact, the groups capture its name and any member access, such as
- * `.length`.
- */
+/** Matches one token. For a possible rule input, the groups capture its name and any member access, such as `.length`. */
 const TOKEN =
   /'[^']*'|"[^"]*"|physicalOf\((?<timed>\w+)\)|(?<!\.)(?<name>[A-Za-z_]\w*)(?<member>\.length\b|\[\d+\])?|\w+|[-+*/%<>=!&|?:]+\s*|./gsu;
 
@@ -138,8 +135,8 @@ export function usualCode(
 }
 
 /**
- * Returns whether a fact is a timestamp, or a peer's id. An exercise can use a name that the rule does not declare. A
- * number under such a name counts as a timestamp or an id if the rule has any fact of that kind.
+ * Checks whether a rule input (fact) is a timestamp or a peer id. An exercise may use a name that the rule does not
+ * declare. Such an input is assumed to be of the given kind if any declared input is.
  */
 export const factIs = (
   kind: 'isTimestamp' | 'isPeer',

@@ -1,8 +1,8 @@
-// Defines the text that each rule provides: its statement, and a description of its verdicts.
+// Defines the display text for an engine rule: a statement of the rule, and a description of each check's result.
 
 export interface RuleWords {
   /** States the rule in one sentence. */
   readonly rule: () => string;
-  /** Describes what a verdict found, as a full clause. `f` returns one of its facts as text. Some rules record no verdict. */
+  /** Describes a check's result as a clause. `f` returns a rule input as text. Omitted if the rule records no results. */
   readonly found?: (f: (name: string) => string, holds: boolean) => string;
 }

@@ -1,4 +1,4 @@
-// Lists the rules that can be switched off by name, in plain words, grouped by the part of the engine that follows them.
+// Lists the rules that a user can switch off, with their descriptions, grouped by engine component.
 
 import { t } from '../../../language/translate.ts';
 import { RULE_NAMES } from '../../../sim/broken-rules.ts';

@@ -1,4 +1,4 @@
-// Looks up the sentence that states a rule, and describes a verdict using its facts.
+// Looks up the sentence that states an engine rule, and describes a verdict (the result of one check of that rule).
 
 import type { Plain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';

@@ -43,7 +43,7 @@ function oneRuleText(query: Query, id: string): string {
   const rules = ALL_RULES.filter((rule) => rule.id === id || switchesOf(rule).includes(id));
   const origins = rules.flatMap((rule) => {
     const override = overrideAt(query, rule, records);
-    // A switch is omitted here, because `brokenLines` describes it at the end of the output.
+    // Leave out a switch override here, because `brokenLines` describes it at the end of the output.
     const lines = originLines({
       rule: rule.id,
       override: override?.type === 'switch' ? null : override,

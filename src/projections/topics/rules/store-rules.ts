@@ -1,4 +1,4 @@
-// The sentences that describe the rules of the raftstore and of PD, and their verdicts.
+// Describes each rule of the raftstore and PD in a sentence, and what a check of that rule (a verdict) found.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

@@ -32,7 +32,7 @@ export function switchOffTime(query: Query, { rule: id, record: n, holds }: Deci
   return Math.max(from - 1, restored?.at ?? 0);
 }
 
-/** Returns the verdict that the rule always gives while it is off, or null if that verdict depends on the facts. */
+/** Returns the constant result that the rule gives while switched off, or null if the result depends on its inputs. */
 const constantWhenOff = (rule: AnyRule): boolean | null =>
   rule.holds !== undefined && rule.off?.length === 0 ? rule.off({} as never) : null;
 

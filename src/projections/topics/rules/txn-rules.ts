@@ -1,4 +1,4 @@
-// The sentences that describe the rules for MVCC and transactions, and their verdicts.
+// Describes each MVCC and transaction rule in a sentence, and what a check of that rule (a verdict) found.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

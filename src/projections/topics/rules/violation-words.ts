@@ -1,5 +1,5 @@
-// Explains each violated invariant in plain words, keyed by the name of its judge (invariant checker). Each clause must
-// be true of every violation. The Raft judges see entries, and an entry need not be a client's write.
+// Describes a violation of each invariant in plain words, keyed by the name of its judge (invariant checker). Each text
+// must fit every possible violation, so the Raft ones say "entry": not every entry is a client's write.
 
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../state/format.ts';
@@ -56,10 +56,10 @@ const VIOLATIONS: Readonly<Record<string, () => string>> = {
   'same-total': () => t('the total of the accounts is wrong'),
 };
 
-/** Returns a clause such as `one term has two leaders`, or null for a judge without a description. */
+/** Returns a clause such as `one term has two leaders`, or null if this invariant checker has no description. */
 export const violationClause = (judge: string): string | null => VIOLATIONS[judge]?.() ?? null;
 
-/** Returns the same text as a heading, or the judge's name if it has no description. */
+/** Returns the violation's description as a heading, or the invariant checker's name if there is none. */
 export function violationHeading(judge: string): string {
   const clause = violationClause(judge);
   return clause === null ? judge : capital(clause);

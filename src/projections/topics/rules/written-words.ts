@@ -1,4 +1,4 @@
-// The sentences that describe rules written by a student.
+// Helpers for describing a rule that a student has rewritten, and how the student's expression evaluated.
 
 import { filledIn } from '../../../base/flat-rule.ts';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Finds the Regions that need attention, the most urgent first, so that a picture of hundreds of Regions cannot hide them.
+// Lists the Regions that need attention, most urgent first, so that they stand out among hundreds of healthy ones.
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -15,7 +15,7 @@ import { versionsNow } from '../transactions/key-lookup.ts';
 interface Alarm {
   readonly region: RegionId;
   readonly kind: (typeof BY_URGENCY)[number];
-  /** Among alarms of one kind, the larger number comes first. */
+  /** How severe the alarm is. Alarms of the same kind are sorted by this value, largest first. */
   readonly size: number;
 }
 
@@ -33,7 +33,7 @@ const BY_URGENCY = [
 /** A replica that is this many entries behind its leader needs attention. */
 export const LAG_ALARM_THRESHOLD = 10;
 
-/** The latest result is cached, because several views request the same moment. */
+/** Caches the latest result, because several views ask for the alarms at the same point in time. */
 let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
 
 /** Returns at most one alarm per Region, the most urgent first. */
@@ -55,7 +55,7 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   return found.toSorted((a, b) => rank(a) - rank(b) || b.size - a.size);
 }
 
-/** Unlike lock alarms, these do not depend on the time, so they are cached until the world changes. */
+/** Raft alarms do not depend on the clock, as lock alarms do, so they can be cached until the cluster state changes. */
 const raftAlarms = untilChange((world) =>
   mapRegions(world).map((region) => ({ region: region.id, alarm: raftAlarm(world, region) })),
 );
@@ -78,7 +78,7 @@ function raftAlarm(world: StableWorld, mapped: MappedRegion): Alarm | null {
     case 'rivals':
       return alarm(status.kind, status.leader.term);
     case 'leaderless':
-      // A Region that waits for its first election has not lost a leader.
+      // Raise no alarm for a Region that is still waiting for its first election.
       return lastLeadership(world, region) && alarm(status.kind);
     case 'led':
       return lagAlarm(world, mapped, status.leader);
@@ -102,7 +102,7 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
   return { kind: 'lag', region: id, size: behind };
 }
 
-/** For each Region, the lock that expired first. A replica that is down or behind may still have one that is long gone. */
+/** Finds the longest-expired lock in each Region. Uses current data, since a lagging replica may still hold stale locks. */
 function oldLocks(world: World, now: Micros): Map<RegionId, Alarm> {
   const found = new Map<RegionId, Alarm>();
   for (const { region, lock } of versionsNow(world)) {

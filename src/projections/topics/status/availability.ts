@@ -13,12 +13,12 @@ import { canServe } from '../cluster/store-status.ts';
 export interface Availability {
   readonly region: MappedRegion;
   readonly voters: readonly NodeId[];
-  /** The largest group of working voters that one of them can reach, itself included. */
+  /** The largest group of running voters that a single voter can reach, including itself. */
   readonly working: readonly NodeId[];
   readonly hasMajority: boolean;
 }
 
-/** `lost` is a store to treat as unavailable, in addition to those that already are. */
+/** Checks whether the Region has a working majority. Pass `lost` to treat one more store as unavailable. */
 export function availabilityOf(
   world: StableWorld,
   region: MappedRegion,
@@ -31,7 +31,7 @@ export function availabilityOf(
   const voters = [...storeOf.values()];
   const running = voters.filter((store) => store !== lost && canServe(world, store));
   let best = { working: [] as NodeId[], hasMajority: false };
-  // Between two equal groups, the one that has also lost PD is considered cut off.
+  // If a partition leaves two equal groups, prefer the group that can still reach PD.
   const apart = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
   for (const hub of running.toSorted((a, b) => apart(a) - apart(b))) {
     const working = running.filter((store) => canTalk(world, hub, store));
@@ -52,7 +52,7 @@ export interface Shortfalls {
   readonly reduced: readonly Availability[];
 }
 
-/** Cached, because a Region's shortfall changes only with its voters or the faults, which last for thousands of records. */
+/** Caches each Region's availability, which changes only with its voters or the active faults, and so only rarely. */
 const cache = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
 
 export const shortfallsOf = untilChange((world): Shortfalls => {
@@ -89,7 +89,7 @@ export interface RegionCost {
   readonly isLeader: boolean;
 }
 
-/** Returns the impact on each Region, in key order. Killing, pausing and isolating a store all remove it from every majority. */
+/** Returns the impact of losing a store on each Region, in key order. Killing, pausing and isolating it are equivalent. */
 export function costOfLosing(world: StableWorld, store: NodeId): RegionCost[] {
   return mapRegions(world).map((region) => {
     const after = availabilityOf(world, region, store);

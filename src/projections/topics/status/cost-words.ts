@@ -140,7 +140,7 @@ const keepWorkingWords = (regions: readonly { readonly id: RegionId }[]): string
 function onlyRegionWords({ id: region, after }: RegionCost): string {
   const left = after.working.length;
   const voters = after.voters.length;
-  // A joint configuration needs two majorities, so one count cannot explain it.
+  // Omit the "x of y" count if it contradicts the result, as it can in a joint configuration with two majorities.
   if (after.hasMajority !== left * 2 > voters)
     return after.hasMajority
       ? t('Region {region} keeps working.', { region })
@@ -154,7 +154,7 @@ function onlyRegionWords({ id: region, after }: RegionCost): string {
     : t('Region {region} stops: {left} of {voters} is not a majority.', { region, left, voters });
 }
 
-/** Regions do not need PD to serve requests, so losing it stops none. */
+/** Describes the effect of losing a PD member. No Region stops, because Regions serve requests without PD. */
 function pdLossEffect(world: StableWorld, lost: NodeId): Effect {
   const members = pdMembers(world);
   const running = members.filter((each) => each !== lost && world.nodes[each]?.status === 'up');
@@ -178,10 +178,10 @@ function pdLossEffect(world: StableWorld, lost: NodeId): Effect {
   };
 }
 
-/** The worst comes first. */
+/** The possible impacts on a Region, worst first. */
 const IMPACTS: readonly LossImpact[] = ['stops', 'stopped', 'elects', 'works'];
 
-/** A single Region is named, and several are counted. */
+/** The text for each impact. It names the Region if there is only one, and otherwise gives a count. */
 const POINTS: Readonly<
   Record<LossImpact, (count: number, region: RegionId, whyStops: () => string) => CostPoint>
 > = {
@@ -247,7 +247,7 @@ function keysWords(regions: readonly RegionCost[]): string {
 const membersOfPd = ({ pd }: StableWorld) =>
   Object.values(pd.stores).filter(({ state }) => state !== 'Offline' && state !== 'Tombstone');
 
-/** Returns why PD would refuse to retire any store, or null if it would not refuse. */
+/** Returns why PD would refuse to retire a store right now, or null if it would agree. */
 export function retireProblem(world: StableWorld): string | null {
   if (pdLeader(world) === null) return needsPdWords(world);
   const left = Math.max(0, membersOfPd(world).length - 1);

@@ -22,7 +22,7 @@ type Clause = (stores: string, count: number) => string;
 const areCutOff: Clause = (stores, count) =>
   t('{stores} {count, plural, one {is} other {are}} cut off', { stores, count });
 
-/** A store that works can be missing from a Region only because its links to the other voters are cut. */
+/** Says why a store is unavailable to a Region. A running store can only be unavailable because it is cut off. */
 const PROBLEMS: Readonly<Record<StoreStatus['kind'], Clause>> = {
   destroyed: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} destroyed', { stores, count }),
@@ -38,7 +38,7 @@ const PROBLEMS: Readonly<Record<StoreStatus['kind'], Clause>> = {
   running: areCutOff,
 };
 
-/** Why these voters are missing, as a clause: `S4 and S5 are down and S2 is cut off`. */
+/** Explains why these voters are unavailable, as in `S4 and S5 are down and S2 is cut off`. */
 export function missingVoterWords(world: StableWorld, stores: readonly NodeId[]): string {
   const groups = new Map<Clause, NodeId[]>();
   for (const store of stores) {

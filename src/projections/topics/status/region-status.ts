@@ -1,5 +1,4 @@
-// Classifies the status of a Region: who leads it, and whether it can commit. Views word it differently, but all of them
-// derive it here.
+// Determines a Region's status: who leads it and whether it can commit. Every view uses this result, so they all agree.
 
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
@@ -16,32 +15,32 @@ export interface CandidateReplica extends Replica {
   readonly campaign: Campaign;
 }
 
-/** If several of these apply, the first in this list is the status. */
+/** The status of a Region. If several apply, the one listed first wins. */
 export type RegionStatus =
   /** The cluster has no Region yet. */
   | { readonly kind: 'starting' }
-  /** The cluster has Regions, but not this one. It was merged away, was lost in a recovery, or is yet to be made. */
+  /** The Region does not exist: it was merged away, lost in a recovery, or not created yet. */
   | { readonly kind: 'absent'; readonly mergedInto: RegionId | null }
   /** An unsafe recovery has forced a leader, which needs no majority and serves no requests. */
   | { readonly kind: 'forced'; readonly leader: Replica }
-  /** No store reaches a majority of working voters. A leader may not have noticed that yet. */
+  /** No store can reach a majority of working voters. A leader may not have noticed yet. */
   | {
       readonly kind: 'no-majority';
       readonly availability: Availability;
-      /** The voters that have power, including paused ones. */
+      /** The voters whose stores are up or paused. */
       readonly alive: readonly NodeId[];
       readonly leader: Replica | null;
     }
-  /** The candidates are in the order of their terms, newest first. `leader` is an old one that has not stepped down. */
+  /** `candidates` is sorted by term, highest first. `leader` is the old leader, if it has not stepped down yet. */
   | {
       readonly kind: 'electing';
       readonly candidates: readonly [CandidateReplica, ...CandidateReplica[]];
       readonly leader: Replica | null;
     }
-  /** A majority could elect a leader, but no voter has asked yet. */
+  /** A majority could elect a leader, but no voter has started an election yet. */
   | { readonly kind: 'leaderless' }
   | { readonly kind: 'impaired'; readonly leader: Replica; readonly impairment: Impairment }
-  /** Other replicas think that they lead too. They are in older terms, unless a safety rule is off. */
+  /** Other replicas also believe that they are the leader. Their terms are older, unless a safety rule is switched off. */
   | {
       readonly kind: 'rivals';
       readonly leader: Replica;
@@ -79,7 +78,7 @@ function diagnose(world: StableWorld, region: RegionId): RegionStatus {
   if (candidate !== undefined)
     return { kind: 'electing', candidates: [candidate, ...moreCandidates], leader };
   if (leader === null) return { kind: 'leaderless' };
-  // Two leaders in one term are more serious than any impairment of one of them.
+  // Two leaders in the same term is the more serious problem, so report that rather than an impaired leader.
   const isSameTerm = rival?.term === leader.term;
   if (impairment !== null && !isSameTerm) return { kind: 'impaired', leader, impairment };
   if (rival === undefined) return { kind: 'led', leader };
@@ -112,7 +111,7 @@ function impairmentOf(world: StableWorld, { store, region }: Replica): Impairmen
   return fault === 'stuck' || fault === 'full' || fault === 'almost-full' ? `disk-${fault}` : null;
 }
 
-/** A paused candidate requests no votes, and one that was removed from the Region gets none. */
+/** Returns the candidates that can actually campaign, leaving out those that are paused or no longer members. */
 function runningCandidates(world: StableWorld, region: RegionId): CandidateReplica[] {
   const peers = world.regions[region]?.region.peers ?? [];
   return candidatesOf(world, region).filter(
@@ -121,13 +120,13 @@ function runningCandidates(world: StableWorld, region: RegionId): CandidateRepli
   );
 }
 
-/** A pre-vote cannot disrupt a leader that the others can reach, and neither can a candidate that they cannot reach. */
+/** Checks whether a candidate can unseat a healthy leader: it needs a real vote, a higher term and a reachable majority. */
 const threatens = (world: StableWorld, candidate: CandidateReplica, leader: Replica): boolean =>
   candidate.campaign.kind === 'vote' &&
   candidate.campaign.term > leader.term &&
   reachesMajority(world, candidate.region, candidate.store);
 
-/** The store that led last, and when it stopped. Null if the Region never had a leader. */
+/** Returns the Region's most recent leader and when its leadership ended, or null if there has never been one. */
 export function lastLeadership(
   world: StableWorld,
   region: RegionId,

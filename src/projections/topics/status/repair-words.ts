@@ -14,7 +14,7 @@ import { missingVoters } from './outage-words.ts';
 /** The commands that can neither delay a store's heartbeats nor restart PD's down timer. */
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'continue-commit', 'join', 'pd'];
 
-/** Whether PD is working, but every store that it can use already has a replica of each of these Regions. */
+/** Checks whether PD is running but has nowhere to put a new replica of any of these Regions. */
 function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
   const pd = pdLeader(world);
   if (pd === null || regions.length === 0) return false;
@@ -42,14 +42,15 @@ export function repairWords(
   const missing = missingVoters(world, regions);
   const known = Object.values(world.pd.stores);
   if (lacksSpareStore(world, regions)) return t('PD has no other store for a new replica.');
-  // PD counts from the last heartbeat, whose time is known only if the store was reachable until it failed.
+  // Show a countdown only for a single store that is not running. PD counts from the store's last heartbeat, whose time
+  // is known only if the store was reachable until it failed.
   const [store, ...others] = missing;
   const node = store === undefined ? undefined : world.nodes[store];
   const state = known.find((each) => each.node === store)?.state;
   if (node === undefined || others.length > 0 || node.status === 'up') return null;
   if (state !== 'Up' && state !== 'Disconnected') return null;
   const downTime = microsOf(world.settings['pd.max-store-down-time']);
-  // A new leader of PD counts from when it took over.
+  // A change of PD leader restarts the down timer, which would make the countdown wrong.
   const isSameLeader = world.pd.group.since <= node.since;
   const isUndisturbed =
     isSameLeader &&

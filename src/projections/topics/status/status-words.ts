@@ -14,7 +14,7 @@ import {
   type StatusOfKind,
 } from './region-status.ts';
 
-/** Shorter durations are not worth showing. */
+/** The shortest duration that a status phrase mentions. */
 const MIN_SHOWN_TIME: Micros = 10_000;
 
 interface PhraseContext {
@@ -25,7 +25,7 @@ interface PhraseContext {
 
 interface Wording<Status> {
   label(status: Status): string;
-  /** If there is no phrase, the label is used instead. */
+  /** A longer description of the status. If it is missing or returns null, the label is used. */
   phrase?(status: Status, context: PhraseContext): string | null;
 }
 
@@ -125,7 +125,7 @@ function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): 
     : t('no leader for {time}, {state}', { time: duration(time), state });
 }
 
-/** Stores with full disks still vote and answer their leader, so “no majority” would mislead. */
+/** Returns `2 of 3 disks are full` if that is the only problem. Those stores still vote, so “no majority” would mislead. */
 function fullDisks(
   { availability }: StatusOfKind<'no-majority'>,
   { world }: PhraseContext,

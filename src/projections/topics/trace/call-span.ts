@@ -1,4 +1,4 @@
-// Builds the span of one call. Its children show the request in transit, the node's work, and the answer in transit.
+// Builds the trace span of one RPC. Its children show the request in transit, the node's work, and the response.
 
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
@@ -74,7 +74,7 @@ function partsOfCall(
       name: nameIn(query.world, client),
       facts: { ...('context' in message && { region: message.context.regionId }), record: first.n },
     });
-  // A lost message achieves nothing, so its time in transit counts as waiting rather than as network time.
+  // Count a lost message's transit time as waiting rather than network time, because it achieved nothing.
   const wasted = (span: TraceSpan, lost: Timepoint): TraceSpan[] => {
     const wait = unanswered(lost, to);
     return [{ ...span, cost: wait.cost, facts: wait.facts }, wait];

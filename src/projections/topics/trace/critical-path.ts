@@ -1,5 +1,5 @@
-// Finds an operation's critical path: the chain of calls and sleeps that the client waited for. The client's journal
-// records name the answer, failure or timer that caused them, so the path is built backward.
+// Finds an operation's critical path: the chain of calls and sleeps that the client waited for. The path is built
+// backward, because each of the client's journal records points to the response, failure or timer that caused it.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
@@ -37,9 +37,9 @@ type BackedOff = RecordOf<'client/backed-off'>;
 export type PathLeg = { readonly start: InputRecords; readonly end: InputRecords | null } & (
   | { readonly type: 'call'; readonly call: RpcCall }
   | { readonly type: 'backoff'; readonly backoff: BackedOff }
-  /** The client sleeps on a timer for which it has recorded no backoff. */
+  /** The client slept on a timer without recording a backoff. */
   | { readonly type: 'rest' }
-  /** A step-by-step commit waits for `continue`. */
+  /** A commit in step-by-step mode waited for the user's `continue` command. */
   | { readonly type: 'held' }
 );
 
@@ -57,7 +57,7 @@ export interface OpLifetime {
 export function lifetimeOf(query: Query, op: number): OpLifetime | null {
   const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
   const started = newest(query, 'client/op-started', isOurs);
-  // Give up if records since the start may have been dropped. A gap would look like a message that never arrived.
+  // Give up if the journal may have dropped records since the start, because a gap would look like a lost message.
   if (started === null || started.n < query.records.wholeFrom) return null;
   const client = started.id.node;
   const since = { from: started.at, to: query.world.at };
@@ -151,7 +151,7 @@ export const isSessionRequest = (request: ClientRequest): boolean =>
   request.type !== 'gc' &&
   (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
 
-/** Whether the client had a transaction open when it made this record. The operations in `later` are ignored. */
+/** Checks whether the client had an open transaction at this record, ignoring the operations in `later`. */
 function isInTransaction(query: Query, record: JournalRecord, later: ReadonlySet<number>): boolean {
   const { node } = record.id;
   const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
@@ -166,7 +166,7 @@ interface Walk {
   readonly op: number;
   /** When the operation left the queue. */
   readonly begun: Micros;
-  /** All calls of the client, and those among them that this operation sent to stores. */
+  /** `calls` is every RPC that the client made. `own` is the subset that this operation sent to stores. */
   readonly calls: readonly RpcCall[];
   readonly own: readonly RpcCall[];
 }
@@ -182,14 +182,14 @@ function legsTo(walk: Walk, end: InputRecords | null): PathLeg[] {
   return legs;
 }
 
-/** Whether the leg includes a sleep other than a backoff: it is a `rest`, or the client slept after a call's answer. */
+/** Checks whether this step of the path includes a sleep other than a backoff, on its own or after a response. */
 function hasSlept({ asked }: Walk, leg: PathLeg): boolean {
   if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
   const [{ at, id }] = leg.end;
   return isAnswered(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
-/** Returns the hold in which the commit waited until `end`, or still waits if `end` is null. */
+/** Returns the pause in which a step-by-step commit was waiting at `end` (or now, if `end` is null), if there is one. */
 function heldLeg({ asked, op }: Walk, end: InputRecords | null): PathLeg | null {
   const limit = end?.[0] ?? asked.world.at;
   const isOurs = (each: JournalRecord): boolean =>
@@ -227,7 +227,7 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
     (call) =>
       start.some(({ n }) => n === call.sent.n) &&
       (own.includes(call) || isPdNode(call.sent.event.to)) &&
-      // An answer that arrives at the instant of the timeout comes too late.
+      // A response that arrives exactly at the timeout is too late.
       (!isAnswered(asked, call, end[0].at - 1) ||
         pauseAt(asked, trigger.id.node, end[0].at) !== null),
   );
@@ -278,7 +278,7 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
     }),
   );
   const ours = calls.filter((call) => own.includes(call) || isPdCallFor(walk, call));
-  // A transfer that starts over no longer waits for the calls of its last attempt.
+  // When a bank transfer restarts its transaction, it stops waiting for the calls of the previous attempt.
   const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
   const waiting: PathLeg[] = [
     ...ours
@@ -300,8 +300,8 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
       ? isCleanup(legBefore(walk, leg.start))
       : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
   const work = waiting.filter((leg) => !isCleanup(leg));
-  // The heartbeat that keeps a lock alive also calls PD on behalf of this operation, but the operation does not wait
-  // for it. A heartbeat sleeps before it calls, so prefer a call or backoff with no such sleep among its causes.
+  // Skip the PD calls of the lock's heartbeat, which the operation does not wait for. A heartbeat always sleeps first, so
+  // prefer a call or backoff that no such sleep led up to.
   const isAwake = ({ start }: PathLeg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
@@ -317,8 +317,8 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
 }
 
 /**
- * Whether this is a call to PD that was made for the operation. A queued operation starts as soon as the previous one
- * ends, possibly without writing a record of its own. So a call that traces back to that ending counts too.
+ * Checks whether this is a PD call made for the operation. A queued operation may start without a record of its own, so a
+ * call that traces back to the end of the previous operation counts too.
  */
 const isPdCallFor = ({ asked, op, begun }: Walk, { sent }: RpcCall): boolean =>
   isPdNode(sent.event.to) &&

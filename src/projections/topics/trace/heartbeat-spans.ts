@@ -1,5 +1,5 @@
-// Builds spans for the heartbeats that renew a transaction's locks. No operation waits for them, so they are in no
-// operation's trace.
+// Builds trace spans for the heartbeats that extend a transaction's lock TTL. They run in the background, so they do not
+// appear in the trace of any operation.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
@@ -12,7 +12,7 @@ import { waitSpan } from './spans.ts';
 import type { TraceSpan } from './trace.ts';
 import { withWaits, type PathRow } from './waits.ts';
 
-/** The time to live that this message asks for, or null if it is not a heartbeat of that transaction. */
+/** Returns the lock TTL that this message requests, or null if it is not a heartbeat of transaction `startTs`. */
 export function requestedTtl({ event: { message } }: SendRecord, startTs: number): number | null {
   const request = message.type === 'txn-request' ? message.request : null;
   return request?.type === 'txn-heart-beat' && request.startTs === startTs
@@ -21,8 +21,8 @@ export function requestedTtl({ event: { message } }: SendRecord, startTs: number
 }
 
 /**
- * The spans of a transaction's heartbeats during `span`, followed by those of its client's calls to PD. Each heartbeat
- * needs a timestamp, and a call to PD does not say what it is for.
+ * Returns spans for a transaction's heartbeats during `span`, followed by spans for all of its client's PD calls. Each
+ * heartbeat needs a timestamp from PD, but there is no way to tell which call fetched it.
  */
 export function heartbeatSpans(
   query: Query,
@@ -41,7 +41,7 @@ export function heartbeatSpans(
   );
 }
 
-/** Returns a call's rows. After a failure, the time until the `next` call counts toward the cost of that failure. */
+/** Returns the trace rows for a call. If it failed, the time until the `next` call is added as a backoff. */
 function rowsOf(query: Query, call: RpcCall, next: number | null, { to }: Interval): PathRow[] {
   const { sent, reply } = call;
   const timeout = sent.at + microsOf(query.world.settings['client.rpc-timeout']);

@@ -43,7 +43,7 @@ export interface TracedWork {
 }
 
 /**
- * Returns the chain of messages and disk writes that led to the input `end`, oldest first. The chain is followed
+ * Returns the chain of messages and disk writes that led to the node step `end`, oldest first. The chain is followed
  * backward until a hop does not belong to `work` or began before `since`.
  */
 export function hopsTo(
@@ -74,9 +74,8 @@ export function hopsTo(
       // If the network held this message back, its time counts as a wait and not as a hop.
       if (sent.event.message.type === 'raft' && wasHeld(query, sent, at)) break;
       const hasWaited = arrival.at < at;
-      // A node handles a message as soon as it arrives, unless the node is paused. Any other delay means that the real
-      // trigger was a timer, so the chain ends here. The message only appears to be the cause: if handling a message
-      // produces no record, the timers that it sets are attributed to the message itself.
+      // Only a paused node handles a message late. Any other delay means that the real trigger was a timer, so end the
+      // chain. (If handling a message writes no record, the timers set during it name the message as their cause.)
       if (hasWaited && !hasResumed(query, id.node, at)) break;
       if (hasWaited) hops.unshift(pausedSpan(query, id.node, arrival, at));
       hops.unshift(travelSpan(query, sent, arrival.at, { kind, label, facts }));

@@ -24,8 +24,8 @@ export function writesAhead(query: Query, own: SendRecord, at: Micros): SendReco
   const answers = new Map<string, boolean>();
   const open: SendRecord[] = [];
   let since = booted;
-  // The latch is granted in order of arrival, so no write that arrived before a finished one is still waiting. But a
-  // write that was sent earlier may have arrived later, so the search goes back one more RPC timeout.
+  // Search backward until one RPC timeout before the newest finished write. Latches are granted in arrival order, so
+  // older writes are done, but a write sent slightly earlier may have arrived later.
   last(query, 'network/sent', at, (sent) => {
     const { from, to, message } = sent.event;
     if (from === store && message.type === 'kv-response')

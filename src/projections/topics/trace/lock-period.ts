@@ -1,4 +1,5 @@
-// Finds the period in which a lock would have stopped a request, however quickly a store had served that request.
+// Finds the period during which a transaction's lock blocked a key. Traces blame that time on the lock, because even an
+// idle store could not have served the request sooner.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
@@ -7,9 +8,8 @@ import { locksIn, txnOf } from '../transactions/transaction.ts';
 import type { SpanFacts } from './trace.ts';
 
 /**
- * Returns the blocking period of the lock that was in place at `at`, or last before it. The period ends once the lock's
- * transaction is decided or its primary has expired, because a client then needs only a few calls to get past. Returns
- * null if the transaction is too old to be kept.
+ * Returns the period in which the latest lock taken by `at` blocked the key. It ends once the transaction is decided or
+ * its primary expires, because a client can then resolve the lock. Returns null if the transaction is no longer tracked.
  */
 export function blockingPeriodOf(
   world: World,

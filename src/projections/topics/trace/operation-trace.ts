@@ -77,7 +77,7 @@ export const marksIn = (query: Query, span: Interval): TraceMark[] =>
     span,
     ({ at, event }) => earlierMark(query.world, at, event.command).kind === 'fault',
   )
-    // A fault that was injected at the instant when the operation ended came too late to affect it.
+    // Leave out a fault injected at the very moment the operation ended, because it came too late to have an effect.
     .filter(({ at }) => at < span.to || span.to === query.world.at)
     .map(({ at, n, event }) => ({
       at,
@@ -110,7 +110,7 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
   const due = dueOf(query, leg, to);
   const error =
     leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(query, leg, due)) : undefined;
-  // A paused client does not handle an answer or an expired timer until it resumes.
+  // A paused client does not handle a response or an expired timer until it resumes.
   const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
   const received = leg.type === 'call' && error === undefined ? due : null;
   const end = received?.at ?? resting;

@@ -6,7 +6,7 @@ import type { SpanCost, Trace, TracePart, TraceSpan } from './trace.ts';
 
 export type LeafSpan = TraceSpan & { readonly cost: SpanCost };
 
-/** Returns the leaf spans of the critical path, oldest first. They cover its time without gaps. */
+/** Returns the leaf spans of the critical path, oldest first. Together they cover its whole duration. */
 export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): LeafSpan[] =>
   spans.flatMap((span) => {
     if (!span.isDeciding) return [];
@@ -14,7 +14,7 @@ export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): LeafSpan[] =>
     return cost === null ? leavesOf({ spans: children }) : [{ ...span, cost }];
   });
 
-/** Returns one total per cost, in order of first occurrence. */
+/** Returns the total time in each cost category, in order of first occurrence. */
 export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
   const leaves = leavesOf(trace);
   return [...new Set(leaves.map(({ cost }) => cost))].map((cost) => ({
@@ -24,7 +24,7 @@ export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
   }));
 }
 
-/** Returns the calls on the critical path, oldest first. Only calls and messages have two nodes, and only calls have children. */
+/** Returns the RPC spans on the critical path, oldest first. An RPC is a span with two nodes and no cost of its own. */
 export const callsIn = ({ spans }: Pick<Trace, 'spans'>): TraceSpan[] =>
   spans.flatMap((span) => {
     if (!span.isDeciding || span.cost !== null) return [];

@@ -12,7 +12,7 @@ import type { TraceSpan } from './trace.ts';
 
 export type QueuedRecord = RecordOf<'cpu/queued'>;
 
-/** Returns the record with which the request left the queue, or null if it is still waiting or died with its store. */
+/** Returns the record of the request leaving the queue, or null if it is still queued or was lost when its store died. */
 export function turnAfter(query: Query, queued: QueuedRecord): QueueTurn | null {
   const { client, request } = queued.event;
   const isOurs = having({ client, request }, queued.id.node);
@@ -39,7 +39,7 @@ export function serviceStartOf(query: Query, queued: QueuedRecord): Micros | nul
   return turn && Math.max((front ?? queued).at, turn.at - turn.event.cost);
 }
 
-/** Returns the spans of a request that stays in the queue until `to`. It remains queued while its store is paused. */
+/** Returns the spans for a request's time in the queue up to `to`, including any periods when its store was paused. */
 export function queueSpans(query: Query, queued: QueuedRecord, to: Micros): TraceSpan[] {
   const store = queued.id.node;
   const name = nodeName(store);

@@ -1,4 +1,4 @@
-// Finds the state that a store was in when it refused a call, and the real reason if the error's name does not give it.
+// Explains why a store rejected a call: the state that the store was in, and the real cause behind a generic error.
 
 import { storeNode } from '../../../tikv/ids.ts';
 import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
@@ -13,9 +13,9 @@ type Refused = RecordOf<'raftstore/request-refused'>;
 export interface RefusalFacts {
   readonly was: PastState;
   /**
-   * The real reason for the refusal, or null if the error's name already gives it. `lagging` means that the client had
-   * newer information about the Region than the store did. `crowded` means that the store's queue was full, and
-   * `expired` that the request had waited there until its deadline. `latched` means the same for a key's latch.
+   * The real cause, or null if the error's name already gives it. `lagging`: the client's Region info was newer than the
+   * store's. `crowded`: the queue was full. `expired`, `latched`: the deadline passed in the queue, or waiting for a
+   * latch.
    */
   readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | 'latched' | null;
 }

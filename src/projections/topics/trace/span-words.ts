@@ -62,7 +62,7 @@ function actionOf(message: NodeMessage): Action {
   if ('context' in message && message.context.read === 'stale')
     return ['read', (keys) => t('Stale read of {keys}', { keys })];
   const type = requestType(message);
-  // Rare requests have no label of their own, and are shown under TiKV's name for them.
+  // Request types without a label are rare, so just show their type name.
   return ACTIONS[type] ?? ['read', () => type];
 }
 

@@ -11,7 +11,7 @@ export const lengthOf = ({ from, to }: Interval): Micros => to - from;
 export const timeOf = (spans: readonly Interval[]): Micros =>
   spans.reduce((sum, span) => sum + lengthOf(span), 0);
 
-/** A record, or any other moment with a position in the journal. */
+/** A position in the journal: a virtual time and a record number. */
 export type Timepoint = Pick<JournalRecord, 'at' | 'n'>;
 
 export const newSpan = (
@@ -34,7 +34,7 @@ export const newSpan = (
 
 export interface WaitDetails {
   readonly wait: WaitReason;
-  /** The first node is the one that waits, and `name` is what the label calls it. */
+  /** The first node is the one that is waiting. `name` is its display name. */
   readonly nodes: readonly NodeId[];
   readonly name: string;
   readonly facts?: SpanFacts;

@@ -29,7 +29,7 @@ import type { TraceSpan, WaitReason } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 
-/** The time that a call spends at a store. */
+/** The part of an RPC that takes place on the store, from arrival to reply. */
 export interface CallAtStore {
   readonly sent: SendRecord;
   readonly store: NodeId;
@@ -249,7 +249,7 @@ function heldBy(query: Query, call: CallAtStore, stage: Stage): WaitReason {
     during(query, type, instant, isForCall).length > 0;
   if (has('txn/latch-awaited')) return 'latch';
   if (has('raft/read-index-requested')) return 'majority';
-  // A new leader reads only once it has committed an entry of its own term.
+  // If Raft dropped the read index request, a new leader was waiting to commit an entry of its own term.
   if (during(query, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
   // A raw write leaves no record when it waits for a latch. But if the store delayed the write and then carried it out,
   // a latch is the only possible cause.

@@ -15,7 +15,7 @@ export function spanTime({ from, to }: Interval, start: Micros): string {
   return `${commas(ms)}\u00a0ms`;
 }
 
-/** Returns each part with its formatted time, rounded so that the times add up. */
+/** Returns the trace's time per cost category, formatted and rounded so that the displayed times add up. */
 export function timedParts(
   trace: Pick<Trace, 'spans'>,
 ): (TracePart & { readonly shown: string })[] {
@@ -26,7 +26,7 @@ export function timedParts(
   });
 }
 
-/** Summarizes the parts, as in `network 711 ms, disks 20 ms`. */
+/** Summarizes the trace's time per cost category, as in `network 711 ms, disks 20 ms`. */
 export const partsText = (trace: Trace): string =>
   series(
     timedParts(trace).map(({ label, shown }) => t('{part} {time}', { part: label, time: shown })),

@@ -6,7 +6,7 @@ import type { ClusterLab } from '../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 
-/** S1 leads, and operations 1 to 4 have opened two accounts. */
+/** Runs the script on a cluster in which S1 leads, and operations 1 to 4 have created two accounts. */
 async function after(script: string): Promise<ClusterLab> {
   const settings = { 'schedule.leader-schedule-limit': 0 };
   const lab = await labOf(7, { settings });
@@ -16,7 +16,7 @@ async function after(script: string): Promise<ClusterLab> {
   return lab;
 }
 
-/** Every trace that a test looks at must also cover its time without a gap. */
+/** Returns a subject's trace, after checking that its spans cover its duration without gaps. */
 async function traceOf(lab: ClusterLab, subject: string) {
   const answer = await lab.run(`trace ${subject}`);
   if (!answer.ok || answer.kind !== 'text' || answer.look?.type !== 'trace')

@@ -9,29 +9,29 @@ import type { RefusalFacts } from './refusal-facts.ts';
 
 /** The reason why the client, or a store on its behalf, waited instead of making progress. */
 export type WaitReason =
-  /** The client was paused, or `node` was. */
+  /** The client or the node that it called was paused. */
   | 'paused'
-  /** The client was still busy with an earlier request, `op`. */
+  /** The client was still busy with an earlier operation, given by `facts.op`. */
   | 'queue'
-  /** Between two operations of a transaction, the client had no request. */
+  /** The client was idle between two operations of a transaction. */
   | 'idle'
   /** The Region had no leader for some of this time. */
   | 'leader'
-  /** The Region had a leader, but the client asked other stores or had an outdated Region. */
+  /** The Region had a leader, but the client tried the wrong stores or had stale Region info. */
   | 'route'
-  /** The leader took no writes, because it was handing its leadership over. */
+  /** The leader was rejecting writes during a leader transfer. */
   | 'transfer'
-  /** A store had not opened its replicas yet. */
+  /** A store was still starting up and had not opened its replicas. */
   | 'start'
-  /** The store had lost its leadership, and kept the request until it learned what became of it. */
+  /** The store had lost leadership, and held the request until it learned whether the entry was committed. */
   | 'deposed'
   /** A store did not answer. */
   | 'answer'
-  /** A store held the request or turned it away for now, and its records do not say what it was doing. */
+  /** A store delayed or temporarily rejected the request, for a reason that the journal does not show. */
   | 'store'
-  /** The request was in the queue of a store's processor. */
+  /** The request was queued for a store's CPU. */
   | 'busy'
-  /** That queue was full, or too long for the request's deadline, so the store turned the request away. */
+  /** The store rejected the request, because its CPU queue was full or too long for the request's deadline. */
   | 'room'
   | 'pd'
   | 'majority'
@@ -42,16 +42,16 @@ export type WaitReason =
   /** An earlier request held the key's latch. */
   | 'latch'
   | 'lock'
-  /** The transaction met a conflict, and this attempt was thrown away. */
+  /** This attempt of the transaction hit a conflict and was discarded. */
   | 'conflict'
   | 'full'
   | 'merge'
   | 'recovery'
-  /** The client's protocol has a pause here. */
+  /** The client was backing off, as its protocol requires. */
   | 'backoff'
-  /** A step-by-step commit waited for `continue`. */
+  /** A commit in step-by-step mode was waiting for the user's `continue` command. */
   | 'held'
-  /** The records do not tell, or are no longer kept. */
+  /** The journal does not show the reason, or the records have been discarded. */
   | 'unknown';
 
 /** The category that a span's time is attributed to. */
@@ -59,11 +59,11 @@ export type SpanCost = 'network' | 'disk' | 'cpu' | WaitReason;
 
 /** The kind of a span, which determines its color. */
 export type SpanKind =
-  /** These spans contain calls: an operation of a transaction, an attempt of a transfer, or the calls of one wait. */
+  /** Spans that group several calls: a transaction's operation, one attempt at a bank transfer, or a series of retries. */
   | 'operation'
   | 'attempt'
   | 'retries'
-  /** These are calls. A call that was refused or never answered is `failed`, whatever it asked. */
+  /** Spans for a single RPC. A rejected or unanswered RPC is `failed`, regardless of its type. */
   | 'timestamp'
   | 'lookup'
   | 'read'
@@ -73,7 +73,7 @@ export type SpanKind =
   | 'rollback'
   | 'resolve'
   | 'failed'
-  /** These make up a call: a request or an answer on its way, a leader's check of its majority, and Raft's work. */
+  /** Spans inside an RPC: a message in transit, a leadership check, replication, disk or CPU work, or waiting. */
   | 'travel'
   | 'confirm'
   | 'replicate'
@@ -87,10 +87,10 @@ export interface TraceSpan {
   readonly label: string;
   /** The location, such as `S3 to S4`. May be empty. */
   readonly where: string;
-  /** A sentence about how real TiKV differs here. */
+  /** A remark on how real TiKV behaves differently in this span. */
   readonly note?: string;
   readonly from: Micros;
-  /** For an open span, the time at which the trace was taken. */
+  /** The span's end time or, if it is still open, the time at which the trace was built. */
   readonly to: Micros;
   readonly isOpen: boolean;
   /** Whether the span is on the critical path. Such spans cover their parent without gaps or overlaps. */
@@ -99,25 +99,25 @@ export interface TraceSpan {
   readonly cost: SpanCost | null;
   /** The number of the journal record with which the span begins. */
   readonly n: number;
-  /** For a message, its sender and then its receiver. */
+  /** The nodes involved. For a message, the sender comes first and the receiver second. */
   readonly nodes: readonly NodeId[];
   readonly facts: SpanFacts;
   readonly children: readonly TraceSpan[];
 }
 
-/** The facts from which the search for a span's causes starts. */
+/** Details of a span that the “Why?” explanation uses to look up its causes. */
 export interface SpanFacts {
   readonly region?: RegionId;
-  /** The entry that the store waited for. */
+  /** The index of the log entry that the store was waiting for. */
   readonly index?: number;
   /** The operation that this span represents or waited for. */
   readonly op?: number;
   readonly lock?: { readonly key: Bytes; readonly startTs: number };
-  /** The error with which a call failed or a backoff began, under TiKV's name, or `timed-out` or `unreachable`. */
+  /** The error that failed the call or caused the backoff: a TiKV error name, `timed-out` or `unreachable`. */
   readonly error?: string;
   /** The record number of the message in transit, the failed call, or the first encounter with a lock. */
   readonly record?: number;
-  /** The number of the record with which the call joined its store's queue. */
+  /** The number of the journal record in which the call entered its store's queue. */
   readonly queued?: number;
   /** The store's state when it rejected this call or began confirming this read. */
   readonly was?: PastState;
@@ -139,12 +139,12 @@ export interface Trace {
   readonly client: NodeId;
   readonly from: Micros;
   readonly to: Micros;
-  /** An `abandoned` trace ends with its client's death. */
+  /** How the operation ended. `abandoned` means that its client died. */
   readonly end: 'ended' | 'open' | 'abandoned';
   /** Oldest first. Spans off the critical path, such as background work, may extend beyond `to`. */
   readonly spans: readonly TraceSpan[];
   readonly marks: readonly TraceMark[];
-  /** When the last wait or slow hop ended. Only Why knows what is slow, so only its traces have this. */
+  /** When the last wait or slow hop ended. Set only on traces for a “Why?” question, which know which spans are slow. */
   readonly delayedUntil?: Micros;
 }
 

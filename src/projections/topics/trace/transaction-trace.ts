@@ -45,7 +45,7 @@ export function operationsOf(query: Query, startTs: number): OpLifetime[] {
 
 type Traced = OpLifetime & { readonly trace: Trace };
 
-/** Joins the traces of a transaction's operations. A transfer has just one operation, whose trace is used as is. */
+/** Joins the traces of a transaction's operations. A bank transfer is a single operation, so its trace is used as is. */
 export function transactionTrace(
   query: Query,
   startTs: number,

@@ -25,7 +25,7 @@ export interface PathRow {
   readonly backoff?: 'error' | 'lock' | 'restart';
   /** Whether this step can be part of a wait for a lock, such as a call that checks the status of the lock's owner. */
   readonly isAsking?: boolean;
-  /** The error in an answer that is still on its way. */
+  /** The error in a response that is still in flight. */
   readonly coming?: string | null;
 }
 
@@ -111,8 +111,8 @@ const isRetry = ({ span, backoff }: PathRow): boolean =>
   (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
 
 /**
- * Whether an open call is bound to fail, although its client does not know yet. Either no answer is coming, or the
- * answer on its way has the same error as the previous row.
+ * Checks whether a pending call is bound to fail: either no response is coming, or the response in flight carries the
+ * same error as the previous row.
  */
 const isDoomed = ({ span, coming = null }: PathRow, before: PathRow): boolean =>
   span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
@@ -175,7 +175,7 @@ function reasonFor(
   const facts = queued === undefined ? call.facts : { ...call.facts, queued };
   const { was } = facts;
   const sent = query.records.numbered(call.n) as SendRecord | null;
-  // This is the Region whose leader the call depended on.
+  // The Region whose leader the call needed, or undefined if it needed no leader.
   const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
   const error = facts.hidden ?? facts.error ?? '';
   // The child spans of a call that timed out already explain its duration. Only the backoff after it needs a reason.
@@ -199,7 +199,10 @@ function reasonFor(
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
-/** Returns the record with which a call joined a store's queue, if queuing took most of its time apart from lock waits. */
+/**
+ * Returns the record number of the call's entry into a store's queue, if queuing took most of its time (excluding lock
+ * waits).
+ */
 function queueOutlasted(call: TraceSpan): number | undefined {
   const stay = call.children.filter(({ facts }) => facts.queued !== undefined);
   const locked = call.children.filter(({ cost }) => cost === 'lock');
@@ -250,7 +253,7 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
     const before = held;
     if (encounter === null) {
       held = isAsking ? before : null;
-      // A group of retries has already been attributed to another wait.
+      // Leave a group of retries unchanged, because its time is already attributed to another wait.
       return held === null || span.kind === 'retries'
         ? { row, lock: held }
         : { row: { ...row, span: attributeTo(span, 'lock', held, 'latch') }, lock: held };
@@ -280,19 +283,19 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   });
 }
 
-/** A row, and the lock that the operation was waiting for in it. */
+/** A trace row, paired with the lock that the operation was waiting for during it, if any. */
 interface Marked {
   readonly row: PathRow;
   readonly lock: SpanFacts | null;
 }
 
-/** Whether the time went to a busy store: in its queue, waiting for room there, or retrying after a timeout there. */
+/** Checks whether a busy store caused this wait: the request was queued, rejected as busy, or timed out in the queue. */
 const isBusyWait = ({ cost, facts }: TraceSpan): boolean =>
   cost === 'busy' || cost === 'room' || (cost === 'answer' && facts.queued !== undefined);
 
 /**
- * Attributes time at busy stores to a lock that the operation encountered, for as long as that lock blocked it. An idle
- * store would only have made the request wait for the lock sooner. Any later time remains attributed to the store.
+ * Blames time spent at busy stores on a lock instead, for as long as that lock blocked the operation. Even with an idle
+ * store, the request would have spent that time waiting for the lock.
  */
 function withBusyStores(
   { world }: Query,
@@ -300,11 +303,11 @@ function withBusyStores(
   marked: readonly Marked[],
 ): readonly Marked[] {
   if (!leavesOf({ spans: original.map(({ span }) => span) }).some(isBusyWait)) return marked;
-  // A reader usually goes past a lock after one status check. Only a backoff shows that it could not.
+  // Count a read as blocked only if it backed off, because one status check usually gets a reader past a lock.
   const isStopped = original.some(({ backoff }) => backoff === 'lock');
   const encounters = original.flatMap(({ span, met }) => {
     if (span.kind === 'read' && !isStopped) return [];
-    // The store's own wait for the lock may lie in a group of retries, if its call timed out.
+    // Search all leaf spans, because a lock wait that timed out is nested inside a group of retries.
     const facts = leavesOf({ spans: [span] }).find(({ cost }) => cost === 'lock')?.facts ?? met;
     const period = facts?.lock && blockingPeriodOf(world, facts.lock, span.to);
     return facts && period ? { facts, tenure: period, metFrom: span.from } : [];
@@ -325,7 +328,7 @@ function withBusyStores(
     );
 }
 
-/** Attributes the span's base costs and busy waits during `period` to the lock. Time in a queue is split at the period's ends. */
+/** Blames the lock for the span's network, disk, CPU and queue time during `period`, splitting queue spans as needed. */
 function lockedDuring(span: TraceSpan, period: Interval, facts: SpanFacts): TraceSpan[] {
   if (!span.isDeciding || span.to <= period.from || span.from >= period.to) return [span];
   const children = span.children.flatMap((each) => lockedDuring(each, period, facts));

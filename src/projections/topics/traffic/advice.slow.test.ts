@@ -1,4 +1,4 @@
-// Loom's advice about a busy cluster is tested by taking it, and comparing the result with an untouched copy of the run.
+// Tests Loom's advice for a busy cluster by following it, and comparing the result with a control run.
 // `LOOM_TRIALS=200 LOOM_TRIAL_SEED=1000 npm run unit -- traffic/advice` runs more trials.
 
 import { expect, test } from 'vitest';
@@ -18,7 +18,7 @@ import { bottleneckOf } from './bottleneck.ts';
 const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(2, 14));
 const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
 
-/** With these seeds, Loom once offered a step that could not help, or named only one of two limits. */
+/** Regression seeds, for which Loom once suggested a step that could not help, or named only one of two bottlenecks. */
 const KNOWN_SEEDS = [
   15, 45, 120, 171, 5042, 5109, 5110, 6023, 6090, 6105, 6121, 6160, 6218, 6255, 6300, 7096, 7292,
   7510, 8006, 8036, 8153, 9049, 9092, 10155,

@@ -9,7 +9,7 @@ export const balances = ({ pd, settings, at }: World, what: 'leader' | 'region')
   settings[`schedule.${what}-schedule-limit`] > 0 &&
   pd.schedulers.some((each) => each.name === `balance-${what}-scheduler` && !isPaused(each, at));
 
-/** The name of the scheduler that keeps all leaders away from this store, if one does. */
+/** Returns the name of the active scheduler that evicts leaders from this store, or null if there is none. */
 export const evictorOf = ({ pd, at }: World, store: NodeId): string | null =>
   pd.schedulers.find(
     (each) =>

@@ -1,6 +1,6 @@
-// Diagnoses the bottleneck that limits the workloads. It looks at the last five seconds, because short queues come and go
-// randomly, but never at time before the last change. It runs inside the fold, so it produces no text and cannot use
-// `untilChange`.
+// Diagnoses the bottleneck that limits the running workloads. It measures over the last five seconds to smooth out random
+// queues, but only since the user's last change. It runs inside the fold (the reducer that builds `World` from the
+// journal), so it produces no text and cannot use `untilChange`.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -20,22 +20,22 @@ import { isWorking, silentStores, stalledRegions } from './outage.ts';
 import { waitShares } from './wait-shares.ts';
 
 const WINDOW = { least: 2, most: 5 };
-/** The first responses after a change still belong to requests from before it. */
+/** How long to ignore after a change, because the first responses still belong to requests sent before it. */
 const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
-/** PD checks less often while it finds nothing to do, so stores may be uneven for this long before it moves anything. */
+/** How long PD may take to start balancing uneven stores. Its schedulers run less often while they are idle. */
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** The cluster keeps up if it completes this share of the requested operations. */
 const KEEP_UP_SHARE = 0.95;
 
-/** Returns when the user last changed a load or the cluster. A single request changes neither. */
+/** Returns when the user last changed a workload or the cluster. One-off requests do not count. */
 export const lastChange = ({ deeds: actions, clients }: StableWorld): Micros =>
   Math.max(
     actions.list.findLast(({ command }) => !['request', 'outside'].includes(command.type))?.at ?? 0,
     ...Object.values(clients).map(({ load }) => load?.since ?? 0),
   );
 
-/** Returns the diagnosis that the headline shows, unless the user has changed something since. */
+/** Returns the bottleneck diagnosis for the headline, or null if the user has changed something since it was made. */
 export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
   world.verdict !== undefined && world.verdict.held.at > lastChange(world) ? world.verdict : null;
 
@@ -47,7 +47,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   const regions = stalledRegions(world);
   const silent = silentStores(world);
   if (regions.length + silent.length > 0) {
-    // An outage keeps restarting the measurement, so its waits are those of the last second.
+    // An outage keeps resetting the measurement window, so report the waits of the last second only.
     const isMeasured = lastChange(world) <= whole.at - SECOND;
     const waits = isMeasured ? waitShares(world, 1) : [];
     return is({ type: 'outage', regions, silent }, { ...whole, waits });
@@ -58,26 +58,26 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
   const isMoving = moved > whole.at - whole.seconds * SECOND;
   if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
-  // The seconds before a move or an election say nothing about the current leaders.
+  // Measure only since the last replica move or election, because earlier data describes different leaders.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
   if (reading.seconds < WINDOW.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
-  // PD evens out the stores by itself, so they count as uneven only once it has had time to try.
+  // Report uneven stores only after PD has had time to balance them.
   if (limit.type === 'uneven') {
     const pause = moved > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
     if (isMoving || (pause > 0 && whole.at - moved < PD_ACTS_WITHIN + pause))
       return is({ type: 'moving' });
     if (whole.at - since < PD_ACTS_WITHIN) return is({ type: 'measuring' });
   }
-  // A measurement is more likely to be inconclusive if it is short, or includes requests lost before a repair.
+  // Keep measuring if no cause was found and the window is still short, or includes timeouts from before the last change.
   const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
   const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
   const isEarly = limit.type === 'unexplained' && (reading.seconds < WINDOW.most || hasOldLosses);
   return is(isEarly ? { type: 'measuring' } : limit, reading);
 }
 
-/** When PD last moved a leader or a replica of a busy Region. A move that is still under way counts as now. */
+/** Returns when PD last moved a leader or replica of a busy Region, or the current time if a move is in progress. */
 const lastMove = ({ pd }: StableWorld, { regions, at }: TrafficReading): Micros =>
   Math.max(
     0,
@@ -86,11 +86,11 @@ const lastMove = ({ pd }: StableWorld, { regions, at }: TrafficReading): Micros 
       .map(({ endedAt }) => endedAt ?? at),
   );
 
-/** A store limit allows only so many moves a minute, so PD pauses between them. */
+/** Returns the longest pause between two moves that PD's store limits (moves per minute) can cause. */
 const longestPause = ({ pd }: StableWorld): Micros =>
   Math.max(0, ...pd.limits.map(({ rate }) => (rate > 0 ? (60 * SECOND) / rate : 0)));
 
-/** Long queues take longer than `SETTLING` to drain the requests from before the change. */
+/** Returns the time of the last change, plus any extra time beyond `SETTLING` that long queues need to drain. */
 function drainedAt(world: StableWorld): Micros {
   const change = lastChange(world);
   const median = world.traffic.seconds.findLast(
@@ -99,7 +99,7 @@ function drainedAt(world: StableWorld): Micros {
   return change + Math.max(0, Math.min(median ?? 0, DRAINS_WITHIN) - SETTLING);
 }
 
-/** At a low rate, one request that is still under way is more than the margin. */
+/** Checks whether throughput matches demand. One missing request is tolerated, since at low rates it exceeds the margin. */
 const keepsUp = ({ wanted, done, seconds }: TrafficReading): boolean =>
   done > 0 && (done >= wanted * KEEP_UP_SHARE || Math.round((wanted - done) * seconds) <= 1);
 

@@ -1,5 +1,5 @@
-// Busy stores do what the model predicts. A store serves 50 requests a second, and a write costs one request at its leader
-// and half of one at each follower.
+// Tests that throughput matches the capacity model: a store serves 50 requests a second, and a write costs one request at
+// its leader and half at each follower.
 
 import { describe, expect, test } from 'vitest';
 import { withSaves } from '../../../testing/harness/drivers/replays.ts';
@@ -13,7 +13,7 @@ import {
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { everyNth } from '../../../testing/harness/whole-matrix.ts';
 
-/** Checks the bound and Little's law. */
+/** Checks that throughput is close to `bound`, and that the queues obey Little's law. */
 async function atBound(seed: number, shape: BusyShape, options: string, bound: number) {
   const measure = await underTraffic(await busyCluster(seed, shape), `200/s ${options}`);
   expect(measure.done / bound).toBeGreaterThanOrEqual(0.8);
@@ -72,7 +72,7 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
     const dead = leaderOf(lab.world, 1)!.store;
     const regions = Object.keys(lab.world.regions).map(Number);
     const healthy = regions.filter((id) => leaderOf(lab.world, id)!.store !== dead);
-    // An answer counts when it arrives, so the dead store's last one can fall into the second after its death.
+    // Ignore the dead store. Responses are counted on arrival, so its last one can fall in the second after its death.
     const serving = () =>
       regions.filter((id) =>
         Object.entries(measureTraffic(lab.world, 1).stores).some(

@@ -8,7 +8,7 @@ export interface RegionSpread {
   /** How many Regions share the load equally. */
   readonly regions: number;
   readonly stores: number;
-  /** How many of the stores may lead. */
+  /** The number of stores that are allowed to hold leaders. */
   readonly leaders: number;
 }
 

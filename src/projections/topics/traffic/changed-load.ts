@@ -1,9 +1,9 @@
-// Builds the modified workload that a control or the headline's suggested step requests.
+// Builds a modified workload when the user adjusts a traffic control or accepts a suggested change.
 
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 
-/** The load runs until it is stopped, and omits default options to keep its console command short. */
+/** Applies `change` to a workload that runs until stopped. Default options are omitted to keep its console command short. */
 export function changedLoad(load: Load, change: Partial<Load>): Load {
   const { reads, keys, path } = trafficOptions({ ...load, ...change });
   return {

@@ -1,5 +1,5 @@
-// Determines what each open operation of a raw workload is waiting for right now. A trace finds the same waits in the
-// journal afterward, but that would be too slow for every request of a load, and the records are soon dropped.
+// Determines what each pending operation of a raw workload is waiting for right now. Tracing gives the same result from
+// the journal, but is too slow to run for every request, and the records are soon dropped.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
@@ -16,7 +16,7 @@ import { mapped, reaches } from '../cluster/region-map.ts';
 
 const only = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
 
-/** The weights add up to 1. An operation has several waits if it needs just one of several replicas, for example. */
+/** Returns what the operation is waiting for, with weights that add up to 1. Several replicas may share one wait. */
 export function currentWaits(world: StableWorld, operation: Operation, now: Micros): LoadWait[] {
   const { client, to: store, region, progress, waiting } = operation;
   if (world.nodes[client]?.status === 'paused') return only('paused', client);
@@ -27,7 +27,7 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     if (progress.arrivesAt === null) return only('answer', store, client);
     const tried = operation.tries?.at(-1);
     if (tried?.failure?.type === 'ServerIsBusy') return refusalWaits(tried);
-    // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
+    // If the operation is still pending after the response, it was rejected, and the client is asking PD for the Region.
     return now < progress.arrivesAt
       ? only('network', store, client)
       : only('pd', pdNode(world), client);
@@ -39,7 +39,7 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   const status = world.nodes[store]?.status;
   if (status !== 'up') return only(status === 'paused' ? 'paused' : 'answer', store);
   if (progress.stage === 'queued') {
-    // One request of the queue is being served.
+    // One of the queued requests is on the CPU, so count that fraction as CPU time and the rest as queuing.
     const served = 1 / (world.traffic.queues[store]?.length ?? 1);
     return [
       { cost: 'busy', nodes: [store], weight: 1 - served },
@@ -49,19 +49,19 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   const replica = world.replicas[store]?.[region];
   if (replica === undefined) return only('store', store);
   if (progress.stage === 'proposed') return commitWaits(world, replica, progress.index);
-  // Only a latch keeps a store from proposing a write at once.
+  // A write that has not been proposed yet can only be waiting for a latch.
   if (operation.request.type !== 'get') return only('latch', store);
   return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
 }
 
-/** `ServerIsBusy` has several causes, and its time is attributed to the one that the store reported. */
+/** Attributes a `ServerIsBusy` rejection to the specific cause that the store reported. */
 function refusalWaits({ store, failure }: CallAttempt): LoadWait[] {
   if (equalPlain(failure, EXPIRED_AT_LATCH)) return only('latch', store);
   const isCrowded = equalPlain(failure, QUEUE_IS_FULL) || equalPlain(failure, DEADLINE_EXCEEDED);
   return only(isCrowded ? 'room' : 'store', store);
 }
 
-/** A backoff between two attempts is attributed to whatever made the earlier one fail. */
+/** Attributes a backoff to whatever caused the previous attempt to fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
   const store = to ?? client;
@@ -80,7 +80,7 @@ const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
   return described ? mapped(described).voters : [];
 };
 
-/** What a voter can wait for on its way to acknowledging an entry, in order. */
+/** The stages that a voter goes through to acknowledge an entry, from least to most advanced. */
 const VOTER_STAGES = ['out', 'snapshot', 'entry', 'disk', 'answer', 'done'] as const;
 type VoterStage = (typeof VOTER_STAGES)[number];
 
@@ -92,14 +92,14 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
   if (progress?.state === 'snapshot') return 'snapshot';
   const replica = world.replicas[voter]?.[leader.region];
   if (replica === undefined) return 'entry';
-  // A leader limits the entries in flight to a follower, so a slow disk also delays those that are not sent yet.
+  // The leader limits in-flight entries per follower, so blame the follower's disk for entries held back by that limit.
   const isHeldBack =
     (progress?.next ?? 0) <= index && replica.persistedIndex < replica.log.lastIndex;
   if (replica.log.lastIndex < index && !isHeldBack) return 'entry';
   return replica.persistedIndex < index ? 'disk' : 'answer';
 }
 
-/** An entry waits for the voter that will complete its majority. Voters that are equally far along share the wait. */
+/** Attributes a commit's wait to the voter that will complete the majority, split evenly among voters at the same stage. */
 function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWait[] {
   const { store, region } = leader;
   if (leader.commit >= index) return applyWaits(leader);
@@ -124,13 +124,13 @@ function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWa
   });
 }
 
-/** A replica applies only entries that are on its own disk. */
+/** Blames the disk if committed entries are not persisted yet, because a replica must persist them before applying. */
 const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
   only(persistedIndex < commit ? 'disk' : 'apply', store);
 
 /**
- * A read waits until the leader has heard from a majority, and then until its store has applied the log that far. That
- * check's messages serve many reads at once, so the read's progress is estimated from `elapsed`.
+ * Determines what a read is waiting for: the leader's read index check, and then the apply. One round of that check
+ * serves many reads, so the read's progress is estimated from `elapsed`.
  */
 function readWaits(
   world: StableWorld,
@@ -163,10 +163,10 @@ function readWaits(
   let remaining = elapsed;
   for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return only('network', ...hop);
   if (replica.applied < replica.commit || hops.length === 0) return applyWaits(replica);
-  // A follower answers only once the entries that it got earlier are on its disk.
+  // Blame the follower's disk if it is behind, because a follower responds only after persisting earlier entries.
   const follower = world.replicas[witness ?? '']?.[region];
   if (follower !== undefined && follower.persistedIndex < follower.log.lastIndex)
     return only('disk', follower.store);
-  // The check is late, because of jitter or because one of its messages was lost.
+  // The read index check is overdue because of jitter or a lost message, so spread the wait over all its hops.
   return hops.map((nodes) => ({ cost: 'network', nodes, weight: 1 / hops.length }));
 }

@@ -15,12 +15,11 @@ import { SLOWED, slowedWaits, slowParts } from './slow-parts.ts';
 import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
 
 /**
- * A CPU or a latch serves one request at a time. Once it is the bottleneck, its queue holds every request that is not
- * elsewhere, and shortening any other wait would only lengthen the queue. So this share of the time is enough to blame
- * it, even if something else takes longer.
+ * The share of time spent queuing for a CPU or latch at which it counts as the bottleneck, even if another wait is
+ * longer. Both serve one request at a time, so shortening the other waits would only lengthen their queue.
  */
 export const QUEUED = 0.2;
-/** These are shares of a CPU, of a store's work, and of all requests, respectively. */
+/** Thresholds for CPU use, for one Region's share of a store's work, and for its share of all requests, respectively. */
 export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
@@ -43,13 +42,13 @@ export function limitFromWaits(world: StableWorld, reading: TrafficReading): Rat
   return { type: travel > 0.5 && reading.skipped > 0 ? 'round-trips' : 'unexplained' };
 }
 
-/** The traffic's options describe the requests only if no other load runs. */
+/** Returns which keys the `load traffic` workload uses, or `all` if other workloads are running too. */
 export function keyPatternOf(world: StableWorld): Required<Load>['keys'] {
   const load = trafficLoad(world)?.load;
   return load?.rate === world.traffic.demand.rate ? trafficOptions(load).keys : 'all';
 }
 
-/** The store at which most of these waits were spent, and the Region that had most of those. */
+/** Returns the store that accounts for most of these waits, and the Region with the most waits on that store. */
 function mainPlace(waits: readonly WaitShare[]): { store: NodeId; region: RegionId } {
   const store = ranked(waits, ({ nodes }) => nodes[0])[0]?.key ?? '';
   return { store, region: ranked(waitsAt(waits, store), ({ region }) => region)[0]?.key ?? 0 };
@@ -67,7 +66,7 @@ export function shareOf(
   return { store, leads: led.length, holds: held.length };
 }
 
-/** Copying an entry costs half as much as serving a request. */
+/** Returns a replica's CPU work in requests. Replicating an entry costs half as much as serving a request. */
 const workOf = (counts?: ReplicaCounts): number =>
   (counts?.served ?? 0) + (counts?.copied ?? 0) / 2;
 
@@ -87,14 +86,14 @@ function processorLimit(
   const keys = keyPatternOf(world);
   const isLeader = leaderOf(world, region)?.store === store;
 
-  // Growing keys move on to a new Region with each split, so the counters may have them under two.
+  // Trust the key pattern over the counters, because each split moves ascending keys to a new Region and divides the
+  // counts.
   if (keys !== 'all' || total(servedBy) >= served * NEARLY_ALL) {
     const servers = stores.filter((each) => servedBy(each) > 0);
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
-    // Followers replicate every write. If there are no writes, the waits do not explain why the leader is busier than
-    // they are.
+    // With reads spread over the replicas and no writes, nothing explains why the leader is busier than its followers.
     if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
       return { type: 'unexplained' };
     const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];

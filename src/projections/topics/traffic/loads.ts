@@ -4,7 +4,7 @@ import type { Load } from '../../../tikv/client/load.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** At this many operations per second, nobody can follow individual messages in real time. */
+/** The rate, in operations per second, from which individual messages are too many to follow on screen. */
 export const HEAVY_RATE = 30;
 
 export interface TrafficLoad {
@@ -13,7 +13,7 @@ export interface TrafficLoad {
   readonly since: Micros;
 }
 
-/** The first client's `load traffic` that is running. */
+/** Returns the first running `load traffic` workload of any client, or null if there is none. */
 export function trafficLoad({ clients }: StableWorld): TrafficLoad | null {
   for (const { node, load } of Object.values(clients))
     if (load?.load.kind === 'traffic') return { client: node, ...load };

@@ -1,12 +1,12 @@
-// Measures rates, latencies, queues and CPU use over the last few seconds. The picture, the narrator, the console,
-// conditions and experiments all get their numbers here.
+// Measures throughput, latency, queue lengths and CPU use over the last few seconds. Every feature that shows or checks
+// traffic figures gets them from here.
 
 import { quantile } from '../../../base/sorted.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { SecondCounts, ReplicaCounts, StoreCounts } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** Every count is a rate per second. */
+/** Traffic statistics over the last few seconds. All counts are per second. */
 export interface TrafficMeasure {
   /** The number of seconds measured, which for a new cluster may be fewer than requested. */
   readonly seconds: number;
@@ -20,12 +20,12 @@ export interface TrafficMeasure {
   /** The latencies of the completed operations, or null if there were none. */
   readonly median: Micros | null;
   readonly p99: Micros | null;
-  /** A store that did nothing is absent. */
+  /** Statistics per store. Idle stores are omitted. */
   readonly stores: Readonly<Record<NodeId, StoreMeasure>>;
 }
 
 export interface StoreMeasure extends ReplicaCounts {
-  /** Shares of the processor's time, from 0 to 1. `busy` is the sum of the other two. */
+  /** Fractions of CPU time, from 0 to 1. `busy` is the sum of `serving` and `copying` (replication). */
   readonly serving: number;
   readonly copying: number;
   readonly busy: number;
@@ -41,7 +41,7 @@ export interface StoreMeasure extends ReplicaCounts {
 
 const measured = new WeakMap<readonly SecondCounts[], TrafficMeasure[]>();
 
-/** Measures the last `seconds` finished seconds, at most `RECENT_KEPT`. It returns the same object until the next one ends. */
+/** Measures the last `seconds` complete seconds, up to `RECENT_KEPT`. The result is cached until another second ends. */
 export function measureTraffic(
   { traffic: { recent } }: StableWorld,
   seconds: number,
@@ -54,7 +54,7 @@ export function measureTraffic(
 const sum = <T>(list: readonly T[], of: (each: T) => number): number =>
   list.reduce((total, each) => total + of(each), 0);
 
-/** Gathers each key's values from all the tables, and reduces them to one. */
+/** Merges the tables by key, calling `reduce` on all the values of each key. */
 function merged<T, R>(
   tables: readonly Readonly<Record<string, T>>[],
   reduce: (values: readonly T[]) => R,
@@ -97,7 +97,7 @@ function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMea
   });
   const replicas = counts.map((each) => each.replicas);
   const work = total('serving') + total('copying');
-  // Work is counted in the second of its record, so a saturated second can include a little of its neighbor's.
+  // Cap CPU use at 100%. Work is counted in the second when it is recorded, so a saturated second can slightly overflow.
   const time = Math.max(seconds * SECOND, work);
   return {
     serving: total('serving') / time,

@@ -10,17 +10,17 @@ import { slowParts } from './slow-parts.ts';
 import { totalShare, waitsFor } from './wait-shares.ts';
 
 export interface NextLimits {
-  /** The stores whose processors would be full if requests came any faster. */
+  /** The stores whose CPUs are close to saturation. */
   readonly processors: readonly NodeId[];
-  /** Whether writes to the load's one key already wait for its latch. */
+  /** Whether writes to the workload's single key are already queuing for its latch. */
   readonly isLatchBusy: boolean;
   /** Whether clients also lose significant time to a queue that rejects them. */
   readonly isQueueShort: boolean;
-  /** The faults that slow down the writes at a full latch, or that add to the timeouts behind a full queue. */
+  /** The slow disks and links that hold up writes at a contended latch, or cause timeouts on top of a full queue. */
   readonly faults: SlowParts | null;
 }
 
-/** With this share of the time, more than one of a client's 32 open requests waits for the latch on average. */
+/** The share of time at which, on average, more than one of a client's 32 concurrent requests is waiting for the latch. */
 const LATCH_BUSY = 0.04;
 
 const NOT_PROCESSORS: readonly RateLimit['type'][] = [
@@ -48,7 +48,7 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
   };
 }
 
-/** Few writes get as far as replication, so those waits are a small share of the time and are evaluated separately. */
+/** Looks for slow disks and links among the replication waits alone, which are a tiny share when few writes get that far. */
 function slowCommits(world: StableWorld, { waits, stores }: Bottleneck): SlowParts | null {
   const replication = waitsFor(waits, 'disk', 'network').filter(({ nodes }) =>
     nodes.every((node) => stores.includes(node)),

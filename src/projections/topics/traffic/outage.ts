@@ -9,7 +9,7 @@ import { canTalk } from '../cluster/reach.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 import { canServe, storeStatus } from '../cluster/store-status.ts';
 
-/** A leader transfer briefly leaves a healthy Region without a leader, which does not count as an outage. */
+/** Returns the Regions where workload requests are stuck. The brief gap during a leader transfer does not count. */
 export function stalledRegions(world: StableWorld): RegionId[] {
   return mapRegions(world).flatMap(({ id, voters }) => {
     const leader =
@@ -29,7 +29,7 @@ export function stalledRegions(world: StableWorld): RegionId[] {
   });
 }
 
-/** A dead store refuses a request at once, but one that is paused or cut off leaves its client waiting. */
+/** Returns the paused or cut-off stores that clients are waiting on. A dead store is excluded, as it fails immediately. */
 export const silentStores = (world: StableWorld): NodeId[] =>
   storesOf(world).filter(
     (store) =>

@@ -7,13 +7,13 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/selectors.ts';
 import { ranked, totalShare, waitsFor } from './wait-shares.ts';
 
-/** Faults are reported if together they take this share of the time. Each must take at least a tenth of that share. */
+/** The share of request time that faults must take in total to be reported. Each fault must take a tenth of this. */
 export const SLOWED = 0.3;
 
-/** These waits name the two ends of a link. */
+/** The kinds of wait whose `nodes` are the two ends of a network link. */
 const ON_LINKS: readonly LoadCost[] = ['network', 'answer', 'pd'];
 
-/** The waits for a slow disk, or on a link that a fault has changed. */
+/** Returns the waits that were spent on a slow disk or a degraded link. */
 export const slowedWaits = (
   { nodes, links }: StableWorld,
   all: readonly WaitShare[],
@@ -24,7 +24,7 @@ export const slowedWaits = (
       : ON_LINKS.includes(cost) && links[linkKey(from, to)]?.changed === true,
   );
 
-/** The faulty disks and links that take much of the time, whether or not they are the limit. */
+/** Returns the faulty disks and links that take much of the requests' time, even if they are not the bottleneck. */
 export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowParts | null {
   const slowed = slowedWaits(world, all);
   if (totalShare(slowed) < SLOWED) return null;
@@ -38,7 +38,7 @@ export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowPa
   return { disks: named(waitsFor(slowed, 'disk')).flat(), links: withUnusedLinks(world, links) };
 }
 
-/** If all of a client's links to the stores are faulty, it would hit the fault on whichever one it uses next. */
+/** Adds a client's unused links if all its links to the stores are faulty, because switching stores would not help. */
 function withUnusedLinks(world: StableWorld, used: SlowParts['links']): SlowParts['links'] {
   const stores = storesOf(world);
   const unused = Object.keys(world.clients)

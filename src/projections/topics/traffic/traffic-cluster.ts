@@ -9,7 +9,8 @@ export const TRAFFIC_CLUSTER: ClusterConfig = {
   settings: {
     'cpu.request-time': 20,
     'replication.max-replicas': 3,
-    // Loom's usual Regions, logs and snapshots are sized for a few writes a second. At 50, a Region would split all the time.
+    // Raise the Region, log and snapshot sizes. Loom's defaults suit a few writes per second, and at 50 cause constant
+    // splits.
     'coprocessor.region-split-keys': 1000,
     'coprocessor.region-max-keys': 1500,
     'coprocessor.region-split-size': 131_072,
@@ -19,9 +20,10 @@ export const TRAFFIC_CLUSTER: ClusterConfig = {
     'raftstore.raft-log-gc-count-limit': 250,
     'server.snap-chunk-len': 4096,
     'server.snap-io-max-bytes-per-sec': 65_536,
-    // This is PD's real minimum. With Loom's, a few seconds of growing keys would outweigh all other Regions together.
+    // Use PD's real minimum. With Loom's default, the Region that takes ascending keys would soon outweigh all the
+    // others.
     'pd.min-region-size': 1_048_576,
-    // A request at the end of a full queue is still answered in time.
+    // Long enough that the last request in a full queue does not time out.
     'client.rpc-timeout': 4000,
   },
 };

@@ -63,7 +63,7 @@ export function trafficText(
           }),
         ]),
     ...(parts.length === 0 ? [] : [breakdownSentence(parts)]),
-    // One table would be too wide for the palette.
+    // Use two tables, because a single one would be too wide for the command palette.
     ...table([t('busy'), t('copying'), t('served/s'), t('copied/s')], processorCells),
     ...table([t('queue'), t('mean wait'), t('refused/s')], queueCells),
     ...(diagnosis === null ? [] : [diagnosis]),

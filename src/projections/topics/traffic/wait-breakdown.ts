@@ -15,7 +15,7 @@ export interface BreakdownPart {
   readonly percent: number;
 }
 
-/** A part names its stores if at most this many account for nearly all of it. */
+/** The maximum number of stores that a segment's label lists by name. */
 const NAMED_MAX = 3;
 
 /** Returns the parts of at least 1%, largest first. The largest absorbs the rounding error, so that they add up to 100. */

@@ -35,7 +35,7 @@ test.each([
   await runAll(lab, [...lines, 'wait 9s']);
   const sampled = ranked(waitShares(lab.world, MEASURED), ({ cost }) => cost);
   const to = lab.world.traffic.current.second * SECOND;
-  // A trace of an open operation cannot tell yet what it waits for.
+  // Let all operations finish, because the trace of an open one cannot yet attribute its wait.
   await runAll(lab, ['load stop', 'wait 8s']);
 
   const asked = { world: lab.world, records: recordsOf(records) };
@@ -47,7 +47,8 @@ test.each([
       to,
     }),
   );
-  // A trace calls it a wait for a majority if a slow follower keeps an entry from being sent. The samples name the disk.
+  // Treat `majority` as `disk`. When a slow follower delays an entry, a trace blames the majority but the samples blame
+  // the disk.
   const costOf = ({ cost }: TraceSpan) => (cost === 'majority' ? 'disk' : cost);
   const traced = (cost: unknown) =>
     timeOf(leaves.filter((each) => costOf(each) === cost)) / timeOf(leaves);

@@ -5,12 +5,12 @@ import type { WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** A Region counts as throttling its traffic if it was at its limit at least this often, relative to the worst Region. */
+/** A Region counts as a bottleneck if clients hit their request limit on it this often, relative to the worst Region. */
 const HOLDS_BACK = 0.25;
 
 /**
- * Returns where the time went in the last `seconds` completed seconds, largest share first. If only some Regions make
- * their clients skip requests, only those count, because the others serve everything requested, however slowly.
+ * Returns where request time went in the last `seconds` complete seconds, largest share first. If some Regions force
+ * clients to skip requests, only those are counted, because the others are keeping up.
  */
 export function waitShares({ traffic: { recent } }: StableWorld, seconds: number): WaitShare[] {
   const byRegion = new Map<RegionId, RegionSamples[]>();

@@ -1,12 +1,12 @@
-// Classifies write conflicts. This is separate from their descriptions, which the first screen does not need to load.
+// Classifies write conflicts. Kept apart from `conflict-words.ts`, so that the initial bundle need not load that text.
 
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 
 export type PlainConflict = Extract<PlainTxnError, { kind: 'WriteConflict' }>;
 
 /**
- * Returns what a WriteConflict ran into. Only `later-commit` is a write conflict in the usual sense, and even that may be
- * a Lock record.
+ * Returns what caused a WriteConflict. Only `later-commit` is a conflict in the usual sense, and even then the commit may
+ * be a Lock record that changed nothing.
  */
 export function conflictKind({
   reason,
@@ -23,6 +23,6 @@ export function conflictKind({
   return Number(conflictCommitTs) > Number(startTs) ? 'later-commit' : 'commit';
 }
 
-/** Whether a lock request ran into a commit. It is compared with the statement's timestamp, which the error lacks. */
+/** Checks whether a pessimistic lock request hit a commit newer than its for_update_ts, which the error does not include. */
 export const isAfterStatement = (error: PlainConflict): boolean =>
   error.reason === 'PessimisticRetry' && conflictKind(error) === 'later-commit';

@@ -12,14 +12,14 @@ import type { Operation } from '../../state/clients.ts';
 
 export type ConflictCause =
   | 'written'
-  /** The other transaction committed a lock on the key, and left its value alone. */
+  /** The other transaction committed a Lock record on the key without changing its value. */
   | 'only-locked'
-  /** It is one of those two, but the record is no longer known. */
+  /** Either `written` or `only-locked`, but the commit record is no longer available to tell which. */
   | 'committed'
   | 'rolled-back'
   /** The other transaction had locked the key, and had not committed it. */
   | 'locked'
-  /** The transaction ran into a record of its own. */
+  /** The transaction conflicted with its own rollback or commit record. */
   | 'own-rollback'
   | 'own-commit';
 
@@ -35,7 +35,7 @@ export function conflictCause(world: World, error: PlainConflict): ConflictCause
   return isBuffered ? 'written' : 'committed';
 }
 
-/** The write conflict with which the operation failed, if it did. */
+/** Returns the write conflict that made the operation fail, or null if there was none. */
 export function conflictOf({ outcome }: Operation): PlainConflict | null {
   if (outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
   return outcome.why.error.kind === 'WriteConflict' ? outcome.why.error : null;

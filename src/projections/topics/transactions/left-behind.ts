@@ -5,7 +5,7 @@ import type { World } from '../../state/world.ts';
 import { isAlive } from '../cluster/selectors.ts';
 import { finishedAt } from './transaction.ts';
 
-/** Whether the client lost power before the last lock was removed, possibly after it had learned the outcome. */
+/** Checks whether the client was killed before all its locks were removed, even if it already knew the outcome. */
 export function hasLeftLocks(world: World, txn: TrackedTxn): boolean {
   const { since = 0, bootedAt = 0 } = world.nodes[txn.client] ?? {};
   const lostAt = isAlive(world, txn.client) ? bootedAt : since;

@@ -1,4 +1,5 @@
-// Determines whether a lock's transaction is committed. The fold needs this without loading the engine's MVCC reader.
+// Determines whether a lock's transaction has committed. It is separate from the engine's MVCC reader, so that the code
+// that builds `World` from the journal does not have to load that reader.
 
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import type { KeyVersions, LockRow } from '../../state/mvcc.ts';

@@ -59,7 +59,7 @@ export function txnStateWords(world: World, txn: TrackedTxn): string {
   }
 }
 
-/** A clause that says why a store rejected a step of a transaction, with TiKV's name of the error. */
+/** Explains in a clause why a store rejected a transaction's request, including TiKV's name for the error. */
 export function txnErrorWords(world: World, error: PlainTxnError): string {
   switch (error.kind) {
     case 'KeyIsLocked':

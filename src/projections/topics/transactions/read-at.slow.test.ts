@@ -23,7 +23,7 @@ async function bank(seed: number, apart: boolean): Promise<Lab> {
   return lab;
 }
 
-/** Generates transfers that are interrupted at some point. Their clients then stop, so that the reader has no race. */
+/** Generates transfers that are interrupted partway. Their clients then stop, so that they cannot race with the reader. */
 function interruptedTransfers(rng: Rng, rule: string | null): string[] {
   const move = (client: string) =>
     `${client}: move ${10 + below(rng, 30)} ann bob ${pick(rng, MODES)}`;
@@ -39,7 +39,7 @@ function interruptedTransfers(rng: Rng, rule: string | null): string[] {
           move('c2'),
           `wait ${100 + below(rng, 600)}ms`,
         ].concat([halt('c1'), halt('c2')])),
-    // The locks are either valid for all of the read, or have expired before it.
+    // Wait so that the locks are either valid throughout the read, or have expired before it.
     pick(rng, ['wait 400ms', 'wait 5s']),
   ];
 }
@@ -60,7 +60,7 @@ test('a real read returns what the bank says, whatever rule is off and wherever 
   for (let seed = 0; seed < SEEDS; seed++) {
     const rng = newRng(seed, 'reads');
     const lab = await bank(seed, below(rng, 4) > 0);
-    // Two rules change what a reader does, so they get half of the runs.
+    // Give half of the runs to M20 and M23, the two injected bugs that change what a reader does.
     const rule = seed % 2 === 0 ? pick(rng, ['M20', 'M23']) : RULES[(seed >> 1) % RULES.length]!;
     const lines = interruptedTransfers(rng, rule);
     await runAll(lab, lines);

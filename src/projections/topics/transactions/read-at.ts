@@ -1,5 +1,5 @@
-// Computes what a read of a key would return at a timestamp. The rows that a store has applied are encoded again and
-// passed to the engine's own MVCC reader, so the same rules apply as in a real read.
+// Computes what a read of a key would return at a given timestamp. It re-encodes the key's lock and versions and passes
+// them to the engine's own MVCC reader, so the same rules apply as in a real read.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { KvEngine, type KvOp } from '../../../tikv/kv/engine.ts';
@@ -21,11 +21,11 @@ import { commitOfLock } from './lock-commit.ts';
 
 export interface ReadAt {
   readonly result: ReadResult;
-  /** The verdict on whether the key's lock blocks the read, or null if the key is not locked. */
+  /** The result of checking whether the key's lock blocks the read, or null if the key is not locked. */
   readonly lock: Verdict | null;
 }
 
-/** A `KeyVersions` is replaced rather than mutated, so its reader can be cached and used for any timestamp. */
+/** Caches an MVCC reader per `KeyVersions`. This is safe because those objects are immutable. */
 const readers = new WeakMap<KeyVersions, MvccReader>();
 
 function readerOf(versions: KeyVersions): MvccReader {
@@ -99,8 +99,8 @@ export interface SettledRead {
 }
 
 /**
- * Returns the final result of a client's read, under the rules that are in force. If a lock blocks the read, the client
- * looks up the outcome of the lock's transaction and reads again.
+ * Returns the final result of a client's read, taking switched-off rules into account. If a lock blocks the read, the
+ * client looks up the outcome of the lock's transaction and reads again.
  */
 export function settledRead(world: World, versions: KeyVersions, ts: number): SettledRead {
   const { key, lock } = versions;
@@ -120,7 +120,7 @@ export function settledRead(world: World, versions: KeyVersions, ts: number): Se
 interface ReadAtOptions {
   /** How to treat the key's lock, if the client has already checked the status of the lock's transaction. */
   readonly resolved?: LockResolution | null;
-  /** The rules that are off. */
+  /** The engine rules that are switched off. */
   readonly broken?: Broken;
 }
 

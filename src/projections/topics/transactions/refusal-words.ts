@@ -5,7 +5,7 @@ import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv
 import { shown } from '../../state/format.ts';
 import { conflictKind, isAfterStatement } from './conflict-kind.ts';
 
-/** Returns a clause about the rejected transaction, with TiKV's error name, or null if there is nothing to add to that name. */
+/** Explains a rejection in a clause that includes TiKV's error name. Returns null if the name alone says it all. */
 export function refusalClause(error: PlainTxnError): string | null {
   const clause = clauseOf(error);
   return clause && t('{clause} ({error})', { clause, error: error.kind });

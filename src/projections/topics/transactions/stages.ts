@@ -1,5 +1,5 @@
-// Summarizes a transaction as at most five stages, which finish in order. A statement is done once its client has the
-// response. A commit stage is done once a store has applied it, because that counts even if the client dies.
+// Summarizes a transaction's progress as at most five consecutive stages. A statement counts as done once its client has
+// the response, and a commit stage once a store has applied it, since that stands even if the client dies.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -24,9 +24,9 @@ export interface TxnStage {
   readonly kind: StageKind;
   readonly keys: readonly Bytes[];
   readonly isDone: boolean;
-  /** The commit point is at the end of this stage. */
+  /** Set if the transaction's commit point is at the end of this stage. */
   readonly decides?: true;
-  /** The stage ended in a deadlock, which caused the rollback that follows. */
+  /** Set if the stage ended in a deadlock, which caused the rollback that follows. */
   readonly isRefused?: true;
 }
 
@@ -42,7 +42,7 @@ const NAMES: Readonly<Record<StageKind, (keys: string) => readonly [string, stri
   rollback: () => [t('roll back'), t('roll back')],
 };
 
-/** An optimistic transaction gets its locks from its prewrite, which is therefore called Lock. */
+/** Returns a stage's long and short labels. An optimistic prewrite is labeled "Lock", because that is when it locks. */
 export function stageNames(
   kind: StageKind,
   isPessimistic: boolean,
@@ -67,7 +67,7 @@ const hasBegunCommit = (txn: TrackedTxn): boolean =>
 export const isIdle = (world: World, { phase, lastOp }: TrackedTxn): boolean =>
   phase === 'open' && operation(world, lastOp)?.endedAt !== null;
 
-/** The first stage that is not done. */
+/** Returns the transaction's first unfinished stage, if any. */
 export const currentStage = (world: World, txn: TrackedTxn): TxnStage | undefined =>
   txnStages(world, txn).find(({ isDone }) => !isDone);
 
@@ -86,7 +86,7 @@ export function txnStages(world: World, txn: TrackedTxn): TxnStage[] {
   return [...statementStages(txn, pending, MAX_STAGES - ending.length), ...ending];
 }
 
-/** A move has its stages before its transaction begins. */
+/** Returns the stages of a bank transfer (`move`). `txn` is null if its transaction has not begun yet. */
 export function moveStages(world: World, move: MoveRequest, txn: TrackedTxn | null): TxnStage[] {
   const keys = keysNamed(move);
   const planned = move.onePc ? '1pc' : move.asyncCommit ? 'async' : '2pc';
@@ -96,7 +96,10 @@ export function moveStages(world: World, move: MoveRequest, txn: TrackedTxn | nu
   ];
 }
 
-/** All reads share one stage. Each locking statement gets its own while there is room, after which the oldest are merged. */
+/**
+ * Returns the stages before the commit: one for all reads and one per locking statement. If there are more than `room`,
+ * the oldest lock stages are merged.
+ */
 function statementStages(
   txn: TrackedTxn,
   pending: ClientRequest | undefined,
@@ -140,13 +143,14 @@ function commitStages(
 ): TxnStage[] {
   if (keys.length === 0) return [];
   const primary = txn?.primary ?? keys[0] ?? '';
-  // The keys in the primary's Region are committed with it. The call still knows them after a split or a merge.
+  // Find the keys committed together with the primary. Prefer the actual request, as the Region may have split or merged
+  // since.
   const home = regionOfKey(world, primary);
   const first =
     txn?.calls.findLast((call) => call.keys.includes(primary))?.keys ??
     distinct([primary, ...keys]).filter((key) => regionOfKey(world, key) === home);
   const rest = keys.filter((key) => !first.includes(key));
-  // A key that is only checked for its absence gets no lock, and needs no commit.
+  // A key that was only checked for non-existence has no lock to commit, so it is finished once the transaction commits.
   const isCommitted = txn !== null && (txn.committedAt !== null || txn.phase === 'committed');
   const rows = new Map(txn?.keys.map((row) => [row.key, row]));
   const isOver = (key: Bytes): boolean =>
@@ -154,7 +158,7 @@ function commitStages(
   const finish = (left: readonly Bytes[]): TxnStage[] =>
     left.length === 0 ? [] : [{ kind: 'finish', keys: left, isDone: left.every(isOver) }];
   const decision = { isDone: isCommitted, decides: true } as const;
-  // The path changes when the client finds out that one phase is not possible.
+  // `path` can change during the commit, if the client has to fall back from one-phase commit.
   if (path === '1pc') return [{ kind: 'one-phase', keys, ...decision }];
   if (path === 'async') return [{ kind: 'prewrite', keys, ...decision }, ...finish(keys)];
   const isPrewritten =

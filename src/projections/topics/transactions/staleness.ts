@@ -17,7 +17,7 @@ export type StaleReadRequest = Extract<ClientRequest, { type: 'read' }> & {
 export const isStaleRead = (request: ClientRequest): request is StaleReadRequest =>
   request.type === 'read' && request.read?.type === 'stale';
 
-/** Uses PD's clock, unless PD's timestamps are ahead of it, as they are after a restart. */
+/** Returns a timestamp's age by PD's clock, or relative to PD's latest timestamp if that is ahead (as after a restart). */
 export const ageOf = (world: World, ts: number, now = world.at): Micros =>
   Math.max(
     now - instantOn(world, pdNode(world), physicalOf(ts) * 1000),
@@ -27,12 +27,12 @@ export const ageOf = (world: World, ts: number, now = world.at): Micros =>
 export const ageWords = (world: World, ts: number, now = world.at): string =>
   ts === 0 ? t('none yet') : t('{age} ago', { age: duration(ageOf(world, ts, now)) });
 
-/** The stores that answered a finished stale read. There are none if any part of it had to fall back. */
+/** Returns the stores that served a finished stale read, or none if any part of it fell back to a normal read. */
 export function servedAloneBy({ used = [] }: Operation): NodeId[] {
   if (used.some(({ path }) => path !== 'stale')) return [];
   return [...new Set(used.map(({ store }) => store))].toSorted();
 }
 
-/** A store that has refused the read, because its safe-ts was too old. */
+/** Returns the first store that rejected the stale read because its safe-ts was too old, if any. */
 export const notReadyStore = ({ reads = [] }: Operation): NodeId | undefined =>
   reads.find(({ error }) => error?.type === 'DataIsNotReady')?.store;

@@ -80,7 +80,7 @@ test('a second transfer waits for the lock of the first, and fails at its newer 
   expect(['ann', 'bob']).toContain(second()?.conflict?.key);
 });
 
-/** The narrator's headline and the card's running step, each time that either changes. */
+/** Runs the lines, and collects the narrator's headline and the client card's current step whenever either changes. */
 async function told(lines: readonly string[]): Promise<string[]> {
   const lab = await bank();
   await runAll(lab, lines);

@@ -13,24 +13,24 @@ import type { World } from '../../state/world.ts';
 export type TxnState =
   /** The transaction is reading, or buffering its writes. */
   | 'open'
-  /** Its prewrites are under way. */
+  /** The transaction's prewrites are in progress. */
   | 'locking'
   /** All keys are locked; nothing is committed. */
   | 'locked'
-  /** It is waiting for another transaction's lock. */
+  /** The transaction is waiting for another transaction's lock. */
   | 'waiting'
-  /** It was refused a lock, because waiting for that lock would have caused a deadlock. */
+  /** The transaction's lock request was rejected, because waiting would have caused a deadlock. */
   | 'deadlocked'
-  /** The commit is under way, and can still fail. */
+  /** The commit is in progress and can still fail. */
   | 'committing'
-  /** It can no longer fail, and some of its keys are still locked. */
+  /** The transaction is past its commit point, but some of its keys are still locked. */
   | 'committed'
   | 'done'
   | 'failed'
   | 'rolled-back'
-  /** Its client got no answer to the commit. Only the primary key shows whether it committed. */
+  /** The client got no response to the commit. Only the primary key shows whether the transaction committed. */
   | 'undetermined'
-  /** Its client died before the commit. Another client that runs into its locks will roll it back. */
+  /** The client died before committing. The next client to hit one of the locks will roll the transaction back. */
   | 'abandoned';
 
 /**

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { TxnRequest } from '../../../tikv/txn/request.ts';
 
-/** The colors of a read, a lock, a commit and a failure. */
+/** The color of a request: `muted` for a read, `lock` for a lock, `commit` for a commit and `fault` for a rollback. */
 export type ActionTone = 'muted' | 'lock' | 'commit' | 'fault';
 
 export interface RequestAction {
@@ -30,7 +30,7 @@ const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
 };
 
 export function requestAction(request: TxnRequest): RequestAction {
-  // A client that resolves another's lock rolls it back unless it has a commit timestamp.
+  // Resolving a lock is a rollback if the commit timestamp is 0, and a commit otherwise.
   if (request.type === 'resolve-lock-lite') return request.commitTs === 0 ? UNDO : COMMIT;
   if (request.type === 'resolve-lock') return request.txns[0]?.commitTs === 0 ? UNDO : COMMIT;
   // Rare requests are shown under their TiKV names.

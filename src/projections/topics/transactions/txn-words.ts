@@ -8,7 +8,7 @@ import { ordinalOf } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { listed, shown } from '../../state/format.ts';
 
-/** The timestamp's position, such as `412`, or the timestamp itself if its position is no longer known. */
+/** Returns the timestamp's sequence number among those that PD has issued, such as `412`, or the raw value if unknown. */
 export const tsWord = (world: World, ts: PlainTs): string =>
   ordinalOf(world.transactions, ts) ?? `${ts}`;
 

@@ -1,4 +1,4 @@
-// Selects and orders the transactions that a picture or a list shows.
+// Selects and orders the transactions to show in diagrams and lists.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';

@@ -1,5 +1,5 @@
-// Restricts which commands Loom may suggest. Each piece of advice names the console verb that it needs, and is omitted if
-// the current challenge forbids that verb. Like the language, the restriction applies to a whole thread.
+// Restricts which commands Loom's hints may suggest. Each hint names the console verb that it needs, and is omitted if
+// the current challenge forbids that verb. The restriction is global to the thread, like the UI language.
 
 /** The commands that a challenge allows the user to run. */
 export interface Permit {
@@ -17,7 +17,7 @@ const SAME: Readonly<Record<string, string>> = {
   resume: 'pause',
 };
 
-/** The word that `allow` must have for this verb. */
+/** Returns the entry that a permit's `allow` list needs in order to allow this console verb. */
 export const allowWord = (verb: string): string => SAME[verb] ?? verb;
 
 let limit: Permit | null = null;
@@ -26,7 +26,10 @@ export function limitAdvice(permit: Permit | null): void {
   limit = permit;
 }
 
-/** Limits the advice until `work` ends. A cluster's thread has no permanent limit, because a program may issue any command. */
+/**
+ * Restricts suggestions only while `work` runs. The cluster's thread cannot stay restricted, because external programs
+ * may issue any command.
+ */
 export function advisingWithin<T>(permit: Permit | undefined, work: () => Promise<T>): Promise<T> {
   if (permit === undefined) return work();
   limitAdvice(permit);

@@ -8,7 +8,7 @@ import { printable } from '../../../base/printable.ts';
 const UNQUOTED = /^[A-Za-z0-9_][A-Za-z0-9_./@+-]*$/;
 /** These words are keywords wherever a key or a value is expected. */
 const RESERVED: readonly string[] = ['to', 'limit', 'from', 'at'];
-/** Matches a backslash, a quote, or anything but printable ASCII, first as one byte and then as one UTF-8 character. */
+/** Both match a backslash, a quote or non-printable data. The first takes one byte, the second one UTF-8 character. */
 const SPECIAL_BYTE = /[\\']|[^ -~]/g;
 const SPECIAL_CHARACTER = /[\\']|[^ -~][\x80-\xbf]*/g;
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -22,7 +22,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 /** Returns the bytes unquoted if they parse back unchanged, and quoted otherwise. */
 export function wordOf(bytes: Bytes): string {
   if (UNQUOTED.test(bytes) && !RESERVED.includes(bytes)) return bytes;
-  // In binary data, bytes that happen to spell a character are escaped like their neighbors.
+  // If the data is not valid UTF-8, escape it byte by byte, even where some bytes happen to form a character.
   const piece = bytesOf(textOf(bytes)) === bytes ? SPECIAL_CHARACTER : SPECIAL_BYTE;
   return `'${bytes.replace(piece, (found) => ESCAPES[found] ?? printable(found))}'`;
 }

@@ -11,7 +11,7 @@ export interface EventLine {
   /** The whole sentence, without a final period. */
   readonly parts: readonly TextPart[];
   readonly nodes: readonly NodeId[];
-  /** Messages that one step sends to several stores share a line, which the list rewrites for each additional receiver. */
+  /** Set if the line describes messages being sent. Messages sent to several stores in one step are merged into one line. */
   readonly sending?: Sending;
   readonly act?: RecordedAct;
   readonly region?: number;

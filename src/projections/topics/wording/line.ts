@@ -36,9 +36,9 @@ export type Glyph =
 export type LineFamily = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
 
 export interface ListLine {
-  /** The line's record, or the first one if the line represents several. */
+  /** The number of the journal record behind this line, or of the first record if it summarizes several. */
   readonly n: number;
-  /** The last record that changed the line. */
+  /** The number of the last journal record that updated this line. */
   readonly lastN: number;
   readonly at: Micros;
   readonly glyph: Glyph;
@@ -47,7 +47,7 @@ export interface ListLine {
   /** The nodes involved, starting with the one that acts. */
   readonly nodes: readonly NodeId[];
   readonly region: RegionId | null;
-  /** The sentence itself names that Region. */
+  /** True if the line's text already mentions `region`. */
   readonly namesRegion: boolean;
   /** The index of the log entry involved. */
   readonly index: number | null;
@@ -58,7 +58,7 @@ export interface ListLine {
   readonly act: RecordedAct | null;
 }
 
-/** The key includes the glyph, because a record can have both its own line and one about an overdue heartbeat. */
+/** Returns a unique key. It includes the glyph, because one record can also produce a line about an overdue heartbeat. */
 export const lineKey = (line: ListLine): string => `${line.n} ${line.glyph}`;
 
 export const textOfParts = (parts: readonly TextPart[]): string =>
@@ -70,5 +70,5 @@ export const lineText = (line: ListLine): string => textOfParts(line.parts);
 /** Turns a line or a clause into a sentence by adding a period. */
 export const asSentence = (clause: string): string => t('{clause}.', { clause });
 
-/** Removes the final period, which lines never have. This is only typography, and no logic depends on it. */
+/** Removes a sentence's final period, because lines in the event list have none. This is purely cosmetic. */
 export const withoutPeriod = (sentence: string): string => sentence.replace(/[.。]$/u, '');

@@ -17,11 +17,11 @@ export type Actor =
 
 export interface Perspective {
   readonly actor: Actor;
-  /** A true story's question is still unanswered, so no sentence may name the rule that is switched off. */
+  /** True while the student has yet to guess which rule is switched off, so no sentence may name that rule. */
   readonly isRuleSecret: boolean;
 }
 
-/** The perspective can change within a run, because the user may act after a lesson's script. */
+/** Returns the perspective at a given time. It can change within a run, as when the user takes over after a lesson's script. */
 export type PerspectiveAt = (at: Micros, command?: Command) => Perspective;
 
 /** The default perspective, used outside lessons, in the console and on the command line. */
@@ -44,12 +44,12 @@ export const actorSubject = (actor: Actor): string => NAMES[actor].first();
 /** The actor inside a sentence: `you`, `the lesson`. */
 export const actorName = (actor: Actor): string => NAMES[actor].inside();
 
-/** Whether the command's console line would name the secret rule. */
+/** Checks whether showing this command would reveal the switched-off rule that the student has to guess. */
 export const revealsRule = (
   { type }: Command,
   { isRuleSecret }: Pick<Perspective, 'isRuleSecret'>,
 ): boolean => isRuleSecret && type === 'mutate';
 
-/** The text to show in place of anything that would name the secret rule. */
+/** Returns the text shown in place of anything that would reveal the switched-off rule before the student has answered. */
 export const secretRuleWords = (): string =>
   t('One rule is switched off. It is named once you have answered.');

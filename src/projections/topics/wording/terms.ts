@@ -6,7 +6,7 @@ import { perLanguage, t } from '../../../language/translate.ts';
 interface Term {
   /** The words that link to this term, with `|` between them. Case does not matter. */
   readonly forms?: string;
-  /** These link only in a picture's label, because in a sentence they are everyday words. */
+  /** Extra forms that link to this term only in diagram labels, because in prose they are everyday words. */
   readonly labelForms?: string;
   readonly is: string;
   readonly why: string;
@@ -447,7 +447,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
 };
 
-/** Finds the forms of all terms in one language. */
+/** A regular expression that matches every glossary term in one language, and a map from each match to its term. */
 interface Finder {
   readonly pattern: RegExp;
   readonly termByForm: ReadonlyMap<string, string>;
@@ -481,8 +481,8 @@ export interface TermPiece {
 }
 
 /**
- * Words with a second meaning. Each pattern is tried on the word's sentence, in which the word is replaced by `§`. Null is
- * the everyday meaning, which gets no link.
+ * Patterns that detect when a glossary word has another meaning. Each is matched against the sentence with the word
+ * replaced by `§`, and paired with the term to link to instead, or null for no link.
  */
 // Untranslated: these are the ids of terms.
 const OTHER_SENSES: Readonly<Record<string, readonly [RegExp, string | null]>> = {
@@ -527,7 +527,7 @@ export function termsIn(text: string): TermPiece[] {
   return pieces;
 }
 
-/** The terms of a label in a picture. */
+/** Returns the glossary terms that appear in a diagram label. */
 export function termsOf(label: string): string[] {
   const { inLabels } = finders();
   return [...label.matchAll(inLabels.pattern)].flatMap(

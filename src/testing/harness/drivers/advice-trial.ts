@@ -25,7 +25,7 @@ import { runAll } from './lab-of.ts';
 
 export interface RemedyResult {
   readonly lines: readonly string[];
-  /** Requests done per second some time after the lines, and at the same time in the untouched copy. */
+  /** The throughput some time after the remedy (`done`), and at the same time in the control run (`without`). */
   readonly done: number;
   readonly without: number;
   readonly hasHelped: boolean;
@@ -35,7 +35,7 @@ export interface AdviceTrial {
   /** The console lines that led to the diagnosis. */
   readonly script: string;
   readonly diagnosis: Bottleneck;
-  /** Null if Loom named no cause. */
+  /** The result of removing the diagnosed cause, or null if Loom named no cause. */
   readonly removal: RemedyResult | null;
   readonly step: RemedyResult | null;
 }
@@ -110,7 +110,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
   const scatter = [
     printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
   ];
-  // The diagnosis also names the limits that are just behind the bottleneck.
+  // Also remove the secondary limits that the diagnosis names, which would otherwise become the next bottleneck.
   const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, diagnosis);
   const second = [
     ...(processors.length > 0 ? free : []),
@@ -143,7 +143,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
 }
 
 const UNDECIDED = ['measuring', 'moving'];
-/** The seconds that a change gets to take effect. A step may need PD to move Regions, which takes longer. */
+/** Seconds to wait for a remedy to take effect. A suggested step gets longer, because PD may have to move Regions. */
 const SETTLES = { removal: 6, step: 20 };
 const MEASURED = 8;
 /** A change helps if the cluster then keeps up, or if its throughput grows by this factor. */
@@ -155,7 +155,7 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   const settings = { ...TRAFFIC_CLUSTER.settings, 'replication.max-replicas': replicas };
   const cluster = { stores, clients: 3, settings };
   const lab = await startInMemory({ seed, cluster, hosts, isHashed: false });
-  // Two faults can contradict each other, such as two kills of one store. The second is then refused.
+  // Ignore rejected commands, because random faults can conflict, such as two kills of the same store.
   for (const line of lines) await lab.run(line);
   for (let waited = 0; waited < 30; waited++) {
     if (!UNDECIDED.includes(bottleneckOf(lab.world).limit.type)) break;

@@ -1,4 +1,4 @@
-// Sets up the Traffic cluster with a given number of stores and Regions, for capacity tests.
+// Sets up the Traffic view's cluster with a given number of stores and Regions, for capacity tests.
 
 import { evenSplitKeys, PEOPLE } from '../../../base/people.ts';
 import type { InMemory } from '../../../lab/in-memory/in-memory.ts';

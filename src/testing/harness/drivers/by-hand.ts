@@ -6,7 +6,10 @@ import { stepsText } from '../../../projections/pictures/steps/steps-text.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { labOf, runAll } from './lab-of.ts';
 
-/** `1 read ann` is a step of c1. Anything else between the commas is a console line, after which the clients settle. */
+/**
+ * Expands a comma-separated script into console lines. `1 read ann` is a transaction step by c1; anything else is a
+ * console line, followed by `settle`.
+ */
 export const stepLines = (steps: string, mode: Mode = 'optimistic'): string[] =>
   steps
     .split(', ')
@@ -14,7 +17,7 @@ export const stepLines = (steps: string, mode: Mode = 'optimistic'): string[] =>
       /^\d /.test(step) ? `c${step[0]}: try step${step.slice(1)} --mode ${mode}` : [step, 'settle'],
     );
 
-/** ann and bob start at 100, in a Region each. One store is enough for that, and quicker than three. */
+/** Runs the steps on a single store, for speed. The accounts ann and bob start at 100, in separate Regions. */
 export async function byHand(steps: string, mode?: Mode): Promise<ClusterLab> {
   const lab = await labOf(7, { stores: 1 });
   await runAll(lab, stepLines(steps, mode));

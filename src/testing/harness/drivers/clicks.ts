@@ -1,4 +1,4 @@
-// Generates the commands that a user's clicks on the workbench issue, for tests of free play.
+// Generates the commands that a user's clicks in the workbench would issue, for randomized tests.
 
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
@@ -25,7 +25,7 @@ export const GESTURES = [
   'wait',
 ] as const;
 
-/** The commands of one click; `a` and `b` choose where it lands. */
+/** Returns the commands for one click. `a` and `b` are random numbers that select its target. */
 export function click(
   { world }: ClusterLab,
   gesture: (typeof GESTURES)[number],

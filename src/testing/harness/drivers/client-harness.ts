@@ -69,7 +69,7 @@ export class ClientHarness {
   regions: Region[] = [];
   meddle: (call: ClientCall) => Interception = () => null;
   now: Micros = 1_000_000;
-  /** The rules that the clients currently ignore. */
+  /** The safety rules that are currently disabled for the clients. */
   readonly broken = { rules: [] as readonly string[] };
   readonly #gc = new GcState();
   readonly #outcomes = new Map<number, ClientOutcome>();
@@ -119,7 +119,7 @@ export class ClientHarness {
     this.clients[client] = new KvClient(options);
   }
 
-  /** The right half keeps the Region's id. */
+  /** Splits the Region at `key`. The right half keeps the Region's id. */
   split(key: string): void {
     const at = this.regions.findIndex((region) => regionHolds(region, encodeKey(key)));
     const parent = must(this.regions[at], 'a Region');
@@ -151,7 +151,7 @@ export class ClientHarness {
     return must(this.clients[client], `client ${client}`);
   }
 
-  /** Returns false if nothing else happens before `until`. */
+  /** Runs the next scheduled event. Returns false if there is none before `until`. */
   #step(until: Micros): boolean {
     const next = this.#queue[0];
     const due = schedulerDue(this.store.scheduler);

@@ -11,7 +11,7 @@ export async function outputOf(
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const { code, message } = await main(args).then(
     (exit) => ({ code: exit ?? 0, message: '' }),
-    // The harness may have its own copy of the class, so `instanceof` would not recognize it.
+    // Detect an `ExitError` by its code, because the test may have its own copy of the class, which breaks `instanceof`.
     (error: ExitError) => (typeof error.code === 'number' ? error : Promise.reject(error)),
   );
   const out = write.mock.calls.map(([text]) => text).join('');

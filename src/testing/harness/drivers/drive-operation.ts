@@ -1,12 +1,12 @@
-// Feeds one operation of a client by hand, without a client or a cluster.
+// Runs a single client operation in isolation, with the test supplying each response.
 
 import { Fibers } from '../../../tikv/client/fibers.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { WaitResult, OperationBody, Wait } from '../../../tikv/client/wait.ts';
 
 /**
- * Answers the operation's waits until all its fibers have ended. A null answer never arrives. Returns the outcome, or
- * null if there is none.
+ * Feeds responses to the operation until all its fibers end. If `answer` returns null, that response never arrives.
+ * Returns the outcome, or null if there is none.
  */
 export function drive(
   operation: OperationBody,

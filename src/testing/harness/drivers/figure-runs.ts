@@ -1,4 +1,5 @@
-// Enumerates every run in which a built-in lesson shows a figure: after each step, and with each handle in each position.
+// Enumerates every state of a figure (a lesson's interactive diagram) in the built-in lessons: after each step, and with
+// each handle (draggable control) in each position.
 
 import { must } from '../../../base/assert.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
@@ -24,7 +25,7 @@ export interface ShownFigure {
   readonly where: string;
   readonly run: FigureRun;
   readonly ask: FigureOptions;
-  /** The whole journal. An oracle reads nothing else. */
+  /** The whole journal, which is the only input that a test oracle may read. */
   readonly journal: readonly JournalRecord[];
   readonly lab: ClusterLab;
 }
@@ -78,7 +79,7 @@ async function playFrom(player: TryPlayer, moves: readonly HandleMove[]) {
 export const playTry = async (scene: Scene, step: number, moves: readonly HandleMove[]) =>
   playFrom(await startTry(scene, step), moves);
 
-/** A “Try it” with more combinations than this is played with only one or two handles moved, in all their positions. */
+/** Above this many combinations of control positions, a “Try it” step is tested by moving only one or two controls at a time. */
 const COMBINATIONS_MAX = 150;
 
 /** Lists every combination of positions, up to `COMBINATIONS_MAX`. Cumulative moves are tried alone and in every pair. */
@@ -97,7 +98,7 @@ export function movesOf(tried: StepTry): HandleMove[][] {
   return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
 }
 
-/** Up to this many positions of each try are also replayed from the start, and compared by hash. */
+/** The maximum number of positions per “Try it” step that are also replayed from scratch, to compare journal hashes. */
 const REPLAYED = 3;
 
 /** Calls `visit` for each position of the figure's handles. */

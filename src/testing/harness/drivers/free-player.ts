@@ -1,4 +1,5 @@
-// Simulates a seeded user in free play: buttons, faults, typed lines, Undo and reloads, with realistic pauses in between.
+// Simulates a random user exploring the cluster with buttons, faults, console lines, Undo and reloads, and realistic
+// pauses in between.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
@@ -13,7 +14,7 @@ import { QUICK_ACTIONS } from '../../../ui/actions/table/try-actions.ts';
 import { click } from './clicks.ts';
 import { pressNext, undoNewest } from './new-user.ts';
 
-/** These console words would mean something else to YAML, to a condition or to a lesson's text. */
+/** Keys and values that need escaping, because they have a special meaning in YAML, in conditions or in lesson text. */
 export const ODD_WORDS: readonly string[] = [
   'yes',
   'null',
@@ -52,7 +53,7 @@ export async function playFreely(seed: number): Promise<ClusterLab> {
   return lab;
 }
 
-/** A quarter of the pauses are so short that the last action is still under way, and a few are very long. */
+/** Returns a random pause. A quarter are so short that the previous action is still running, and a few are very long. */
 function pause(rng: Rng): Micros {
   const roll = below(rng, 100);
   if (roll < 25) return between(rng, 5000, 400_000);

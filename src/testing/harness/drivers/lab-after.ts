@@ -1,4 +1,4 @@
-// Runs a short script in a lab, for tests that compare a run with and without a rule.
+// Runs a short script on a test cluster, for tests that compare runs with a safety rule on and off.
 
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';

@@ -27,7 +27,7 @@ export async function runAll(lab: ClusterLab, lines: readonly string[]): Promise
   }
 }
 
-/** The journal of a cluster that runs these lines. A number lets time pass up to that second. */
+/** Runs these console lines and returns the journal. A numeric step advances time to that second. */
 export async function recorded(
   seed: number,
   cluster: Partial<ClusterConfig>,

@@ -6,7 +6,7 @@ import { TestCluster, type ClusterOptions } from './test-cluster.ts';
 
 export const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
 
-/** S1 leads, these keys are written, and nothing splits or moves unless the test asks for it. */
+/** Starts a cluster in which S1 leads and these keys are written. Automatic splits and balancing are off. */
 export async function ledCluster(
   { settings = {}, ...options }: ClusterOptions = {},
   keys: readonly string[] = [],

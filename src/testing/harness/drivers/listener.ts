@@ -1,4 +1,4 @@
-// Runs a user's cluster and collects each narration, along with any problems that the test oracle finds in it.
+// Runs a cluster and collects the narrator's headlines, along with any errors that the test oracle finds in them.
 
 import { firstWrites } from '../../../lab/sample-data/sample-writes.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
@@ -32,7 +32,7 @@ export interface NarrationListener {
 export const narrationText = (heard: TimedNarration | undefined): string =>
   `${heard?.what} / ${heard?.then}`;
 
-/** Replays the opening in a lab that also sends its records to the oracle. */
+/** Replays the initial recording in a new lab, which also forwards its journal records to the oracle. */
 export async function watchedLab(opening: Recording, oracle: NarrationOracle): Promise<ClusterLab> {
   const lab = new ClusterLab({ loom: 'test', build: 'test', paced: true });
   const onRecords = (records: readonly JournalRecord[]): void => {

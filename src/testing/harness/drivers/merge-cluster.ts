@@ -13,7 +13,7 @@ import { peerOn, type Region } from '../../../tikv/raftstore/region.ts';
 import { ledCluster } from './led-cluster.ts';
 import type { ClusterOptions, TestCluster } from './test-cluster.ts';
 
-/** The source holds the keys below `m`, and the target the rest. */
+/** The Regions to merge. The source holds the keys below `m`, and the target holds the rest. */
 export const SOURCE = 1001;
 export const TARGET = 1;
 
@@ -36,7 +36,7 @@ export class MergeCluster {
     this.violated = violated;
   }
 
-  /** S1 leads both Regions, which hold `a` and `z`. No log is compacted unless a test asks for it. */
+  /** Starts a cluster in which S1 leads both Regions, which hold `a` and `z`. Log compaction is off by default. */
   static async start(
     options: ClusterOptions = {},
     space: 'raw' | 'txn' = 'raw',
@@ -95,7 +95,7 @@ export class MergeCluster {
     await this.w.run(100);
   }
 
-  /** Freezes the source on S1 and S2. The target's leader, S3, never learns of it, so nobody proposes CommitMerge. */
+  /** Stalls the merge after PrepareMerge. The target's leader, S3, never receives it, so nobody proposes CommitMerge. */
   async freeze(): Promise<void> {
     await this.hand(TARGET, 3);
     this.w.lose = (_from, to, message) => to === 's3' && isOf(SOURCE, message);

@@ -25,7 +25,7 @@ export async function firstVisit(
 export const tourNow = ({ world, conductor }: ClusterLab): Tour =>
   tourOf(world, narrate(world, conductor.now).pace === 'rest');
 
-/** Presses the tour's button. Returns null if that issues no command. */
+/** Presses the guided tour's next button. Returns null if the current step issues no command. */
 export async function pressNext(lab: ClusterLab): Promise<RunAnswer | null> {
   const { step } = tourNow(lab);
   if (step.type === 'command') return lab.give(step.command);

@@ -1,4 +1,4 @@
-// Simulates an external program in tests. It sends individual requests through c2, as a playground would.
+// Simulates an external program connected to a playground, by sending individual requests through client c2.
 
 import { must } from '../../../base/assert.ts';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
@@ -23,7 +23,7 @@ export class OutsideProgram {
     this.records = records;
   }
 
-  /** S1 leads the only Region, and PD leaves it there. */
+  /** Starts a cluster with one Region, led by S1, and with leader balancing off. */
   static async start(cluster: Partial<ClusterConfig> = {}, seed = 1): Promise<OutsideProgram> {
     const records: JournalRecord[] = [];
     const settings = { 'schedule.leader-schedule-limit': 0, ...cluster.settings };
@@ -37,7 +37,7 @@ export class OutsideProgram {
     return program;
   }
 
-  /** Returns the text of the last answer. */
+  /** Runs the console lines, and returns the output of the last one. */
   async run(...lines: string[]): Promise<string> {
     let text = '';
     for (const line of lines) {
@@ -52,7 +52,7 @@ export class OutsideProgram {
     return leaderOf(this.lab.world, 1)?.store ?? 's1';
   }
 
-  /** Does not wait for the answer. */
+  /** Sends a request without waiting for the response. */
   async send(
     to: NodeId,
     request: RawRequest | TxnRequest,
@@ -114,7 +114,7 @@ export const getAt = (key: string, version: number): TxnRequest => ({
   isReplicaRead: false,
 });
 
-/** The first key is the primary. */
+/** Builds a prewrite request whose primary is the first key. */
 export const prewriteOf = (startTs: number, pairs: Record<string, string>): PrewriteRequest => ({
   type: 'prewrite',
   mutations: Object.entries(pairs).map(([key, value]) => ({

@@ -9,9 +9,9 @@ import { runAll } from './lab-of.ts';
 export interface Overload {
   readonly seed: number;
   readonly settings: SettingChanges;
-  /** These lines start the overload. */
+  /** The console lines that start the overload. */
   readonly start: readonly string[];
-  /** These lines end it, and leave a load that the cluster can handle. */
+  /** The console lines that end the overload, leaving a load that the cluster can handle. */
   readonly end: readonly string[];
 }
 

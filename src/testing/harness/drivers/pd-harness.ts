@@ -55,7 +55,7 @@ export class PdHarness {
   obeys = true;
   /** Whether a new replica lacks its data until the next heartbeat. */
   copiesTakeTime = false;
-  /** Selects additional peers to report as lagging behind the log. */
+  /** Chooses extra peers to report as lagging behind the leader's log. */
   lags = (_peer: Peer, _region: RegionId): boolean => false;
   /** The number of snapshots that a store is handling, and its free bytes out of a million. */
   snapshots = (_store: StoreId): number => 0;
@@ -306,7 +306,7 @@ export class PdHarness {
       .map(({ storeId }) => storeId)
       .toSorted((a, b) => a - b);
 
-  /** `desc: status` of every operator that has ended. */
+  /** Lists the finished operators, each as `description: status`. */
   get ended(): string[] {
     return this.events.flatMap((event) =>
       event.type === 'pd/operator-ended' ? [`${event.desc}: ${event.status}`] : [],

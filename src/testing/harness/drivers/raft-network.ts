@@ -84,7 +84,7 @@ export function raftResult(act: () => void): RaftErrorKind | 'ok' {
   }
 }
 
-/** A peer with its store; it handles its own Readys when asked. */
+/** A Raft peer with in-memory storage. It processes its Readys only when the test asks it to. */
 export class BenchNode {
   readonly id: number;
   readonly store: MemStorage;
@@ -218,7 +218,7 @@ export class BenchNode {
     return out;
   }
 
-  /** An acknowledgement of `index` by `from`. */
+  /** Delivers a successful append response for `index` from peer `from`. */
   acknowledge(from: number, index: number): Message[] {
     const { term, id: to } = this;
     return this.step(message('MsgAppendResponse', { from, to, term, index }));

@@ -1,5 +1,5 @@
-// Replays a recording with time cut into different windows, or with everything saved and loaded along the way. Each way
-// returns the journal's hash.
+// Helpers for determinism tests. They replay a recording in random time slices, or with saves and restores along the way,
+// and return the journal's hash.
 
 import { below, between, newRng } from '../../../base/rng.ts';
 import { Conductor } from '../../../sim/conductor.ts';
@@ -16,7 +16,7 @@ async function goTo(
   conductor.moveTo(place.at);
 }
 
-/** Replays in single steps and random windows between the commands, and returns the hash. */
+/** Replays the recording, advancing by single steps and random time slices between commands, and returns the journal's hash. */
 export async function inCuts(
   recording: Recording,
   seed: number,
@@ -29,7 +29,8 @@ export async function inCuts(
   for (const timed of recording.commands) {
     for (;;) {
       const next = conductor.nextAt();
-      // An input at the command's own instant may come before or after it.
+      // Stop short of the command's time, because an event at that same instant may be ordered before or after the
+      // command.
       if (next === null || next >= timed.at) break;
       if (below(rng, 2) === 0) await conductor.step();
       else await conductor.advance(Math.min(timed.at - 1, conductor.now + between(rng, 1, 40_000)));

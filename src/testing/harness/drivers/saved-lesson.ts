@@ -24,7 +24,7 @@ interface SavedLesson {
 export const tableOf = ({ world, conductor }: ClusterLab): string =>
   stepsText(stepsTable(world, conductor.now));
 
-/** Fails unless the lesson has no warnings, survives as YAML, and passes `loom check`. */
+/** Saves the run as a lesson. Fails unless it has no warnings, survives a YAML round trip, and passes `loom check`. */
 export async function savedLesson(
   run: ClusterLab,
   options: Partial<LessonOptions> = {},

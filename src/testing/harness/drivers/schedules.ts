@@ -51,11 +51,11 @@ const kinds = (weights: Partial<Record<Kind, number>>): Kind[] =>
 const OPEN_KINDS = kinds({ read: 6, write: 8, lock: 2, scan: 2, insert: 1, delete: 2 });
 const ALL_KINDS = [...OPEN_KINDS, ...kinds({ begin: 2, commit: 3, rollback: 1 })];
 
-/** Unlike `fc.nat`, this does not favor the ends of its range. */
+/** A uniform random number. Plain `fc.nat` is biased toward the ends of its range. */
 const choice = fc.noBias(fc.nat(9999));
 const pick = <T>(among: readonly T[], n: number): T => among[n % among.length]!;
 
-/** An expression can name only a key that is spelled like a name. */
+/** Checks whether a key is a valid identifier, because expressions can refer only to such keys. */
 const isName = (key: Bytes): boolean => /^[\p{L}_][\p{L}\d_]*$/u.test(textOf(key)) && key !== 'if';
 
 function namesKnown(earlier: readonly ScheduleStep[], keys: readonly Bytes[]): string[] {
@@ -109,7 +109,7 @@ function schedules(of: Ingredients): fc.Arbitrary<Schedule> {
           const value = pick([undefined, undefined, literalOf(literal), ...computed], form);
           const tests = a ? [`${a}==${literalOf(literal)}`, `${a} > 1 && ${b}!=0`] : ['1==2'];
           const condition = named % 5 === 0 ? pick(tests, form) : undefined;
-          // An insert usually goes to a key without a value, so that not all of them fail.
+          // Prefer absent keys for inserts, so that some of them succeed.
           const absent = keys.filter((each) => !given.some(([other]) => other === each));
           steps.push({
             txn,
@@ -190,7 +190,7 @@ const oddBytes = fc.oneof(
   },
 );
 
-/** Schedules whose keys and values look like notation, or are not valid text. */
+/** Schedules whose keys and values look like schedule syntax, or are not valid text. */
 export const oddSchedules: fc.Arbitrary<Schedule> = schedules({
   keys: fc.uniqueArray(fc.noBias(oddBytes), { minLength: 1, maxLength: KEYS_MAX }),
   value: fc.oneof(fc.noBias(oddBytes), fc.constantFrom('', '0', '100', '-2.5')),

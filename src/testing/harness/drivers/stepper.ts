@@ -11,9 +11,9 @@ import { isSettled } from '../../../projections/topics/clients/client-status.ts'
 
 export interface Stepper {
   readonly lab: ClusterLab;
-  /** Runs console lines, which are separated by semicolons, and lets each take effect. */
+  /** Runs semicolon-separated console lines, and waits for each to take effect. */
   readonly say: (lines: string) => Promise<string>;
-  /** A is c1's transaction, and B is c2's. */
+  /** Runs one step of transaction A (on c1) or B (on c2). */
   readonly step: (
     group: 'A' | 'B',
     mode: Mode,
@@ -23,7 +23,10 @@ export interface Stepper {
   readonly why: (subject?: string) => Promise<string>;
 }
 
-/** ann and bob have 100 each, in separate Regions. The stepper throws if the oracle rejects a headline. */
+/**
+ * Starts a cluster in which ann and bob have 100 each, in separate Regions. Each step throws if the oracle finds its
+ * headline wrong.
+ */
 export async function stepper(): Promise<Stepper> {
   const oracle = new NarrationOracle();
   const lab = await labOf(7, {}, (records) => oracle.take(records));

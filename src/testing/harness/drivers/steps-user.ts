@@ -29,7 +29,7 @@ import { firstVisit } from './new-user.ts';
 const ROUNDS = 3;
 const PRESSES_TO_FINISH = 60;
 
-/** When a button is refused with one of these messages, the message tells the user how to continue. */
+/** Matches the rejection messages that tell the user how to continue. */
 const NEXT_STEP_HINTS = /Roll back\.|Write a value instead\.|had to read the key first/;
 
 export class StepsUser {
@@ -58,7 +58,8 @@ export class StepsUser {
         visit.truth = new StepsTruth();
         monitor = new InvariantMonitor();
       }
-      // The console lets a pessimistic transaction commit a key that it has not locked, and that rightly fails a check.
+      // Expect a missing-lock violation after console commands, which let a pessimistic transaction commit a key that it
+      // never locked.
       const isExpected = ({ facts }: { facts: object }): boolean =>
         'missingLock' in facts &&
         visit.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));
@@ -175,7 +176,7 @@ export class StepsUser {
     ])();
   }
 
-  /** The console does not wait, so its requests pile up at a client. */
+  /** Types a few random requests into the console. It does not wait for responses, so they queue up at the client. */
   async #type(client: string, key: string): Promise<void> {
     const rng = this.#rng;
     const past = pick(rng, [null, ...this.truth.stored.commits.values()]);
@@ -257,7 +258,7 @@ export class StepsUser {
     return this.run('settle within 8s');
   }
 
-  /** Returns the reason if the line is refused. */
+  /** Runs a console line, and returns the reason if it is rejected, or else null. */
   async run(line: string): Promise<string | null> {
     const answer = await this.lab.run(line);
     this.#check(answer.ok ? line : `${line} # ${answer.reason}`);

@@ -53,7 +53,7 @@ export class TestCluster {
   #doomed: RecordId[] = [];
   #toHold: RecordId[] = [];
   #held: RecordId[] = [];
-  /** An input that replaces the real one in the next step of any node. */
+  /** An injected input, which replaces the real input of the next node to run. */
   #instead: NodeInput | null = null;
 
   static async start(options: ClusterOptions = {}): Promise<TestCluster> {
@@ -129,7 +129,7 @@ export class TestCluster {
     for (const node of nodes) await this.give({ type: 'restart', node });
   }
 
-  /** While held, the disk accepts writes but does not make them durable. */
+  /** Stalls or resumes a disk. A stalled disk accepts writes but does not make them durable. */
   async hold(node: NodeId, held = true): Promise<void> {
     await this.fault(node, { type: held ? 'stuck' : 'none' });
   }
@@ -223,7 +223,7 @@ export class TestCluster {
         await this.give({ type: how, message });
   }
 
-  /** The live store that leads the newest term. */
+  /** Returns the running leader with the highest term, or null. */
   leader(): NodeId | null {
     const terms = new Map<NodeId, number>();
     for (const { node, event } of this.emitted) {

@@ -1,4 +1,4 @@
-// Drives the Traffic cluster while the oracle checks every number and headline that the screen would show.
+// Drives the Traffic view's cluster, while an oracle checks every number and headline that the screen would show.
 
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
@@ -27,7 +27,7 @@ export interface TrafficDriver {
   readonly oracle: NarrationOracle;
   readonly problems: readonly string[];
   readonly narration: () => Narration;
-  /** The offered step, with its console line. */
+  /** Returns the next step that the view suggests to the user, with its console line. */
   readonly step: () => { readonly label: string; readonly line: string } | null;
   /** Advances time, and returns each distinct narration. */
   readonly watch: (seconds: number, isDone?: () => boolean) => Promise<TimedNarration[]>;
@@ -98,7 +98,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
   const { node, load, from, to } = must(counts.loads.at(-1), 'a load');
   const isRunning = to === Infinity;
   const isMeasured = from <= (world.traffic.current.second - 1) * SECOND;
-  // A single missing request may simply have slipped into the next second.
+  // Tolerate one missing request, which may simply have slipped into the next second.
   const isSkipping = isRunning && isMeasured && sender?.status === 'up' && skipped > 1;
   return [
     ...differences(
@@ -116,7 +116,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
         serving = 0,
       } = measured[store] ?? {};
       const keys = counts.keyWaits.keysAt(store);
-      // Exactly half a percent may be rounded either way.
+      // Accept either rounding of a value that is exactly halfway between two whole percentages.
       const percent = (drawn: number, share: number): number =>
         Math.abs(drawn - 100 * share) < 0.501 ? drawn : 100 * share;
       return differences(
@@ -138,7 +138,10 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
   ];
 }
 
-/** Each number in a diagnosis must be one of its claims, rounded to one or five, or follow from the cost of a request. */
+/**
+ * Checks a diagnosis's wording. Each number must match one of its claims, rounded to the nearest 1 or 5, or derive from
+ * the cost of a request.
+ */
 function wrongWords({ settings }: World, now: TimedNarration): string[] {
   const text = narrationText(now);
   if (now.what.length > LONGEST_HEADLINE) return [`“${now.what}” is too long`];

@@ -1,4 +1,4 @@
-// Test helpers that ask a lab a `why` question and extract part of the answer.
+// Test helpers that run the `why` command and extract parts of its explanation.
 
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { reasonSentence } from '../../../projections/explanations/why/answer/summary.ts';

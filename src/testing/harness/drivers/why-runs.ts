@@ -1,5 +1,5 @@
-// Generates seeded runs with every kind of request, for testing Why. Even seeds have no faults, and odd seeds have
-// several.
+// Generates seeded runs with every kind of request, for testing “Why?” explanations. Even seeds have no faults, and odd
+// seeds have several.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
@@ -8,15 +8,15 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { JournalEventOf } from '../oracles/journal-facts.ts';
 import { labOf } from './lab-of.ts';
 
-/** `eve` exists in both key spaces. */
+/** `eve` is deliberately both a raw key and a transactional key. */
 const RAW_KEYS = ['ann', 'bob', 'eve', 'kim', 'zed'];
 const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
 const ROUNDS = 12;
 /** From this seed on, runs have stale reads, and two in three have zones. */
 export const FIRST_STALE_SEED = 100_000;
-/** From this seed on, runs also have replica reads, learners, skewed clocks, stalled transfers, restarts and ties. */
+/** From this seed on, runs also have replica reads, learners, clock skew, stalled transfers, restarts and split votes. */
 export const FIRST_ROLE_SEED = 200_000;
-/** From this seed on, requests also cost time, and traffic fills the queues. */
+/** From this seed on, requests also cost CPU time, and background traffic fills the queues. */
 export const FIRST_BUSY_SEED = 600_000;
 
 /** Each call draws a new random value. */
@@ -76,7 +76,7 @@ const REQUESTS: readonly Lines[] = [
     ...by(a, `put ${key} 1`, wait(0, 400), `cas ${key} 1 2`),
     ...by(b, `cas ${key} 1 3`),
   ],
-  // The statements queue behind `begin`, and so does whatever follows the commit.
+  // Send a whole transaction and a raw request at once, so that they all queue behind `begin`.
   (draw, { a }) =>
     by(a, `begin ${mode(draw)}`, statement(draw), statement(draw), 'commit', rawRequest(draw)),
   (draw, { a, x }) => [
@@ -96,7 +96,7 @@ const REQUESTS: readonly Lines[] = [
     ...by(b, `begin ${protocol(draw)}`, `put ${x} 60`, 'commit', draw.wait(100, 700)),
     ...by(a, 'commit'),
   ],
-  // A lock is held while others ask for it.
+  // One client holds a lock while others request it.
   (draw, { a, b, c, x, y }) => [
     ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 80`, draw.wait(350, 600)),
     ...by(b, 'begin pessimistic', `lock ${draw.of(x, `${y} ${x}`, `${x} --wait 700ms`)}`, 'commit'),
@@ -131,7 +131,7 @@ const CHANGES: readonly Lines[] = [
   ({ of, region }) => [of('join s6', `compact ${region()}`)],
 ];
 
-/** The last line repairs the fault, a few rounds later or never. */
+/** Scripts that inject a fault. The last line of each is the repair, which runs a few rounds later or never. */
 const FAULTS: readonly Lines[] = [
   ({ of }, { leader, other }, node = of(leader, leader, other)) => [
     `kill ${node}`,
@@ -170,7 +170,7 @@ const FAULTS: readonly Lines[] = [
     `hold ${of(`all from ${leader}`, 'MsgAppend', 'kv-commit', 'kv-prewrite', 'txn-response', 'tso')}`,
     of('release all', 'release all', 'discard all'),
   ],
-  // The only follower that runs needs a snapshot, which is held.
+  // The only running follower needs a snapshot, but the network holds it back.
   ({ wait }, { a, other, third }) => [
     `kill ${other}`,
     ...by(a, 'load uniform 20/s for 2s', wait(2500, 3500)),
@@ -223,7 +223,7 @@ const replicaRead: Lines = ({ of, raw, store }, { a, x, y }) => [
 
 const LEARNER = ['join s6 zone=east', 'config placement-rules set l learner=1 zone=east'];
 
-/** With these faults, the name of a request or an error does not reveal its store's role. The last line is the repair. */
+/** Faults under which a store's role cannot be inferred from the request or error type. The last line of each is the repair. */
 const ROLE_FAULTS: readonly Lines[] = [
   ({ of, wait }, { a, x }, node = of(a, 'pd1')) => [
     `skew ${node} ${of('2s', '20s', '-2s', '-20s', '0s drift 100000')}`,
@@ -294,7 +294,7 @@ interface WhyRun {
   readonly isOver: boolean;
 }
 
-/** Plays a run, and stops at a few moments while operations are open, and at its end. */
+/** Plays a random run. It yields at a few points while operations are pending, and again at the end. */
 export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const rng = newRng(seed, 'why-run');
   const count = pick(rng, [3, 3, 4, 5]);
@@ -331,7 +331,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     const [other = '', third = ''] = shuffled(rng, stores).filter((each) => each !== leader);
     return { a, b, c, x, y, leader, other, third, region };
   };
-  // A random line may be refused, such as a merge of two Regions that are not adjacent.
+  // Skip rejected lines. A random line may be invalid, such as a merge of two Regions that are not adjacent.
   const give = async (lines: readonly string[]): Promise<void> => {
     for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
   };
@@ -369,7 +369,10 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   yield { lab, records, script, isOver: true };
 }
 
-/** Every key, Region and node, the newest entries and votes, and the operations and transactions that had not ended by `since`, each with its console line. */
+/**
+ * Lists the subjects to ask “Why?” about, with their console lines: every key, Region and node, the newest entries and
+ * votes, and the operations and transactions that had not ended by `since`.
+ */
 export function subjectsOf({ journal, world }: ClusterLab, since: number): [string, WhySubject][] {
   const all = <Type extends LoomEvent['type']>(type: Type, until = Infinity) =>
     journal

@@ -1,4 +1,4 @@
-// A page's session and its conductor in one Node thread, joined by a message channel as they are in a browser.
+// Runs the page's session and the worker's simulation on one Node thread, joined by a message channel as in a browser.
 
 import { newPageLab } from '../../../browser/page/page-lab.ts';
 import { PageSession } from '../../../browser/page/page-session.ts';
@@ -10,8 +10,8 @@ import type { FakeTab } from './fake-tabs.ts';
 export type FakePage = Awaited<ReturnType<typeof fakePage>>;
 
 /**
- * Opens the last cluster, or creates the first one. Time advances only through calls. In a test tab, checkpoints are
- * frequent.
+ * Opens the last cluster, or creates the first one. Time advances only on request. With a `tab`, checkpoints are taken
+ * frequently.
  */
 export async function fakePage(
   request: Partial<OpenRequest> = {},

@@ -1,6 +1,6 @@
 // The globals that the page's stores need in Node.
 
-/** The items of `localStorage` are its own properties, as they are in a browser. */
+/** Builds the fake globals. As in a browser, the items in `localStorage` are own properties of that object. */
 export function pageGlobals(
   stored: Readonly<Record<string, string>> = {},
 ): Record<string, unknown> {

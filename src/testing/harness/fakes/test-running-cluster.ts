@@ -23,7 +23,7 @@ export function testRunningCluster(options: Partial<EngineOptions> = {}): {
   return { room, news };
 }
 
-/** Creates a cluster whose user skips the replay of a stored history as soon as that is offered. */
+/** Creates a cluster that skips the replay of its stored history as soon as it can, as an impatient user would. */
 export function replaySkippingCluster(): ReturnType<typeof testRunningCluster> {
   let ms = 0;
   const news: ConductorEvent[] = [];

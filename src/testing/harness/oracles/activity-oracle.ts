@@ -1,4 +1,4 @@
-// Checks the lines of the story (the activity log) against the journal. Each must be true at exactly the time that it
+// Checks the activity log (the Story panel) against the journal. Each line must be true at exactly the time that it
 // shows.
 
 import type { Command } from '../../../sim/command.ts';
@@ -16,7 +16,10 @@ import {
 import { isOfLoad, type JournalFacts, type SeenEvent } from './journal-facts.ts';
 import type { LoomEvent } from '../../../sim/record.ts';
 
-/** True if some event at this instant is the newest of its chapter, and the chapter's events pass. */
+/**
+ * Checks a line that summarizes a group of events. The group's last event must occur at `at`, and the group must satisfy
+ * `pass`.
+ */
 function merged<T extends SeenEvent<unknown>>(
   events: readonly T[],
   at: number,
@@ -315,6 +318,6 @@ const PAST: Claims = [
   ],
 ];
 
-/** Whether a line of the story is true, at the time that it shows. */
+/** Checks whether a line of the activity log was true at the time that it shows. */
 export const isTrueLine = (facts: JournalFacts, text: string, at: number): boolean =>
   verdict(PAST, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;

@@ -29,7 +29,7 @@ export interface EngineWriteState {
 export interface EngineReplicaState {
   readonly role: string;
   readonly term: number;
-  /** A split or a merge counts once it is on the disk. The range is null until the first snapshot. */
+  /** The replica's Region, or null until its first snapshot. Splits and merges show up here only once they are on disk. */
   readonly range: Region | null;
   readonly isInstalling: boolean;
   /** Whether everything that the replica applied is on disk, either in the data or in the log. */
@@ -46,7 +46,7 @@ export interface EngineStoreState {
   readonly keys: ReadonlyMap<Bytes, EngineKeyState>;
 }
 
-/** For a node without power, uses its last in-memory state together with the log on its disk. */
+/** Reads a store's state. For a killed store, it combines the last in-memory state with the log on disk. */
 export function engineStateOf(node: Node, disk: DiskImage, hasPower: boolean): EngineStoreState {
   const saved = node.save() as unknown as { disk: DiskImage; store: ReturnType<Store['save']> };
   const { disk: memory, store } = saved;

@@ -10,7 +10,7 @@ export interface SeenEvent<Event = LoomEvent> {
   readonly at: number;
   readonly node: string;
   readonly event: Event;
-  /** Increases with each user action and each response to the user. */
+  /** Groups events by user interaction. It increases with each user action and each response to the user. */
   readonly chapter: number;
 }
 
@@ -168,7 +168,7 @@ export class JournalFacts {
 
   ids = (): number[] => [...this.regions.keys()];
 
-  /** The stores of a Region's peers, other than those with these roles. */
+  /** Returns the stores that hold a Region's peers, excluding peers with these roles. */
   holders = (region: number, ...without: string[]): string[] =>
     (this.regions.get(region)?.peers ?? [])
       .filter(({ role }) => !without.includes(role))
@@ -188,7 +188,7 @@ export class JournalFacts {
     );
   }
 
-  /** The voters that this store reaches. */
+  /** Returns the Region's voters that this store can reach and whose disks work. */
   reached = (region: number, store: string, lost = ''): string[] =>
     this.holders(region, 'Learner').filter(
       (voter) => voter !== lost && !this.badDisks.has(voter) && this.talk(store, voter),
@@ -209,7 +209,7 @@ export class JournalFacts {
 
   stopped = (): number[] => this.ids().filter((id) => !this.works(id));
 
-  /** The store that leads the newest term. */
+  /** Returns the store that leads the Region in the highest term. */
   leader(region: number): string | undefined {
     const leaders = [...this.status.keys()].flatMap((store) => {
       const known = this.roles.get(`${store} ${region}`);

@@ -1,6 +1,6 @@
-// Finds the load writes that are waiting for a key, using only the journal. The projection looks at each write's own
-// stage, whereas this check models the latch: a write waits while an earlier write to its key is unanswered at the same
-// store.
+// An oracle for which load-generated writes are waiting for a key's latch. Unlike the projection, which tracks each
+// write's stage, it models the latch from the journal: a write waits while an earlier write to its key is pending at the
+// same store.
 
 import { sameId } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -13,14 +13,14 @@ interface Write {
   readonly key: string;
   /** When the store began to work on the write, or Infinity if it is still queued or was lost. */
   startsAt: number;
-  /** Null unless a load is still waiting for the response. */
+  /** The id of the load's operation that is waiting for this write, or null if none is. */
   op: number | null;
 }
 
 export class KeyWaitCounts {
   /** The unanswered writes, by client and call. */
   readonly #writes = new Map<string, Write>();
-  /** The operation that each client routed last. Its next call belongs to that operation. */
+  /** The operation that each client routed most recently. The client's next request is attributed to it. */
   readonly #routed = new Map<string, number>();
   #status: JournalFacts['status'] = new Map();
   #now = 0;

@@ -86,7 +86,10 @@ const CLAIMS: readonly Claim[] = [
   ],
 ];
 
-/** Lists the claims in a text that are false in this world. Only the phrases above are recognized, so others need an `expect`. */
+/**
+ * Lists the text's claims that are false for this cluster state. Only the phrases in `CLAIMS` are recognized, so others
+ * need an `expect`.
+ */
 export const falseClaims = (world: World, text: string): string[] =>
   CLAIMS.flatMap(([phrase, holds]) =>
     [...text.matchAll(phrase)].flatMap(([claim, ...parts]) =>
@@ -94,7 +97,10 @@ export const falseClaims = (world: World, text: string): string[] =>
     ),
   );
 
-/** Linked words whose tooltip cannot be what the lesson means, such as a key's version in a lesson without transactions. */
+/**
+ * Lists glossary links whose tooltip has the wrong sense, such as the MVCC meaning of “version” in a lesson without
+ * transactions.
+ */
 export function misreadTerms({ id, script }: Scene): string[] {
   const hasVersions = script.some((step) => step.do.some((line) => /\bbegin\b/.test(line)));
   const texts = script.flatMap(({ say, ask }) => [

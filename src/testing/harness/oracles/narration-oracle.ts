@@ -1,4 +1,5 @@
-// Verifies the narrator's claims against the journal. It imports only types from `projections`.
+// Verifies the claims behind the narrator's headlines against the journal. To stay independent, it imports only types
+// from `projections`.
 
 import type {
   Claim,
@@ -14,7 +15,10 @@ import { TrafficOracle } from './traffic-oracle.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
-/** Null means that the item has no record of its own, and comes with a claim of the same name instead. */
+/**
+ * The journal record that proves each kind of event claim. Null means that a separate claim of the same name proves it
+ * instead.
+ */
 const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | null>> = {
   tie: null,
   traffic: null,
@@ -41,9 +45,9 @@ const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | 
   'store-empty': 'pd/store-changed',
 };
 
-/** Also tracks the progress of each log and each lock. */
+/** Extends `JournalFacts` with the progress of each log and each lock. */
 class Evidence extends JournalFacts {
-  /** The highest index so far, by `saved s1 5`, `committed s1 5` or `logged 5`. */
+  /** The highest log index so far, under keys such as `saved s1 5`, `committed s1 5` and `logged 5`. */
   readonly #highest = new Map<string, number>();
   /** The transaction that has the lock, by store and key. */
   readonly #locks = new Map<string, unknown>();
@@ -79,14 +83,15 @@ class Evidence extends JournalFacts {
       this.#raise(event.entries.at(-1)?.index ?? 0, 'logged', event.region);
   }
 
-  /** A replica applies only committed entries, so a lock that one has written is committed. */
+  /** Tracks locks. Replicas apply only committed entries, so a lock written by any replica is committed in Raft. */
   #takeLocks(store: string, event: LoomEvent): void {
     if (event.type === 'mvcc/lock-written') {
       const name = `${event.startTs} ${event.key}`;
       this.#locks.set(`${store} ${event.key}`, event.startTs);
       if (!this.stages.has(name)) this.stages.set(name, 'locked');
     }
-    // A restarted store applies old commits again, and those say nothing about its newest lock.
+    // Ignore removals that follow a commit record. A restarted store reapplies old commits, which say nothing about its
+    // newest lock.
     if (event.type === 'mvcc/lock-removed' && this.#previous !== 'mvcc/write-written') {
       const name = `${String(this.#locks.get(`${store} ${event.key}`))} ${event.key}`;
       if (this.stages.get(name) === 'locked') this.stages.set(name, 'unlocked');
@@ -122,7 +127,10 @@ function isCommitted(facts: Evidence, startTs: number): boolean {
   return stageOf(prewrite.primary) === 'committed' || prewrite.keys.every(isAsync);
 }
 
-/** Compares each version with the one that it replaced, which also exposes a lost update. */
+/**
+ * Checks that a transaction keeps the total, by comparing each version that it wrote with the previous one. This also
+ * catches lost updates.
+ */
 function isBalanced(facts: Evidence, startTs: number): boolean {
   const versions = facts
     .all('mvcc/write-written')
@@ -290,7 +298,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
   }
 }
 
-/** Some kinds of headline imply more than their individual claims do. */
+/** Checks what the kind of headline implies, beyond its individual claims. */
 function fitsKind(facts: Evidence, { kind, claims }: Narration): boolean {
   const stages = claims.flatMap((claim) => (claim.type === 'key' ? claim.is : []));
   const isDecided = claims.some((claim) => claim.type === 'txn' && claim.is === 'committed');
@@ -309,7 +317,7 @@ export class NarrationOracle {
     return this.#facts.traffic;
   }
 
-  /** Record 0 begins a new journal, as it does after an Undo that replays. */
+  /** Adds records. Record 0 resets the oracle, because it starts a new journal, as after an Undo. */
   take(records: readonly JournalRecord[]): void {
     for (const record of records) {
       if (record.n === 0) this.#facts = new Evidence();

@@ -1,4 +1,5 @@
-// Replays a recording, and at random moments compares every card and tile of the cluster's picture with that store's engine.
+// Replays a recording, and at random moments compares each replica card and key tile in the cluster picture with the
+// store's actual state.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { chance, newRng } from '../../../base/rng.ts';
@@ -31,7 +32,7 @@ export interface PictureComparison {
   readonly counts: Record<string, number>;
 }
 
-/** The moments after these events are the hardest, so they are chosen more often. */
+/** Events after which the picture is most likely to be wrong, so it is sampled more often there. */
 const HARD = /killed|peer-started|installed|split$|merged|destroyed|truncated|range-deleted/;
 
 export async function comparePicture(
@@ -158,7 +159,8 @@ class Moment {
       ({ range }) => range && regionsOverlap(range, row),
     );
     const real = drawn && seen.replicas.get(drawn.region);
-    // Memory is ahead of the disk here, and the picture waits for the disk.
+    // Skip replicas that are installing a snapshot or merging. Their memory is ahead of the disk, and the picture follows
+    // the disk.
     if (
       real?.isInstalling ||
       inRow.some((each) => each.isInstalling) ||
@@ -212,7 +214,10 @@ class Moment {
     }
   }
 
-  /** A decided value has been applied on another store, and a key that is called missing has a value there. */
+  /**
+   * Checks a key's tile against the other stores. A value shown as decided must be applied there, and a key shown as
+   * missing must exist there.
+   */
   #compareOutcome(seen: Seen, { bound, state, outcome, next, instead, lock }: TileModel): void {
     const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));
     const isMissing = state === 'absent' && instead !== null;
@@ -247,7 +252,7 @@ class Moment {
     }
     const pending = real.pending.get(bound);
     const isPending = tile.state === 'memory' || tile.state === 'disk';
-    // A disk may finish a write without its store finding out, and a lying disk may lose a write that it has
+    // Skip a killed store whose disk state is uncertain: it may have finished a write while paused, or lost one that it
     // acknowledged.
     if (!seen.hasPower && (seen.hasLied || seen.isPaused)) return;
     if (isPending || bound < 'x')

@@ -1,5 +1,5 @@
-// Predicts a schedule's run from a table of locks and a list of versions for each key. It shares only the notation's
-// values and expressions with the code that it checks.
+// A reference model that predicts the outcome of a schedule (an interleaving of transaction steps) from a lock table and
+// per-key version lists. It shares only the notation's values and expression evaluation with the code under test.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { isTrue } from '../../../base/expression-interpreter.ts';
@@ -42,7 +42,7 @@ interface Txn {
   readonly checked: Set<Bytes>;
   readonly inserted: Set<Bytes>;
   readonly names: ModelValues;
-  /** The step that waits, and the keys that it waits for. */
+  /** The blocked step, if any, and the keys that it is waiting for. */
   open: { readonly run: Generator<Bytes[], void>; readonly at: ModelStep; keys: Bytes[] } | null;
   state: 'running' | 'failing' | 'committed' | 'aborted';
 }
@@ -51,16 +51,16 @@ export class ScheduleModel {
   /** Indexed by step. */
   readonly steps: (ModelStep | undefined)[];
   /**
-   * In two cases message timing decides who gets a lock, and the model stops with this set. A scan gives up all its new
-   * locks whenever one of its waits ends, while others may want them. And if the first waiter is an insert that is
-   * refused, the store wakes all the others at once.
+   * Set when the model gives up because message timing decides who gets a lock. That happens when a scan releases its new
+   * locks after a wait while others want them, or when the first waiter is a rejected insert, which wakes all the others
+   * at once.
    */
   isRace = false;
   readonly #schedule: Schedule;
   readonly #mode: Mode;
   readonly #txns: Txn[];
   readonly #locks = new Map<Bytes, Txn>();
-  /** A record without a value is that of a lock or a rollback. It changes nothing, but it is a write conflict. */
+  /** The write records. Lock and rollback records have no value, but still cause write conflicts. */
   readonly #records: { key: Bytes; ts: number; value?: Bytes | null | undefined }[];
   #clock = 0;
 
@@ -152,7 +152,7 @@ export class ScheduleModel {
     return holders.some((holder) => holder === wanted || this.#waitsFor(holder, wanted));
   }
 
-  /** A free lock goes to the oldest transaction that waits for it, and the others then wait for that one. */
+  /** Grants each released lock to the oldest waiting transaction. The remaining waiters then wait for the new holder. */
   #wake(): void {
     const waiters = this.#txns.filter(({ open }) =>
       open?.keys.some((key) => !this.#locks.has(key)),
@@ -242,7 +242,7 @@ export class ScheduleModel {
     else if ([...inserted].some((key) => now.get(key) !== null)) at.failure = 'exists';
     const ts = ++this.#clock;
     for (const key of checked) {
-      // A key that was inserted and deleted again is only checked.
+      // A key that was inserted and then deleted is checked for conflicts, but not written.
       if (at.failure !== undefined) this.#records.push({ key, ts: startTs });
       else if (!inserted.has(key) || buffer.get(key) !== null)
         this.#records.push({ key, ts, value: buffer.get(key) });

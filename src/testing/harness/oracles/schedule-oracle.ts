@@ -28,7 +28,10 @@ export async function checkFrames(plan: RunPlan): Promise<void> {
   expect(frames.at(-1)).toEqual(pictureOf(await playToEnd(plan)));
 }
 
-/** Returns what happened, so that a test can tell whether its sample reached every case. */
+/**
+ * Plays the schedule and checks it against the model. Returns the cases that occurred, so that tests can check their
+ * coverage.
+ */
 export async function checkRun(plan: RunPlan): Promise<string[]> {
   const run = await playToEnd(plan);
   const picture = pictureOf(run);
@@ -186,7 +189,7 @@ function checkClaims(words: string, model: ScheduleModel): void {
       expect(holds(...parts), `“${claim}” in: ${words}`).toBe(true);
 }
 
-/** The reader's values must be those that the model has with all of the transaction's writes, or with none. */
+/** Checks atomicity after a crash: a reader must see either all of the transaction's writes or none, as the model predicts. */
 export function checkCrash(
   plan: RunPlan,
   { txn, point, victim }: ScheduleCrash,

@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import type { JournalFacts } from './journal-facts.ts';
 
-/** `at` is the present for a sentence under "Now", and the displayed time for a line of the activity log. */
+/** Checks one sentence. `at` is the current time for the “Now” panel, and the displayed time for a line of the activity log. */
 export type SentenceCheck = (facts: JournalFacts, found: string[], at: number) => boolean;
 export type Claims = readonly (readonly [RegExp, SentenceCheck])[];
 
@@ -138,7 +138,7 @@ export function verdict(
   return null;
 }
 
-/** The sentences of a part of "Now" that are not true. */
+/** Returns the false sentences in a text from the “Now” panel. */
 export const wrongSentences = (facts: JournalFacts, text: string, at: number): string[] =>
   plain(text)
     .split(/(?<=\.) /)

@@ -23,7 +23,7 @@ interface SavedSimulation {
   readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, NetworkLink][]][] };
 }
 
-/** A store as the simulation knows it, with its memory if it has power. */
+/** A store's simulation state. `saved` holds its memory, or null if it is powered off. */
 type SeenStore = WorldNode & { readonly saved: { readonly node: SavedStore } | null };
 
 type Row = RegionLocalState & { readonly store: NodeId };
@@ -38,16 +38,16 @@ interface LivePeer {
 }
 
 export interface OracleStatus {
-  /** The kind of status, followed by a slash and whatever impairs the leader. */
+  /** The status kind. If the leader is impaired, a slash and the reason follow. */
   readonly kind: string;
-  /** The stores that lead the newest term that has a leader. */
+  /** The stores that are leaders in the highest term with a leader. */
   readonly leaders: readonly NodeId[];
 }
 
 const byEpoch = (a: Region, b: Region): number =>
   a.epoch.version + a.epoch.confVer - b.epoch.version - b.epoch.confVer;
 
-/** Each store prepares a first Region, which exists only once PD has accepted it. */
+/** Checks whether a store has prepared the bootstrap Region, which exists only once PD has accepted it. */
 const isOffering = ({ meta = [] }: DiskImage): boolean =>
   meta.some(([name]) => name === 'prepareBootstrap');
 
@@ -81,7 +81,8 @@ export class StatusOracle {
     });
     for (const row of rows.toSorted((a, b) => byEpoch(a.region, b.region))) {
       const version = this.#newest.get(row.region.id)?.epoch.version ?? 0;
-      // A split or a merge stays true when the disks that have it are destroyed. Only a recovery undoes it.
+      // Keep the newer epoch even if the disks that recorded the split or merge are destroyed. Only an unsafe recovery
+      // can undo it.
       if (version <= row.region.epoch.version || this.#isRecovered(row))
         this.#newest.set(row.region.id, row.region);
     }
@@ -93,7 +94,10 @@ export class StatusOracle {
     return isForced || failedStores !== undefined;
   }
 
-  /** An unsafe recovery may give keys to a Region of a lower version than one that only the failed stores knew. */
+  /**
+   * Forgets Regions that only the failed stores knew, because an unsafe recovery may give their keys to a Region with a
+   * lower version.
+   */
   #forgetLostRegions(rows: readonly Row[]): void {
     const failed = new Set(
       rows.flatMap(({ failedStores = [] }) => failedStores.map((id) => `s${id}`)),

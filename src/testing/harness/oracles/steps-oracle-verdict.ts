@@ -1,4 +1,5 @@
-// Checks a table's verdict by trying every serial order, and a named anomaly by the versions that its reads returned.
+// Checks the transaction table's serializability verdict by trying every serial order, and checks any named anomaly
+// against the versions that were read.
 
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import {
@@ -23,7 +24,7 @@ interface Touch {
   readonly isWrite: boolean;
   readonly key: string;
   readonly value: string | null;
-  /** The commit timestamp of the version that it wrote or read. It is NaN for a read of a buffered write. */
+  /** The commit timestamp of the version written or read, or NaN if a transaction read its own buffered write. */
   readonly version: number;
 }
 

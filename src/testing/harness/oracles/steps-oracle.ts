@@ -1,4 +1,4 @@
-// Checks every row, arrow, version and lock of a table of steps against the journal and the recording.
+// Checks every row, arrow, version and lock in the table of transaction steps against the journal and the recording.
 
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
 import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
@@ -368,7 +368,7 @@ function checkStack(
   claim(left.size === 0, 'a lock is invented', [key, ...left]);
   for (const change of table.hiddenTransactions > 0 ? [] : stored.changes.values()) {
     if (change.key !== key || makerOf(change.n) >= 0) continue;
-    // Loom's setup and garbage collection have no rows, but may resolve locks.
+    // Allow lock changes by Loom's own setup transactions and by garbage collection, which have no rows in the table.
     const isUnseen = commands.some(({ n, event, mark }) => {
       const command = event.type === 'command/given' && n < change.n ? event.command : null;
       return (

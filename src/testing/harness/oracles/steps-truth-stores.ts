@@ -8,11 +8,11 @@ interface Change {
   readonly at: number;
   readonly key: string;
   readonly startTs: number;
-  /** The client that got the answer. A leader that has been deposed sends none. */
+  /** The client that received the response. Unset if the leader was deposed and never responded. */
   by?: string;
 }
 
-/** Both timestamps are 0 for the time before a key's first version. */
+/** The version that a read returned. Both timestamps are 0 if the key had no version yet. */
 interface Source {
   readonly startTs: number;
   readonly commitTs: number;
@@ -125,7 +125,7 @@ export class StoredTruth {
       this.commits.set(startTs, Math.max(...rows.map(({ minCommitTs }) => Number(minCommitTs))));
   }
 
-  /** A committed value counts while it is still in its lock. */
+  /** Returns a key's committed versions, including any whose transaction has committed but whose lock is not yet resolved. */
   #decided(key: string): Source[] {
     const locked = this.locks.flatMap(({ row, startTs, endN }) => {
       const commitTs = row.key === key && endN === null && this.commits.get(startTs);

@@ -21,7 +21,7 @@ export interface OracleStatement {
   failure?: ClientOutcome;
 }
 
-/** A read outside any transaction counts as one without a name. */
+/** A transaction. A read outside any transaction is treated as an unnamed one. */
 export interface Txn {
   readonly client: string;
   readonly n: number;
@@ -35,7 +35,7 @@ export interface Txn {
 }
 
 interface Call {
-  /** The number of its action in the recording. */
+  /** The index in the recording of the user action that made this call. */
   readonly action: number;
   readonly op: number;
   readonly request: ClientRequest;
@@ -182,7 +182,10 @@ export class StepsTruth {
     }
   }
 
-  /** A transfer's reads are taken from the stores, because the table computes them from its writes. */
+  /**
+   * Tracks a transfer. Its reads come from the stores' events, as an independent check on the table, which infers them
+   * from its writes.
+   */
   #move(txn: Txn, call: Call, n: number, event: JournalRecord['event']): void {
     const first = txn.statements[0]!;
     const isCommitting = txn.statements.at(-1)?.does === 'commit';
@@ -198,7 +201,10 @@ export class StepsTruth {
     }
   }
 
-  /** The versions that a read returned, or none if it read its own write. A client's standalone reads may get several at once. */
+  /**
+   * Returns the versions that a read saw, or none if it read its own write. Concurrent standalone reads by one client may
+   * yield several.
+   */
   sourcesOf(statement: OracleStatement, key: string): ReturnType<StoredTruth['visible']>[] {
     const { txn, n, endN, calls, keys } = statement;
     const { stored } = this;
@@ -215,7 +221,7 @@ export class StepsTruth {
     const readTs = statement.readTs ?? txn.startTs;
     if (readTs === null)
       return reads.flatMap((read) => (read.n > n && read.by === txn.client ? read.source : []));
-    // A scan does not report the keys that it has not found.
+    // Fall back to the version visible at `readTs`, because a scan emits no event for keys that it does not find.
     return [
       reads.findLast((read) => read.readTs === readTs)?.source ?? stored.visible(key, readTs),
     ];
@@ -246,7 +252,7 @@ function answer(
   else if (result.type === 'lock' && result.values.length > 0) own.got = new Map(result.values);
 }
 
-/** What a read has learned about these keys. A scan has also learned which of them are missing. */
+/** Returns the values that a read observed for these keys. For a scan, that includes which keys in its range are absent. */
 export function learned(
   { got, calls, endN, failure }: OracleStatement,
   keys: readonly string[],
@@ -259,7 +265,7 @@ export function learned(
     : [];
 }
 
-/** One transaction, or the steps that a client took in the mode `none` under one name. */
+/** One transaction, or a named group of steps that a client ran without a transaction (mode `none`). */
 export interface OracleUnit {
   readonly txns: [Txn, ...Txn[]];
   endN: number;

@@ -10,7 +10,7 @@ import { differences, total, TrafficCounts } from './traffic-counts.ts';
 const SECOND = 1e6;
 const EPSILON = 1e-9;
 
-/** The cluster at the end of a second. */
+/** A snapshot of the cluster's layout at the end of one virtual second. */
 interface Layout {
   readonly stores: readonly string[];
   readonly regions: readonly {
@@ -19,7 +19,7 @@ interface Layout {
     readonly holders: readonly string[];
     readonly isServed: boolean;
   }[];
-  /** The working stores that every client of a load reaches. */
+  /** The healthy stores that all load-generating clients can reach. */
   readonly answering: readonly string[];
   readonly isMoving: boolean;
 }
@@ -35,7 +35,7 @@ export class TrafficOracle {
     this.#facts = facts;
   }
 
-  /** Call before `facts` takes the record. */
+  /** Processes a journal record. Call this before passing the same record to `facts`. */
   take(record: JournalRecord): void {
     const { at, event } = record;
     while (this.#layouts.length * SECOND <= at)
@@ -89,7 +89,10 @@ export class TrafficOracle {
     return isRight && (claim.type === 'earlier' || this.#isCurrent(claim, now));
   }
 
-  /** The diagnosed rate must have been within 10% of the real rate at some time in the last five seconds. */
+  /**
+   * Checks that a diagnosis is still current: its rate must have been within 10% of the real rate at some time in the
+   * last five seconds.
+   */
   #isCurrent({ at, done }: Bottleneck, now: number): boolean {
     const fits = (ago: number, seconds: number): boolean =>
       Math.abs(this.counts.measure(Math.floor(now / SECOND) - ago, seconds).done - done) <=
@@ -241,7 +244,7 @@ export class TrafficOracle {
     return problems;
   }
 
-  /** Whether the store had about one proposal waiting for its commit, on average. */
+  /** Checks whether the store averaged about one uncommitted Raft proposal during this interval. */
   #inRaft(store: string, from: number, to: number): boolean {
     const commits = this.#facts
       .all('raft/committed')

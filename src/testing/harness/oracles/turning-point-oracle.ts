@@ -1,4 +1,4 @@
-// Verifies the narrator's claims about turning points against the journal.
+// Checks the narrator's headlines about key events in a run against the journal.
 
 import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import type { JournalFacts } from './journal-facts.ts';

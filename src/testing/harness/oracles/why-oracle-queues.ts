@@ -1,4 +1,4 @@
-// Checks what Why says about queues, processors and latches, by playing each store's records forward from the start.
+// Checks what “Why?” explanations say about queues, CPUs and latches, by replaying each store's records from the start.
 
 import type { ByType } from '../../../base/by-type.ts';
 import type {
@@ -9,13 +9,13 @@ import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { isOfLoad } from './journal-facts.ts';
 import type { OracleCall, Checks, OracleSpan, GroundTruth } from './why-oracle-truth.ts';
 
-/** A request's time in a queue. `left` is the position of the record that ended it. */
+/** A request's time in a queue. `left` is the journal index of the record at which it left the queue. */
 interface Stay extends OracleSpan {
   readonly queued: RecordOf<'cpu/queued'>;
   left: number;
   /** When the processor started on the request. */
   start: number;
-  /** The store's clock jumped or drifted in the meantime, so the start cannot be derived from the costs. */
+  /** Set if the store's clock jumped or drifted meanwhile, in which case the start time cannot be derived from CPU costs. */
   isSkewed?: boolean;
 }
 
@@ -38,7 +38,7 @@ function play({ records }: GroundTruth, store: string): Played {
   const stays: Stay[] = [];
   const copying: OracleSpan[] = [];
   const queue: Stay[] = [];
-  /** Replication work that arrives during a turn runs after that turn. */
+  /** Replication work that arrived while the CPU was handling a request, and that runs once the request is done. */
   const owed: { at: number; cost: number }[] = [];
   let freeAt = 0;
   const copy = (): void => {
@@ -89,7 +89,7 @@ export const isStayOf = ({ request: { sent } }: OracleCall, { queued: { event } 
 const callsTo = ({ operations }: GroundTruth, store: string | undefined): OracleCall[] =>
   [...operations.values()].flatMap(({ calls }) => calls.filter((call) => call.store === store));
 
-/** The position of the command that started a call's load. */
+/** Returns the journal index of the `load` command that generated this call. */
 const loadOf = ({ op }: OracleCall, truth: GroundTruth): number | undefined =>
   truth
     .all('command/given')
@@ -143,7 +143,7 @@ export const QUEUE_CLAIMS: ByType<
       (sum, each) => sum + Math.max(0, Math.min(to, each.to) - Math.max(from, each.from)),
       0,
     );
-    // A turn that costs nothing still takes a microsecond.
+    // Allow a small error, because even a request with no CPU cost takes a microsecond.
     return { [`it copied for ${real}`]: Math.abs(real - time) < 100 };
   },
   latched: ({ sent, at, count, load }, truth) => {

@@ -1,5 +1,5 @@
-// Verifies Why's claims about a store's role and about who won an election or served a read, and that no sentence says so
-// without a claim.
+// Verifies what “Why?” explanations claim about store roles, election winners and who served a read, and that every such
+// sentence is backed by a claim.
 
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
@@ -18,7 +18,7 @@ function keysRead({
   return request.type === 'scan' || request.type === 'raw-scan' ? [request.startKey] : [];
 }
 
-/** The calls whose responses reached the client, unless it later requested all their keys again. */
+/** Returns the calls whose responses the client used: those that succeeded and read a key that no later call read again. */
 export const usedCalls = ({ calls, to }: OracleOp): OracleCall[] =>
   calls.filter(
     (call, i) =>
@@ -124,7 +124,7 @@ const is =
   (claim: WhyClaim): boolean =>
     roles.includes(roleIn(claim));
 
-/** Each phrase about the most recently named store, with a test for the claims that support it. */
+/** Phrases that describe the store last named in a sentence, each with a predicate for the claims that would support it. */
 const PHRASES: readonly (readonly [RegExp, (claim: WhyClaim) => boolean])[] = [
   [
     /(?:,|is|was|as|been|became|become|still|already) the (?:new )?leader(?! must| knew)|its leadership|stopped leading|^ led |it leads/,

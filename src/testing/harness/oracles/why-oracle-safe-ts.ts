@@ -1,5 +1,5 @@
-// Verifies Why's claims about a replica's safe-ts and what holds it back, in runs whose rounds take one second. It also
-// verifies which moment a stale read saw.
+// Verifies what “Why?” explanations claim about a replica's safe-ts, what holds it back, and which point in time a stale
+// read saw. Assumes one resolved-ts round per second.
 
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -64,7 +64,7 @@ export function safeTsChecks(
       each.event.region === region &&
       each.at > since &&
       each.event.ts <= safeTs &&
-      // A former leader that resumes may still finish a round from before the election.
+      // A paused former leader may resume and finish a resolved-ts round that it began before the election.
       (hold !== 'new-leader' || issued > since || each.id.node === record?.id.node) &&
       !each.event.lock,
   );
@@ -76,8 +76,8 @@ export function safeTsChecks(
 }
 
 /**
- * Lower and upper bounds on how much later this record's timestamp is than the read requested, based on when PD issued
- * the neighboring timestamps.
+ * Returns bounds on how much later a stale read's timestamp is than requested, based on when PD issued the neighboring
+ * timestamps.
  */
 function shiftIn(
   chosen: JournalRecord | undefined,
@@ -115,7 +115,10 @@ export function shiftChecks(
   };
 }
 
-/** Whether a clock moved a read by more than a round. A bounded read may be newer, and any may be older behind a fault. */
+/**
+ * Checks whether clock skew shifted a stale read by more than one resolved-ts round. A bounded read may legitimately be
+ * newer, and a fault can make any read older.
+ */
 export function isShifted({ op, client, request, to }: OracleOp, truth: GroundTruth): boolean {
   const isSet = truth
     .all('node/clock-set')

@@ -22,13 +22,13 @@ export const overlap = (a: OracleSpan, b: OracleSpan): boolean => a.from < b.to 
 export const within = (inner: OracleSpan, outer: OracleSpan): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;
 
-/** A message's time in flight, until it arrived or was lost. */
+/** A message's time in flight, from when it was sent until it arrived or was lost. */
 export interface Hop extends OracleSpan {
   readonly sent: JournalEventOf<'network/sent'>;
   isDelivered: boolean;
 }
 
-/** A request to a store, until its response arrived or its client gave up. */
+/** A request to a store. Its span ends when the response arrives or the client gives up. */
 export interface OracleCall extends OracleSpan {
   readonly op: OracleOp;
   readonly region: number;
@@ -41,7 +41,7 @@ export interface OracleCall extends OracleSpan {
   readonly reads: RecordOf<'raftstore/read-served'>[];
   /** The store's role when it refused the call. */
   refusedAs: string | null;
-  /** The locks that it was refused for, or that it waited for in the store's queue. */
+  /** The locks that blocked this call, whether it was rejected or had to wait in the store's queue. */
   readonly blocks: (OracleSpan & { readonly key: string; readonly lockTs: unknown })[];
 }
 
@@ -49,7 +49,7 @@ export interface OracleOp extends OracleSpan {
   readonly op: number;
   readonly client: string;
   readonly request: ClientRequest;
-  /** When it left the client's queue. */
+  /** When the operation left the client's queue. */
   began: number;
   readonly calls: OracleCall[];
   readonly backoffs: (OracleSpan & JournalEventOf<'client/backed-off'>)[];
@@ -62,11 +62,11 @@ export interface OracleWrite {
   readonly index: number;
   readonly op: number | null;
   readonly startTs: unknown;
-  /** False for a range that was deleted while the key had no value. */
+  /** False for a range deletion that covered the key while it had no value. */
   readonly isChange: boolean;
 }
 
-/** `ops` are the owner's operations that wrote the lock, each with the time of its entry. */
+/** The period during which a transaction held a lock. `ops` lists the operations that wrote the lock, and when. */
 export interface LockPeriod extends OracleSpan {
   readonly startTs: unknown;
   readonly ops: { readonly op: number; readonly at: number }[];
@@ -105,15 +105,15 @@ export class GroundTruth {
   readonly locks = new Map<string, LockPeriod[]>();
   readonly reigns = new Map<number, LeaderPeriod[]>();
   readonly states = new States();
-  /** When each command's faults were active, keyed by the command's position. */
+  /** The intervals in which each command's faults were active, keyed by the command's journal index. */
   readonly faults = new Map<number, (OracleSpan & { readonly on: string })[]>();
-  /** Keyed by `pause s1`, `cut s1 s2` and so on. */
+  /** The intervals of each outage, under keys such as `pause s1` and `cut s1 s2`. */
   readonly outages = new Map<string, OracleSpan[]>();
   readonly #byType = new Map<string, JournalRecord[]>();
   readonly #sessions = new Map<string, Session>();
-  /** Keyed by store. */
+  /** The call that each store served most recently. */
   readonly #lastServed = new Map<string, OracleCall | undefined>();
-  /** Keyed by store and token. */
+  /** The lock waits, keyed by store and wait token. */
   readonly #lockWaits = new Map<string, OracleSpan>();
   /** Keyed by client and call id. */
   readonly #calls = new Map<string, OracleCall>();
@@ -123,7 +123,10 @@ export class GroundTruth {
   readonly #applied = new Set<string>();
   /** The changes of the entry that each store is applying. */
   readonly #changes = new Map<string, LoomEvent[]>();
-  /** Every applied write, oldest first. A range has no single key. */
+  /**
+   * Every applied write, oldest first. Each has a `covers` predicate instead of a key, because range deletions affect
+   * many keys.
+   */
   readonly #writes: (Omit<OracleWrite, 'isChange'> & {
     readonly space: string;
     readonly covers: (key: string) => boolean;
@@ -217,7 +220,7 @@ export class GroundTruth {
     else session.queue.push(started);
   }
 
-  /** Only a transaction's requests block the next request. */
+  /** Starts an operation. Only transactional requests block the client's next request. */
   #begin(session: Session, op: OracleOp, at: number): void {
     const { request } = op;
     op.began = at;
@@ -239,7 +242,7 @@ export class GroundTruth {
     }
     if (event.type === 'raftstore/read-served')
       this.#lastServed.set(id.node, this.#calls.get(`${event.client} ${event.request}`));
-    // A store may still have earlier calls for the same lock. The one that waits is the one that it has just read for.
+    // Attribute the wait to the call that the store just served, because it may also have older calls for the same lock.
     if (event.type === 'txn/lock-wait-started') {
       const block = { ...event, ...open(at) };
       const calls = this.#lockingCalls(id.node, event);
@@ -321,7 +324,7 @@ export class GroundTruth {
     const name = `${region} ${index} ${term}`;
     const changes = this.#changes.get(node) ?? [];
     this.#changes.delete(node);
-    // The first replica to apply an entry decides when it took effect.
+    // Count an entry only when the first replica applies it, because that is when it takes effect.
     if (this.#applied.has(name) || event.refused) return;
     this.#applied.add(name);
     const op = this.#proposers.get(name)?.op ?? null;
@@ -354,7 +357,7 @@ export class GroundTruth {
     if (change.type === 'mvcc/write-written' && ['Put', 'Delete'].includes(change.writeType)) {
       const { key, startTs, shortValue, writeType, overlappedRollback } = change;
       const value = shortValue ?? this.#longValues.get(`${key} ${startTs}`) ?? '';
-      // A rollback at a commit's timestamp writes that commit again.
+      // Skip duplicates: a rollback that overlaps a commit's timestamp rewrites the existing commit record.
       if (!overlappedRollback || !this.writesOf('txn', key).some((old) => old.startTs === startTs))
         this.#write(entry, key, writeType === 'Put' ? value : null, startTs);
     }
@@ -399,7 +402,7 @@ export class GroundTruth {
       if (!isFault) continue;
       const fault = { ...open(at), on };
       add(this.outages, on, fault);
-      // A client that is killed mid-commit dies long after the command that caused it.
+      // Attribute a delayed kill to its `kill-at` command, which may have been issued long before the client died.
       const trap = this.all('command/given').findLast(
         ({ event: { command } }) => command.type === 'kill-at' && on === `down ${command.node}`,
       );
@@ -415,7 +418,8 @@ function backOff(op: OracleOp, event: JournalEventOf<'client/backed-off'>, at: n
   const silent = op.calls.filter(
     ({ to, store }) => to === Infinity && 'node' in error && store === error.node,
   );
-  // The oldest call times out first, but the one that could not connect is the newest that was lost.
+  // Match the error to a call: a timeout belongs to the oldest pending call, and `unreachable` to the newest one that was
+  // lost.
   const call =
     error.type === 'unreachable'
       ? silent.findLast(({ request }) => request.to <= at && !request.isDelivered)
@@ -429,7 +433,7 @@ type Entry = Pick<OracleWrite, 'region' | 'index' | 'op'>;
 const isInRange = (key: string, { from, to }: { from: string; to: string }): boolean =>
   from <= key && (to === '' || key < to);
 
-/** Finds the locks that a response reports, wherever its type nests them. */
+/** Recursively collects the `KeyIsLocked` errors in a response. */
 function locksIn(part: unknown): { key: string; startTs: unknown }[] {
   if (typeof part !== 'object' || part === null) return [];
   const { kind, key, lockVersion } = part as Record<string, unknown>;

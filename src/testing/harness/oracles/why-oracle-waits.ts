@@ -1,4 +1,4 @@
-// Verifies Why's account of where an operation's time went: each wait, and each span of a trace.
+// Verifies how “Why?” explanations account for an operation's time: each wait, and each span of a trace.
 
 import { isStayOf, processorOf } from './why-oracle-queues.ts';
 import type { Trace, TraceSpan, WaitReason } from '../../../projections/topics/trace/trace.ts';
@@ -46,7 +46,7 @@ const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'Mismatch
 const regionsOf = (waited: Waited): number[] =>
   waited.region === null ? waited.op.calls.map(({ region }) => region) : [waited.region];
 
-/** Whether one running store led the Region all the time. */
+/** Checks whether a single running store led the Region for the whole interval. */
 function isLedThrough(truth: GroundTruth, region: number, interval: OracleSpan): boolean {
   const period = truth.reigns.get(region)?.findLast(({ from }) => from < interval.to);
   if (period === undefined || !within(interval, period)) return false;
@@ -57,7 +57,8 @@ function isLedThrough(truth: GroundTruth, region: number, interval: OracleSpan):
 
 function lockChecks(waited: Waited, truth: GroundTruth): Checks {
   const { op, key, lockTs } = waited;
-  // At a busy store, the time before the first encounter counts too, if the lock already existed.
+  // On a busy store, a lock wait also includes the time before the request first hit the lock, if the lock already
+  // existed.
   const isCrowded =
     refusedWith({ ...waited, to: op.to }, 'ServerIsBusy') ||
     op.calls.some((call) =>
@@ -72,7 +73,7 @@ function lockChecks(waited: Waited, truth: GroundTruth): Checks {
   const tenures = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
     holders.includes(startTs),
   );
-  // The client learns that the lock is gone only from the next answer about that key.
+  // Extend the wait to the next response about this key, because only then does the client learn that the lock is gone.
   const last = blocked.at(-1);
   const next = op.calls.find(
     ({ from, request: { sent }, error }) =>
@@ -91,7 +92,7 @@ function lockChecks(waited: Waited, truth: GroundTruth): Checks {
   };
 }
 
-/** A request for several keys is one call for each Region, and only the call with this key can meet its lock. */
+/** Checks whether a call includes this key. Multi-key requests are split by Region, so only some of their calls do. */
 function isAbout({ message }: OracleCall['request']['sent'], key: string | null): boolean {
   const request = message.type === 'txn-request' ? message.request : null;
   if (request?.type === 'get') return request.key === key;
@@ -123,7 +124,7 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
   },
   idle: () => ({ 'an operation is never idle': false }),
   leader: (waited, truth) => {
-    // A failed call counts as a whole, with the backoff after it, if the leader was missing for a part of it.
+    // Count a failed call and its backoff in full if the Region had no leader during any part of them.
     const { op } = waited;
     const since = op.backoffs.find((backoff) => overlap(backoff, waited))?.from ?? Infinity;
     const intervals = [
@@ -151,7 +152,8 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
     ];
     if (callsIn(waited).some((call) => call.from === waited.from && right.includes(call)))
       return { 'it had found the right store': false };
-    // A client that only looks for a named replica does not back off when PD knows no Region.
+    // Also check PD's responses, because a client that targets a specific replica does not back off when PD knows no
+    // Region.
     const isUnknown =
       waited.op.backoffs.some(({ error }) => error.type === 'pd-refused') ||
       truth
@@ -275,7 +277,10 @@ function isCovered(parent: OracleSpan, spans: readonly TraceSpan[]): boolean {
   return deciding.every(({ from }, i) => from === ends[i]) && ends.at(-1) === parent.to;
 }
 
-/** A span may be cut short by its parent, or by the moment of the question. */
+/**
+ * Checks a span's bounds against the journal. It may be clipped by its parent, or by the time at which the question was
+ * asked.
+ */
 function kindChecks(span: TraceSpan, parent: OracleSpan, truth: GroundTruth): Checks {
   const endsAt = (to: number) => span.to === to || (span.to < to && span.to === parent.to);
   const startsAt = (at: number) =>
@@ -322,7 +327,7 @@ function kindChecks(span: TraceSpan, parent: OracleSpan, truth: GroundTruth): Ch
   };
 }
 
-/** Whether the refusal in record `refusal` names an older version than the request in record `request`. */
+/** Checks whether the store had an older Region epoch than the client. `request` and `refusal` are journal indexes. */
 function isStoreOlder(request: number, refusal: number | null, truth: GroundTruth): boolean {
   const message = truth.hopAt(request)?.sent.message;
   const event = truth.records[refusal ?? -1]?.event;
@@ -358,7 +363,7 @@ function flawsOfSpan(span: TraceSpan, parent: OracleSpan, truth: GroundTruth): s
   ];
 }
 
-/** The waits on the critical path. The messages and backoffs of one retry are separate spans, but a single wait. */
+/** Collects the waits on the critical path. The messages and backoffs of one retry are merged into a single wait. */
 function waitsIn(
   spans: readonly TraceSpan[],
   op: OracleOp,
@@ -383,7 +388,7 @@ function waitsIn(
   return waits;
 }
 
-/** A transaction's trace begins with its first operation, so only an operation's has known ends. */
+/** Lists the errors in a trace. Its start and end are checked only if it traces a single operation, not a transaction. */
 export function flawsOfTrace(
   trace: Trace,
   isOfOp: boolean,

@@ -1,7 +1,6 @@
-// Verifies an answer from Why against the complete journal: its claims, its steps and its trace. It imports only types
-// from `projections`. An answer is also wrong if it lacks a claim that its question requires. For example, a sentence may
-// not call a store a leader, follower, learner, server or winner without a claim. A new kind of claim does not compile
-// until it is checked here.
+// Verifies a “Why?” explanation against the complete journal: its claims (machine-checkable assertions), steps and trace.
+// It imports only types from `projections`. A missing claim is an error too: for example, a sentence may not call a store
+// the leader without one. A new kind of claim does not compile until it is checked here.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
@@ -24,7 +23,7 @@ import { isOfLoad } from './journal-facts.ts';
 
 type ClaimOf<Type> = Extract<WhyClaim, { readonly type: Type }>;
 
-/** With the default settings, a message takes at most 40 ms, and a store's work on a call a few messages more. */
+/** With default settings, a message takes at most 40 ms, and a store handles a call within a few more message delays. */
 const SLOWEST_HOP = 40_000;
 const SLOWEST_CALL = 600_000;
 
@@ -59,8 +58,8 @@ const onOperation = (truth: GroundTruth, op: number, check: (op: OracleOp) => Ch
 };
 
 /**
- * A follower that reports a lock at `at` may have learned of it from its leader, which checked some time after the read
- * arrived.
+ * Returns the earliest time at which a lock reported at `at` may have been checked. For a replica read, the leader checks
+ * it some time after the read arrives.
  */
 const checkedSince = ({ operations }: GroundTruth, key: string, at: number): number =>
   [...operations.values()]
@@ -71,7 +70,7 @@ const checkedSince = ({ operations }: GroundTruth, key: string, at: number): num
         blocks.some((block) => block.key === key && block.from === at),
     )?.request.to ?? at;
 
-/** While a store works on the prewrite of an async or one-phase commit, it locks the keys in its memory. */
+/** Checks whether a key had an in-memory lock, which a store holds while it processes an async or one-phase prewrite. */
 const isLockedInMemory = (
   truth: GroundTruth,
   { key, startTs, op, at }: Omit<ClaimOf<'holds'>, 'type'>,
@@ -86,7 +85,7 @@ const isLockedInMemory = (
       return isOfKey && to <= at && checkedSince(truth, key, at) <= (answer?.from ?? Infinity);
     });
 
-/** How long after a question the journal must reach to refute what it says about PD's next step. */
+/** How far the journal must extend past a question before a prediction of PD's next step can be refuted. */
 export const PD_DUE_WITHIN = 15_000_000;
 const PD_CHANGES = [
   'command/given',
@@ -99,14 +98,17 @@ const PD_CHANGES = [
   'pd/operator-created',
 ] as const;
 
-/** PD's first operator after this moment, unless something changed what it knows before that. */
+/** Returns PD's first new operator after `now`, or any earlier record that changes what PD knows. */
 const nextAtPd = (truth: GroundTruth, now: number) =>
   PD_CHANGES.flatMap<JournalRecord>(
     (type) =>
       truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
   ).toSorted((a, b) => a.n - b.n)[0];
 
-/** A leader that dies does not lead again by being restarted. Its Region, or PD, waits for the next election. */
+/**
+ * Returns when the leadership vacancy caused by a fault ends. That takes a new election, not just a restart of the old
+ * leader.
+ */
 function vacantUntil(
   truth: GroundTruth,
   { on, from }: OracleSpan & { readonly on: string },
@@ -130,7 +132,7 @@ function collectedOf(key: string, truth: GroundTruth): boolean[] {
   return [...gone.values()];
 }
 
-/** Whether a snapshot for this replica has been held for a second, although the answer blames no fault. */
+/** Checks whether the explanation fails to blame a fault, even though this replica's snapshot has been held back for a second. */
 function isSnapshotOverlooked(
   { store, region, at, hold }: ClaimOf<'safe-ts'>,
   { blamed }: Asserted,
@@ -189,7 +191,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
   },
   wrote: (claim, truth) => {
     const writes = truth.writesOf(claim.space, claim.key);
-    // A range that is deleted again changes nothing, so it is not the writer.
+    // Ignore range deletions that found no value, because they did not change the key.
     const last = writes.findLast(({ isChange }) => isChange);
     if (last === undefined) return { 'nothing wrote the key': false };
     return {
@@ -273,7 +275,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
         ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
       ) || [...truth.outages.keys()].some((on) => on.startsWith('hold '));
     const reigns = (truth.reigns.get(claim.region) ?? []).filter((reign) => overlap(reign, claim));
-    // A leader that was replaced during a pause counts its old acknowledgments when it resumes, which commits nothing new.
+    // Ignore deposed leaders. One that resumes from a pause counts its old acknowledgments, but commits nothing new.
     const isReplaced = (term: number) =>
       truth.reigns.get(claim.region)?.some((each) => each.term > term && each.from <= claim.from);
     return {
@@ -336,7 +338,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
     const learned = truth
       .all('pd/region-learned')
       .findLast(({ event }) => event.region.id === region);
-    // A new leader of PD reads the routes that the group has stored.
+    // Skip these checks after a PD leader change, because the new leader loads its routes from storage.
     if ((truth.all('pd/state-loaded').at(-1)?.n ?? -1) > (learned?.n ?? -1)) return {};
     return {
       'PD learned of another leader': `s${learned?.event.leader.storeId}` === store,
@@ -379,15 +381,15 @@ export const flawsOfClaim = (claim: WhyClaim, truth: GroundTruth, now: number): 
 /** The parts of an answer that assert something. */
 export interface Asserted {
   readonly claims: readonly WhyClaim[];
-  /** The positions of the commands that the sentence, its steps and its chain cite as causes. */
+  /** The journal indexes of the commands that the explanation cites as causes, in its summary, steps or causal chain. */
   readonly blamed: readonly number[];
 }
 
-/** The operations that an answer is about. */
+/** Returns the operations that a “Why?” question is about. */
 function operationsOf(subject: WhySubject, truth: GroundTruth): OracleOp[] {
   if (subject.type === 'operation') return [truth.operations.get(subject.op) ?? []].flat();
   if (subject.type !== 'transaction') return [];
-  // A transaction that still waits for its timestamp has taken the name from any older one.
+  // A name refers to the newest transaction that uses it, even one that is still waiting for its start timestamp.
   const beginning = [...truth.operations.values()].filter(
     ({ request, began, to }) =>
       request.type === 'begin' && request.name === subject.name && began < to && to === Infinity,
@@ -405,14 +407,14 @@ const isOwnFailure = ({ op }: OracleOp, truth: GroundTruth): boolean => {
   return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
 };
 
-/** An answer must address its question, and must not claim only part of a wait. */
+/** Checks that an explanation addresses its question, and does not account for only part of a wait. */
 function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundTruth): Checks {
   const has = (...types: WhyClaim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
   if (subject.type === 'region') return { 'it claims no leader': has('leads', 'leaderless') };
   if (subject.type === 'member') return { 'it claims no leader': has('pd-leads') };
   if (subject.type === 'transaction') {
-    // Between two requests, a transaction has no wait and no end to explain.
+    // Require no claim for a transaction that is idle between requests, because there is nothing to explain.
     const ops = operationsOf(subject, truth);
     const isOver = truth
       .all('client/txn-ended')
@@ -438,7 +440,7 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundT
   const waits = claims.flatMap((claim) =>
     claim.type === 'waited' && claim.op === op.op && claim.wait === 'lock' ? [claim] : [],
   );
-  // A store may still queue a call that its client has given up, and then nobody waits for it.
+  // Ignore lock waits that began after the client gave up on the call, because they delayed nobody.
   const queued = callsOf(op)
     .flatMap(({ blocks, to }) => blocks.filter(({ from }) => from < to))
     .filter(({ key, from, to }) => from < to && waits.some((wait) => wait.key === key));
@@ -464,7 +466,10 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundT
   };
 }
 
-/** A command cannot have held up what had ended. Only a transaction's locks outlast its operations. */
+/**
+ * Checks that no blamed command came after the subject ended. A transaction stays active, holding locks, between its
+ * operations.
+ */
 function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: GroundTruth): boolean {
   const ops = operationsOf(subject, truth);
   const isOver = ({ transactions }: OracleOp) =>
@@ -477,7 +482,10 @@ function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: GroundT
   return !blamed.some(isLate);
 }
 
-/** Without a fault, an operation that mostly waited for locks, or behind one that did, is held up by a request. */
+/**
+ * Checks whether the explanation missed a lock. In a fault-free run, an operation that mostly waited for locks, directly
+ * or behind another, must blame a request.
+ */
 function isLockOverlooked(op: OracleOp, blamed: number, truth: GroundTruth, now: number): boolean {
   const command = truth.records[blamed]?.event;
   if (command?.type !== 'command/given' || truth.outages.size > 0) return false;
@@ -510,7 +518,7 @@ export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number
   return [...(reason.root.kind === 'command' ? [reason.root] : []), ...acts].map(({ n }) => n);
 }
 
-/** Everything that is false about an answer, or missing from it. */
+/** Lists everything that is false or missing in a “Why?” explanation. */
 export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: GroundTruth, now: number) {
   const { brief, chain, claims } = answer;
   const { root } = brief.reason;
@@ -520,7 +528,7 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: GroundTru
     'its steps are out of order': brief.steps.every(
       ({ at }, i) => (brief.steps[i - 1]?.at ?? 0) <= at,
     ),
-    // A step about the present has no record of its own.
+    // Each step must cite a record from its own time, except for steps about the present, which have none.
     'a step cites no record of its time': [...brief.steps, ...chain].every(
       ({ n, at }) => truth.records[n]?.at === at || (n <= truth.records.length && at === now),
     ),
@@ -533,7 +541,7 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: GroundTru
     'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
   };
   const { effect, because } = brief.reason;
-  // A command's text describes what was requested, which may not be what happened.
+  // Exclude steps that quote a command, because they describe what was requested, not what happened.
   const told = [...brief.steps, ...chain].filter(({ act }) => act === undefined);
   const sentences = [
     ['clause' in root ? root.clause : '', effect, because].join(' '),

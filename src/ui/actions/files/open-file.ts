@@ -1,5 +1,5 @@
-// Detects a file's type from its text and opens it as a lesson, hand-in, experiment, puzzle, rule exercise, schedule,
-// recording or script.
+// Detects a file's type from its text and opens it as a lesson, student submission, experiment, puzzle, rule exercise,
+// schedule, recording or script.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { isExperimentText } from '../../../experiments/experiment-text.ts';
@@ -46,7 +46,7 @@ const openSceneText: Opener = async (text) => {
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
 
-/** The order matters, because a file of an earlier type can contain one of a later type. */
+/** Picks the opener for a file. The order of the checks matters, because an earlier type can embed a later one. */
 function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;
@@ -56,7 +56,7 @@ function openerOf(text: string): Opener | null {
   return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
 }
 
-/** A text of unknown type is read as a lesson, so that the error says what is missing. */
+/** Opens a file, treating an unknown type as a lesson so that the error message says what is missing. */
 export const openLesson: Opener = (text) => (openerOf(text) ?? openSceneText)(text);
 
 export async function openFile(live: Live, file: File): Promise<void> {

@@ -12,7 +12,7 @@ export function withCommandAsAction(
   thread: Thread,
   takeAction: () => void,
 ): Session {
-  /** The step that was started this way, until it ends or the student pauses it. */
+  /** The lesson step that the student's own command started. Cleared when the step ends or is paused. */
   let taken: { readonly done: number; readonly isCommand: CommandMatcher } | null = null;
   const playing = (): CommandMatcher | null => {
     const { phase, steps, touched } = threadState(thread);
@@ -43,7 +43,8 @@ export function withCommandAsAction(
       isWatching() && (await takes(line))
         ? { ok: true, kind: 'nothing', at: thread.left.at }
         : session.run(line),
-    // Callers resume time after a command, which would advance it before the step has issued its commands.
+    // Ignore `play` while such a step runs. Callers resume time after a command, which would be too early for the step's
+    // commands.
     play: () => (playing() === null ? session.play() : undefined),
     stop() {
       taken = null;

@@ -3,7 +3,7 @@ import type { SceneAnchor } from '../../navigation/route.ts';
 import { NO_SCENE, type SceneState } from '../../state/lesson/scene-store.ts';
 import { isAtEnd } from './deck-turns.ts';
 
-/** A lesson of four steps, whose third answers a question. */
+/** Returns the state of a four-step lesson after `steps` steps. The third step has a question. */
 const after = (steps: number, more: Partial<SceneState> = {}): SceneState =>
   ({
     ...NO_SCENE,

@@ -1,4 +1,4 @@
-// Decides whether a press of the presenter's remote goes to the lesson embedded in a slide or to the deck around it.
+// Decides whether a press of a presentation clicker advances the lesson embedded in a slide, or the slide deck around it.
 
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
@@ -7,7 +7,7 @@ import { isQuestionShown } from './slide-text.ts';
 
 export type DeckDirection = 'next' | 'prev';
 
-/** Whether the lesson has nothing more to show in this direction. Its slide begins at `start`. */
+/** Checks whether the lesson has nothing more to show in this direction. `start` is where the embedded lesson begins. */
 export function isAtEnd(state: SceneState, direction: DeckDirection, start: SceneAnchor): boolean {
   const { scene, steps, phase, hastens, touched } = state;
   if (scene === null || phase === 'coming' || phase === 'running') return false;

@@ -1,5 +1,5 @@
-// Shares a presenter's remote with the slide deck that embeds this frame. hosting.md describes the messages and the
-// deck's side.
+// Shares a presentation clicker's key presses between Loom and the slide deck that embeds it in an iframe. hosting.md
+// describes the messages and what the deck must do.
 
 import { FIELDS, hasModifier, isInside, listenToKeys, PAGE_KEYS } from '../../navigation/keys.ts';
 import { isEmbedded, routeNow } from '../../navigation/navigate.ts';
@@ -21,19 +21,22 @@ interface SteppedScreen {
   readonly take: (direction: DeckDirection) => boolean;
 }
 
-/** Undefined until the frame has joined the deck. */
+/** What this frame is showing: null for an error, and undefined until `joinDeck` is called. */
 let shown: Live | SteppedScreen | null | undefined;
 /** The position at which the URL opened the lesson. */
 let start: SceneAnchor = {};
-/** Until a deck says where to begin, the parent page may be an article, so Loom keeps handling the keys. */
+/**
+ * Whether the parent page has identified itself as a slide deck. Until then it may be an article, so Loom handles the
+ * keys itself.
+ */
 let hasDeck = false;
-/** The end from which the deck entered the slide, kept until the lesson can go there. */
+/** Whether to show the lesson's first or last step, as the deck requested. It is kept until the lesson has loaded. */
 let entry: 'first' | 'last' | null = null;
 let hasPlayed = false;
 /** A press that the deck sent before it received `ready`. The lesson was already visible, so the press counts. */
 let earlyPress: DeckDirection | null = null;
 
-/** These messages reveal nothing, so they may go to a parent of any origin. */
+/** Posts to the parent page. Any origin is allowed, because these messages contain nothing sensitive. */
 const postToDeck = (word: DeckDirection | 'ready' | 'taken'): void =>
   parent.postMessage({ loom: word }, '*');
 
@@ -41,12 +44,12 @@ const steppedScreen = (): SteppedScreen | null => (shown && 'take' in shown ? sh
 
 export const isInDeck = (): boolean => hasDeck;
 
-/** Call this in a frame that has reloaded itself. If it sent `ready` again, the deck would restart the slide. */
+/** Rejoins the deck after the frame has reloaded itself, without resending `ready`, which would restart the slide. */
 export function stayInDeck(): void {
   hasDeck = true;
 }
 
-/** Call it with whatever the frame shows, or with null for an error, before the audience can see it. */
+/** Connects the frame's content, or null for an error, to the parent slide deck. Call it before the content becomes visible. */
 export function joinDeck(next: Live | SteppedScreen | null): void {
   const hasJoined = shown !== undefined;
   shown = next;
@@ -67,7 +70,10 @@ export function joinDeck(next: Live | SteppedScreen | null): void {
 
 const ARROWS: Readonly<Record<string, DeckDirection>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
 
-/** A focused control keeps the arrow keys but not the page keys, because it would otherwise trap the remote. */
+/**
+ * Maps a key to a direction. A focused control keeps the arrow keys, but Page Up and Page Down pass through so that a
+ * presentation clicker keeps working.
+ */
 function directionOf(event: KeyboardEvent): DeckDirection | undefined {
   const needsArrows = isInside(event, `${FIELDS}, [role="slider"], [role="grid"]`);
   return PAGE_KEYS[event.key] ?? (needsArrows ? undefined : ARROWS[event.key]);
@@ -89,16 +95,16 @@ function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | 
   }
 }
 
-/** A lesson that is still loading does not respond, so that the deck can leave one that never loads. */
+/** While this is true, the deck gets no reply, so that it can move past a lesson that never loads. */
 function isLoading(): boolean {
   const { scene, phase } = useScene.getState();
   return steppedScreen()?.isComing ?? (scene !== null && phase === 'coming');
 }
 
-/** Responds to the deck, and moves the lesson to the end from which the deck entered. */
+/** Replies to the deck, and moves the lesson to its first or last step as the deck requested. */
 function settle(): void {
   const own = steppedScreen();
-  // Enter before the picture appears, so that the audience does not glimpse the ending.
+  // Jump to the requested end even while loading, so that the audience does not glimpse the ending.
   if (own !== null && entry !== null) {
     own.enter(entry);
     entry = null;
@@ -132,7 +138,7 @@ function take(live: Live | SteppedScreen, direction: DeckDirection): boolean {
   return true;
 }
 
-/** A moment has no last step, so one press starts playback and the next one leaves the slide. */
+/** Handles a press in an embedded run that has no lesson steps: the first starts playback, and the next leaves the slide. */
 function takeInMoment({ session, source }: Live, direction: DeckDirection): boolean {
   source.lookBack.backToNow();
   if (direction === 'prev' || hasPlayed || session.state().playing) {

@@ -25,13 +25,13 @@ export const linkTo = (words: string, route: Route): NavLink => ({
 
 export const toTeachers = (): NavLink => linkTo(t('For teachers'), { screen: 'teachers' });
 
-/** In a file for a class, a lesson that is not built in leads back to the course, unless it is being edited. */
+/** Whether a custom lesson's back link leads to the course, as it does outside the editor in a build packaged for a class. */
 export const isFromTeacher = (screen: Route['screen']): boolean =>
   screen !== 'editor' && !offersTeaching();
 
 let stopOfTour: string | null = null;
 
-/** Opens a tour stop whose back link leads to the first screen, until the user goes to any other screen. */
+/** Opens a lesson from the tour. Its back link leads to the start screen until the user navigates away from lessons. */
 export function openFromTour(stop: string): void {
   stopOfTour = stop;
   navigate({ screen: 'scene', source: stop });
@@ -45,7 +45,7 @@ export function openFromTour(stop: string): void {
 export const backToTour = (place: ItemPlace | null): NavLink | null =>
   place?.id === stopOfTour ? linkTo(t('Your cluster'), { screen: 'first' }) : null;
 
-/** The link to the list that contains this item. An item without a place is custom, so the teachers' page lists it. */
+/** Returns a link to the list that contains this item. `place` is null for a custom item, which the teachers' page lists. */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): NavLink {
   if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
   if (place === null)
@@ -66,7 +66,7 @@ const SEQUENCES: readonly (readonly ItemPlace[])[] = [
   ITEMS.filter(({ kind }) => kind === 'drill'),
 ];
 
-/** The next scene of the road, or the next drill. Other items are not a sequence, so nothing follows them. */
+/** Returns the next lesson on the course map, or the next drill. Other items have no order, so they yield null. */
 export function itemAfter(place: ItemPlace | null): ItemPlace | null {
   if (place === null) return null;
   const sequence = SEQUENCES.find((each) => each.includes(place));

@@ -21,7 +21,7 @@ import { addressOf } from '../../platform/public-address.ts';
 
 export type FoundExperiment = Read<{ readonly experiment: Experiment }>;
 
-/** A changed copy may have the same id, so the id alone does not decide. */
+/** Compare the file itself, because an edited copy may keep a built-in experiment's id. */
 export const isBuiltIn = (experiment: Experiment): boolean =>
   builtInExperiment(experiment.id)?.file === experiment.file;
 
@@ -50,13 +50,13 @@ async function find(source: string): Promise<FoundExperiment> {
 const findOnce = oncePerVisit(find);
 
 export function experimentAt(source: string): Promise<FoundExperiment> {
-  // The language may have changed since the experiment was found.
+  // Translate the cached experiment again, because the language may have changed since it was loaded.
   return findOnce(source).then((found) =>
     found.ok ? { ok: true, experiment: reworded(found.experiment) } : found,
   );
 }
 
-/** A `typed` script is saved as it is, with its comments. */
+/** Downloads the experiment as YAML. If `typed` is given, that text is saved verbatim to preserve the author's comments. */
 export async function saveExperiment(experiment: Experiment, typed?: string): Promise<void> {
   const { writeExperimentText } = await import('../../../experiments/experiment-text.ts');
   download(typed ?? writeExperimentText(experiment), `${experiment.id}.yaml`, 'application/yaml');

@@ -13,7 +13,7 @@ import { resolveView } from '../../../projections/pictures/views/names.ts';
 
 /** Virtual time per real second. At this speed, a message takes just under a second to arrive. */
 export const LESSON_SPEED: Micros = 36_000;
-/** Pairs of time waited (in milliseconds) and speed multiplier, chosen so that no wait takes ten seconds. */
+/** Pairs of milliseconds waited and speed multiplier, chosen to keep every wait under ten seconds. */
 const RAMP = [
   [3500, 2],
   [5500, 6],
@@ -25,7 +25,7 @@ const FAST_RAMP = [
   [1200, 30],
 ] as const;
 
-/** After Speed up, a wait of five seconds takes about one. */
+/** The speed set by the “Speed up” button. Five virtual seconds take about one real second. */
 const FAST_SPEED: Micros = 4_500_000;
 
 const isAutomatic = (speed: unknown): boolean =>
@@ -49,7 +49,7 @@ export function useLessonSpeed(waits: boolean): void {
 
 function useSpeedRamp(waits: boolean): void {
   const session = useSession();
-  // Rates change once a second, and a heavy load has no single message to follow.
+  // Speed up sooner under heavy load, where there is no single message to follow and rates change only once a second.
   const isLoaded = useModel(isHeavy);
   const ramp = useScene(({ scene }) =>
     resolveView(scene?.picture ?? null).isBrisk ? FAST_RAMP : RAMP,
@@ -68,7 +68,7 @@ function useSpeedRamp(waits: boolean): void {
   }, [waits, isLoaded, ramp, session]);
 }
 
-/** PD works in seconds, which would be minutes at a lesson's speed. */
+/** Runs the simulation in real time while mounted. PD takes seconds to act, which would be minutes at lesson speed. */
 export function useRealTime(): void {
   const session = useSession();
   useEffect(() => {
@@ -80,7 +80,7 @@ export function useRealTime(): void {
   }, [session]);
 }
 
-/** Gradually speeds up time while the calling component is mounted. Returns the handler for Speed up. */
+/** Gradually speeds up time while the calling component is mounted. Returns the handler for the “Speed up” button. */
 export function useSpeedUp(): () => void {
   const session = useSession();
   const before = useRef<Speed>(LESSON_SPEED);

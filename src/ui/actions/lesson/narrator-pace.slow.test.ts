@@ -1,5 +1,5 @@
-// Plays the tour frame by frame at the page's pace. The frames are counted and not timed, so the result is exact.
-// `LOOM_SEEDS` sets the number of sessions.
+// Plays the first-visit tour frame by frame at the page's pace. Frames are counted rather than timed, so the result is
+// deterministic. `LOOM_SEEDS` sets the number of sessions.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';

@@ -1,6 +1,6 @@
-// Adjusts the simulation speed to the narrator: slow while a new sentence is read, steady while messages travel, and fast
-// during waits. Sentences are never delayed, so they cannot go stale. This does not apply if the user chose a speed or
-// turned off auto pace.
+// Adapts the simulation speed to the on-screen narration: slow while a new sentence is read, steady while messages
+// travel, and fast during waits. Sentences are never delayed, so they cannot go stale. This does not apply if the user
+// chose a speed or turned off auto pace.
 
 import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
@@ -21,15 +21,18 @@ const WATCHING: Micros = 70_000;
 const WAITING: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
-/** The virtual time that passes while a sentence is read. Few facts change before the next message arrives. */
+/**
+ * The virtual time that passes while the user reads a sentence. It is shorter than a typical message's trip, so few facts
+ * change meanwhile.
+ */
 const WHILE_READ: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
-/** Once a sentence's reading time has been over for this long, the speed doubles every second. */
+/** The delay after a sentence's reading time before the speed starts doubling every second. */
 const OLD_MS = 1500;
-/** A wait that lasts this long may never end, so the chosen speed returns. */
+/** After this long on one sentence, the wait may never end, so the normal speed is restored. */
 const ENDLESS_MS = 25_000;
 
-/** After a sentence was read, a replay reaches the next one within this time. */
+/** The longest that a replay takes to reach the next sentence once the current one has been read. */
 const REPLAY_ON_MS = 2000;
 /** A replay continues this long after an action ends, so that its last messages arrive. */
 const AFTERMATH: Micros = 60_000;
@@ -39,10 +42,7 @@ export function readingMs({ what, then }: Narration): number {
   return Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
 }
 
-/**
- * Applies the same pacing to a replay. A replay knows how long the sentence stays true, so it can skip the idle time
- * after an action.
- */
+/** Paces one narration sentence in a replay. `until` is known in advance, so the idle time after an action can be skipped. */
 export function partsFor(current: Narration, from: Micros, until: Micros): ReplayPart[] {
   const read = Math.min(until, from + WHILE_READ);
   const to = current.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
@@ -64,7 +64,7 @@ export function speedFor(world: World, current: Narration, shownMs: number): Mic
   return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * factor));
 }
 
-/** Starts pacing, and returns a function that stops it. A program's commands affect the pace only with `followsAll`. */
+/** Starts pacing, and returns a function that stops it. Only this tab's commands trigger pacing, unless `followsAll` is set. */
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
   let current: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
     null;
@@ -81,7 +81,7 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       return session.setTempo(null);
     }
     const now = wallClock.now();
-    // Pauses and slow frames do not count, or time would race ahead after them.
+    // Cap the elapsed time, or the simulation would race ahead after a pause or a slow frame.
     const shownMs =
       current?.what === narration.what
         ? current.shownMs + Math.min(now - current.seenAt, LONGEST_FRAME_MS)

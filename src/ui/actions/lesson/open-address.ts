@@ -16,7 +16,7 @@ import { hasThread } from './scene-threads.ts';
 
 type SceneResult = Read<{ readonly scene: Scene }>;
 
-/** Starts the scene or hand-in for this history entry, unless it is already running. */
+/** Starts the lesson or student submission for this browser history entry, unless it is already running. */
 export async function openAddress({ route, visit, by }: Navigation): Promise<void> {
   const isWanted = (): boolean => isCurrent(visit) && !hasThread(visit);
   if (!isWanted()) return;
@@ -32,7 +32,7 @@ export async function openAddress({ route, visit, by }: Navigation): Promise<voi
   }
 }
 
-/** Parses a handed-in run from its URL or file. */
+/** Parses a student's submitted run from its URL or file. */
 export function readRun(text: string): Read<{ readonly scene: Scene; readonly handIn: HandIn }> {
   const found = readHandIn(text);
   if (!found.ok) return refuse(found.reason());

@@ -1,4 +1,4 @@
-// Opens a rule's exercise from a cluster or a lesson, and remembers where to return to.
+// Opens the exercise in which a student writes a TiKV rule, and remembers which cluster or lesson to return to.
 
 import { t } from '../../../language/translate.ts';
 import {

@@ -54,7 +54,7 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
       head: text(ask.question),
       lines: optionLines({ options: options as never }),
     };
-    // A question opens beside the picture of the step before, and stays while its own step plays.
+    // A question must fit beside two pictures: the previous step's, where it opens, and its own step's.
     return [...said, ...tooLong(question, i - 1), ...tooLong(question, i)];
   });
   expect(found).toEqual([]);

@@ -8,7 +8,10 @@ import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
-/** The smallest font size at a height of 720. Its capitals span 15 arc minutes from six picture heights away. */
+/**
+ * The smallest font size on a slide 720 units high. Its capitals span 15 arc minutes when viewed from six screen heights
+ * away.
+ */
 export const MIN_FONT_SIZE = 26;
 
 const MARGIN = 48;
@@ -19,14 +22,14 @@ export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, sc
 /** The text box beside the cluster leaves space below it for the account totals. */
 export const CLUSTER_WORDS: Box = { x: MARGIN, y: TOP, width: 372, height: 490 };
 
-/** A triangle of stores spans the whole slide, and leaves only this corner for text. */
+/** The text box used when the stores form a triangle, which fills the slide except for this corner. */
 export const CORNER_WORDS: Box = { ...CLUSTER_WORDS, height: 330 };
 
-/** The keys picture uses font size 13, which this scales up to the minimum for a projector. */
+/** Scales the key diagram's font size of 13 up to the minimum for a projector. */
 const KEYS_SCALE = MIN_FONT_SIZE / 13;
 const KEYS_WORDS = 420;
 
-/** Lays out text on the left and the keys picture, in its own units, on the right. */
+/** Lays out text on the left and the key diagram, in its own units, on the right. */
 export function arrangeKeys(screen: Size) {
   const unit = unitOf(screen);
   const words: Box = { x: MARGIN, y: TOP, width: KEYS_WORDS, height: 720 - TOP - MARGIN };
@@ -36,7 +39,7 @@ export function arrangeKeys(screen: Size) {
   return { words, left, picture: { width, height: screen.height / scale, scale } };
 }
 
-/** A figure uses font size 12, and needs nearly as much height as it has on a phone. */
+/** The scale of lesson diagrams. They use font size 12, and need nearly as many units of height as on a phone. */
 const FIGURE_SCALE = 1.6;
 
 /** Lays out text on the left and a figure, in its own units, on the right. */

@@ -4,7 +4,7 @@ import { navigate, redirect, routeNow } from '../../navigation/navigate.ts';
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { startPresenting, usePresentation } from './presentation.ts';
 
-/** Presents a plan's meeting, from the slide with this id or else from the first. */
+/** Presents the slides for one class meeting of a lesson plan, starting at `slide` or else at the first. */
 export function presentPlan(meeting: string, slide?: string): void {
   navigate({ screen: 'slides', assignment: meeting, slide, present: true });
   startPresenting();
@@ -16,7 +16,10 @@ export function presentReview(assignment: string): void {
   startPresenting();
 }
 
-/** Each slide counts as a new navigation, so that a lesson gets its own thread, but all share one browser history entry. */
+/**
+ * Goes to a slide without adding a browser history entry. It still counts as a new visit, so that each lesson gets its
+ * own worker.
+ */
 export function showSlide(slide: string, place?: SceneAnchor): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;

@@ -1,4 +1,4 @@
-// Steps a presentation forward and back in response to the presenter's remote.
+// Steps a presentation forward and back in response to a presentation clicker.
 
 import { isStalled } from '../../../browser/protocol/downloads.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
@@ -10,24 +10,24 @@ import { isQuestionShown } from './slide-text.ts';
 import { submitAnswer, backTo, nextStep, previousStep, takeAction } from './scene-player.ts';
 import { usePresentation } from './presentation.ts';
 
-/** A lesson that has failed must not trap the remote. `live` is null until the lesson has a cluster. */
+/** Checks whether the lesson has failed, so that the clicker can move past it. `live` is null until the lesson has a cluster. */
 export const hasFailed = (live: Live | null): boolean =>
   isStalled() ||
   useViewer.getState().failure !== null ||
   live?.session.state().phase.name === 'failed';
 
-/** Handles a press on the remote. A lesson ignores presses while it is replaying toward a step. */
+/** Handles a clicker press. Presses are ignored while the lesson is replaying toward a step. */
 export function step(live: Live, direction: DeckDirection): void {
   const { scene, phase, hastens } = useScene.getState();
   if (scene !== null && phase === 'coming') return;
-  // The presenter's selection belongs to the step that is being left.
+  // Clear the selection, which belonged to the step being left.
   if (scene !== null) select(null);
   if (direction === 'prev') return back(live);
-  // A press just after a long step was meant to speed it up, so it must not replace the step's text with a question.
+  // Ignore a press just after a long step ends. It was meant to fast-forward that step, not to dismiss its text.
   if (!hastens) forward(live);
 }
 
-/** Advances from what happened to the question to its answer. Without a lesson, runs to the next notable event. */
+/** Advances through a step's explanation, question and answer. Without a lesson, runs to the next notable event. */
 export function forward(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return void runToNext(live);
@@ -51,7 +51,7 @@ export function back(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return lookAtPrevious(live);
   usePresentation.setState({ chosen: null });
-  // A step that is playing is not counted yet, so going back one more would skip a step.
+  // A running step is not in `steps` yet, so return to the last finished step rather than the one before it.
   if (scene.phase === 'running' && !isQuestionShown(scene)) return backTo(scene.steps.length);
   const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
   if (scene.asking && scene.heard === scene.steps.length && !wasRead)

@@ -10,7 +10,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 
 interface Presentation {
   readonly black: boolean;
-  /** The pointer is a spotlight. */
+  /** Whether the pointer acts as a spotlight. */
   readonly spot: boolean;
   /** The id of the option that the class chose. */
   readonly chosen: string | null;
@@ -35,7 +35,10 @@ export function stopPresenting(): void {
   resumeWithF5();
 }
 
-/** One button on a remote alternates between Escape and F5. Where nothing can be presented, F5 reloads as usual. */
+/**
+ * Makes F5 resume presenting, because clickers have one button that alternates between Escape and F5. F5 still reloads
+ * pages that cannot be presented.
+ */
 export function resumeWithF5(): void {
   listenToKeys('ended-talk', ({ key, ctrlKey }) => {
     const route = routeNow();
@@ -46,7 +49,7 @@ export function resumeWithF5(): void {
   });
 }
 
-// The Back button can also end a presentation.
+// Clean up whenever the route leaves presentation mode, which the browser's Back button can also cause.
 useNavigation.subscribe(({ route }, before) => {
   if (route.present === true || before.route.present !== true) return;
   setPresentation({ black: false, spot: false });

@@ -1,4 +1,4 @@
-// In every built-in challenge and drill, the page refuses what is forbidden and advises none of it.
+// Tests that in every built-in challenge and drill, the page refuses forbidden commands and never suggests them.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assert, must } from '../../../base/assert.ts';
@@ -84,7 +84,7 @@ test.each(BUILT_IN.filter(({ challenge }) => challenge).map(({ id }) => id))(
       expect(await run(example), example).toMatchObject(FORBIDDEN);
     expect(await program.hash()).toBe(hash);
 
-    // Here the page and the cluster share a thread, so they also share the limit.
+    // Set the limit on suggestions only once, because the page and the cluster share a thread in this test.
     limitAdvice(allowance);
     const after = (start: string): string[] =>
       completions(start, start.length, world).options.map(({ text }) => `${start}${text} `);

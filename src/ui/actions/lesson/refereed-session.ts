@@ -17,7 +17,10 @@ const kind = 'challenge-forbids';
 export function refereedSession(thread: Refereed): Session {
   const { session } = thread.on;
   let turn: Promise<unknown> = Promise.resolve();
-  /** Each action waits for the previous one, which may use up the budget. `records` is set for an action in the past. */
+  /**
+   * Runs actions one at a time, because each may use up the challenge's budget. `records` is the journal position of an
+   * action in the past.
+   */
   function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
     const acting = turn.then(() => {
@@ -36,7 +39,7 @@ export function refereedSession(thread: Refereed): Session {
           ? { ok: false, kind, reason }
           : session.give(command, mark, referee?.allowance);
       }),
-    // Only the cluster's thread knows which commands a console line will issue.
+    // Pass the limits on to the worker, because only it knows which commands a console line will issue.
     run: (line) => judged(null, (referee) => session.run(line, referee?.allowance)),
     histories: {
       ...session.histories,

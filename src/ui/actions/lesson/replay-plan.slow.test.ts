@@ -1,4 +1,4 @@
-// Replays real runs frame by frame. The frames are counted and not timed, so the result is exact.
+// Tests replaying real runs frame by frame. Frames are counted rather than timed, so the result is deterministic.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';

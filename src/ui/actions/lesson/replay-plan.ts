@@ -1,5 +1,5 @@
-// Plans a narrated replay of a run. The replay starts just before the first action, leaves time to read each headline,
-// and skips Loom's setup and the idle time between actions.
+// Plans a narrated replay of a run. The replay starts just before the first user action, leaves time to read each
+// headline, and skips automatic setup commands and the idle time between actions.
 
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
@@ -25,9 +25,9 @@ export interface ReplayPlan {
 
 /** The replay opens on a nearly frozen view of the cluster just before the first action. */
 const LEAD_IN = { micros: 1000, wallMs: 1500 };
-/** A load plays in real time, but one headline about it takes at most this long. */
+/** The longest that one headline is shown during a client load, which otherwise plays in real time. */
 const LOAD_MS_MAX = 6000;
-/** Headlines change mostly right after an action, so the sampling step grows by one per this many records. */
+/** The sampling interval grows by one record per this many records, because headlines change mostly right after an action. */
 const THINNING = 200;
 
 interface Headline {
@@ -55,7 +55,7 @@ const actionsIn = (records: RetainedRecords): RunAction[] =>
 
 const setupStart = ({ setup, at }: RunAction): Micros => Math.min(at, setup[0]?.at ?? at);
 
-/** Folds further records into `world`, and lists the headlines from `from` up to but excluding `to`. */
+/** Applies further journal records to `world`, and lists the narrator's headlines in the interval [from, to). */
 function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros): Headline[] {
   const kept = session.kept();
   const broken = session.state().violations.map(({ violation }) => violation);

@@ -1,4 +1,4 @@
-// Starts a replay on the workbench or the first screen, and offers one in a notice when a shared link opens.
+// Starts a narrated replay of the user's cluster, and offers one in a notice when a shared link is opened.
 
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
@@ -18,17 +18,18 @@ export function replayRun(live: Live): void {
       t('There is nothing to replay yet. Do something, and let time run.'),
       true,
     );
-  // A selection would cover the headlines, and the story's sheet on a phone would cover the picture.
+  // Clear the selection, which would cover the headlines, and close the narration sheet, which covers the cluster on a
+  // phone.
   select(null);
   closeSide('now');
   playPlan(live, plan);
 }
 
-/** The value of the world source's `history` when a shared run was opened. */
+/** Identifies the timeline branch (`WorldSource.history`) that a shared link opened. */
 export const useSharedHistory = create<number | null>()(() => null);
 
 export function offerReplay(live: Live): void {
-  // If a link is rejected, the user's own cluster opens instead.
+  // Offer no replay if the link was rejected, because the user's own cluster was opened instead.
   const isRefused = live.session.state().notices.some(({ kind }) => kind === 'link-refused');
   if (isRefused || !hasActions(live.source.live) || routeNow().present) return;
   useSharedHistory.setState(live.source.history);

@@ -74,11 +74,12 @@ export function saveAsLesson(live: Live): Promise<void> {
     const cut = cutOf(source);
     const isWatched = useScene.getState().watched !== null;
     const { view: chosen, region } = useViewer.getState();
-    // A watched run opens in the cluster view by default, so that view is not the author's choice.
+    // Do not save the default view of a run opened from a chart, because the author did not choose it.
     const view = chosen === null && isWatched ? undefined : viewNow(live);
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
-    // A watched run also opens at its first action, and a lesson cut there would have only one step.
+    // Ignore the playhead if it is still at the first action of a run opened from a chart, or the lesson would have only
+    // one step.
     const firstAt = actionsOf(read.recording.commands)[0]?.at ?? 0;
     const until = isWatched && cut && cut.at <= firstAt ? null : cut;
     const made = await sceneOfRun(
@@ -110,7 +111,7 @@ export function saveAsDemo({ session }: Live): Promise<void> {
     if (!read.ok) return read;
     const made = await demoOfRun(read, __BUILD_ID__, signal);
     if (!made?.ok) return made;
-    // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
+    // Make the name unique, or the browser would save it as `loom.spec (1).ts`, which Playwright does not pick up.
     const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
     download(made.text, name, 'text/plain');
     const saved = t('Saved {name}. Install Loom and Playwright, then run “npx playwright test”.', {

@@ -1,5 +1,5 @@
-// Builds URLs that open a scene (a lesson or challenge) at a given step. The page URL tracks the open scene, so a reload
-// or a presenter remote's F5 keeps the position.
+// Builds URLs that open a scene (a lesson or challenge) at a given step. The page URL tracks the open scene, so that a
+// reload, including one caused by a clicker's F5 button, keeps the position.
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -18,7 +18,7 @@ export function keepAddress(): void {
     const hasMoved = steps !== before.steps || asking !== before.asking || heard !== before.heard;
     if (hasMoved || phase !== before.phase) writePlace();
   });
-  // The scene may have advanced while Help was open, so the entry that Back returns to can be out of date.
+  // Also update the URL after navigating, because the lesson may have advanced while Help was open.
   useNavigation.subscribe(writePlace);
   writePlace();
 }
@@ -27,7 +27,8 @@ function writePlace(): void {
   const route = routeNow();
   const state = useScene.getState();
   if (state.scene === null || state.phase !== 'standing') return;
-  // A presentation shows what happened first, and the question afterward.
+  // A presentation shows a step's question only after its explanation, so put the question in the URL only once it is
+  // visible.
   const isTalk = route.present === true || route.screen === 'slides';
   const place = placeNow(isTalk ? { ...state, asking: isQuestionShown(state) } : state);
   if (route.screen === 'slides') return replaceRoute({ ...route, place });
@@ -36,7 +37,7 @@ function writePlace(): void {
   replaceRoute({ ...route, source: made.ok ? made.source : route.source, place });
 }
 
-/** Other browsers do not have a custom scene, so its link contains the whole scene. */
+/** Returns a lesson's id or, for a custom lesson that other browsers do not have, its whole encoded content. */
 function sourceOf(scene: Scene): Read<{ readonly source: string }> {
   // The editor's preview also counts as custom, although it is not stored.
   if (!isCustomScene(scene.id) && routeNow().screen !== 'editor')

@@ -1,6 +1,6 @@
-// Updates a lesson's figure when the user moves a handle (an interactive control). A background thread plays the moves at
-// once, and the figure shows that run. Once the handle stops, the scene's own thread plays them too, so that the timeline
-// and events agree.
+// Updates a lesson's diagram when the user moves a handle (an interactive control). A background worker immediately
+// simulates the new settings for the diagram. Once the handle stops, the lesson's own worker replays them too, so that
+// the timeline and event list match.
 
 import type { Scene, TryHandle } from '../../../scenes/scene-format.ts';
 import { forkOf, playMoves, tryOf, withMove, type HandleMove } from '../../../scenes/scene-try.ts';
@@ -18,7 +18,7 @@ const REST_MS = 400;
 let isFollowing = false;
 let cancelCatchUp: Cancel | undefined;
 
-/** Plays the scene up to the fork in advance, so that the first move does not have to wait. */
+/** Simulates the lesson up to the point where its controls take effect, so that the first change responds quickly. */
 export function prepareHandles(): void {
   const state = useScene.getState();
   if (state.scene !== null && tryShown(state) !== null)
@@ -45,12 +45,12 @@ export function moveHandle(move: HandleMove): void {
     .finally(() => (isFollowing = false));
 }
 
-/** Flips a handle whose first value is off, and whose second is on. */
+/** Toggles a two-state control, whose first value means off and whose second means on. */
 export function toggleHandle(
   { name, values: [off = '', on = ''] }: TryHandle,
   looksOn: boolean,
 ): void {
-  // The picture lags behind a move, so the last move is more reliable than what is drawn.
+  // Prefer the last requested value to what is drawn, because the diagram lags behind.
   const last = useScene.getState().moves.findLast((move) => move.name === name);
   const isOn = last === undefined ? looksOn : last.value === on;
   moveHandle({ name, value: isOn ? off : on });

@@ -1,5 +1,5 @@
 // Plays a scene (a lesson or challenge) step by step, and goes back by replaying it from the start. Only one operation
-// runs at a time, and a further request just speeds up the current one.
+// runs at a time, and asking for the next step meanwhile fast-forwards the current one.
 
 import { must } from '../../../base/assert.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -37,7 +37,7 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { refereedSession } from './refereed-session.ts';
 
-/** In wall-clock time. The user may try to fast-forward a step that takes longer than this. */
+/** After a step that ran longer than `LONG_MS`, key presses within `PAUSE_MS` count as late attempts to fast-forward it. */
 const LONG_MS = 1000;
 const PAUSE_MS = 350;
 
@@ -47,7 +47,7 @@ export function openScene(scene: Scene, place: SceneAnchor = {}): void {
   playScene(scene, place).catch(reportFailure);
 }
 
-/** Opens a student's run of this scene's challenge as a new screen, which links back to the current table. */
+/** Opens a student's submitted run of a challenge as a new screen, which links back to the gradebook or submission list. */
 export function openHandIn(scene: Scene, handIn: HandIn): void {
   const route = routeNow();
   const page = route.screen === 'work' ? 'gradebook' : route.screen === 'teachers' && route.page;
@@ -81,7 +81,7 @@ export async function playScene(scene: Scene, place: SceneAnchor): Promise<void>
   });
 }
 
-/** Shows the end of a student's run on the current screen. Nothing appears until `window.lab` points to its thread. */
+/** Shows the final state of a student's submitted run. Nothing appears until `window.lab` points to its worker. */
 export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
   const thread = await startThread((thread) => ({
     ...NO_SCENE,
@@ -98,7 +98,10 @@ export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
 
 const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun');
 
-/** Builds the `Live` for views, which tracks the user's actions. Merely letting time pass does not change the scene. */
+/**
+ * Builds the `Live` object for views, and notes when the user departs from the script. Merely letting time pass does not
+ * count.
+ */
 function liveOf(thread: Thread): Live {
   const { source } = thread;
   const session = refereedSession(thread);
@@ -114,7 +117,10 @@ function liveOf(thread: Thread): Live {
         });
     },
   });
-  /** A command's record arrives before its result, so the newest record that arrives in between is the user's. */
+  /**
+   * Counts the user's pending commands. A command's record arrives before its result, so the newest one seen meanwhile is
+   * the user's.
+   */
   const asUser = <T>(acting: Promise<T>): Promise<T> => {
     acts += 1;
     return acting.finally(() => (acts -= 1));
@@ -156,7 +162,7 @@ async function finishStep(thread: Thread): Promise<void> {
 
 function touch(thread: Thread): void {
   const { scene, phase, touched } = threadState(thread);
-  // In a challenge, the user is expected to act.
+  // Acting in a challenge is expected, so it does not count as leaving the script.
   if (isChallengeOpen(threadState(thread))) return;
   if (scene === null || phase === 'coming' || touched) return;
   update(thread, { touched: true });
@@ -203,7 +209,7 @@ async function settleAt(
   thread.left = await thread.on.standing();
   const { script, challenge } = runOf(thread).scene;
   if (challenge !== null) await thread.on.fence();
-  // The user reads the answer first, and Next then leads to the next question.
+  // If the last step answered a question, hold back the next question until the user presses “Next”.
   const isRead = (steps.at(-1)?.answer ?? null) === null || thread.steppedBack;
   update(thread, {
     steps,
@@ -223,7 +229,7 @@ const hasQuestion = (step: SceneStep | undefined): boolean => (step?.ask ?? null
  */
 export const nextStep = (): void => advance('lesson');
 
-/** The student does the next step's action. */
+/** Plays the next step as the student's own action, if the lesson is waiting for one. */
 export function takeAction(): void {
   if (actionAwaited(useScene.getState()) !== null) advance('you');
 }
@@ -243,8 +249,8 @@ function advance(actor: Actor): void {
 }
 
 /**
- * Answers the current question with an option id, or null for "I don't know". The answering step then plays, except that
- * after a prediction it waits for its action.
+ * Answers the current question with an option id, or null for "I don't know", and plays the step that reveals the answer.
+ * If that step has an action, it waits for the student to perform it.
  */
 export function submitAnswer(option: string | null): void {
   const { scene, steps, answers, asking, predicted } = useScene.getState();
@@ -257,7 +263,7 @@ export function submitAnswer(option: string | null): void {
   else play(thread, 'lesson');
 }
 
-/** Plays the last question's step again, in the world in which this option is the right answer. */
+/** Replays the last question's step under the alternative conditions that would make this option correct. */
 export function playWorld(option: string): void {
   const { scene, steps, phase } = useScene.getState();
   const thread = shownThread();
@@ -283,13 +289,13 @@ function play(thread: Thread, actor: Actor): void {
   const { id } = must(scene.script[done], 'a step');
   const others = threadState(thread).acted.filter((each) => each !== id);
   const acted = actor === 'you' ? [...others, id] : others;
-  // The step's picture starts to download at once, and an embed may reload for that before the worker has answered.
+  // Record the new step now, because an embed may reload to fetch the step's diagram before the worker responds.
   thread.step = done + 1;
   setScene({ phase: 'running', asking: false, predicted: false, acted });
   const began = wallClock.now();
   void inTurn(thread, async () => {
     const { at, commands } = await thread.on.standing();
-    // A command issued through `window.lab` has bypassed the views.
+    // Detect commands issued through `window.lab`, which bypass the views' tracking of user changes.
     if (commands !== thread.left.commands) {
       thread.step = done;
       return update(thread, { phase: 'standing', touched: true });

@@ -25,11 +25,11 @@ export interface Thread {
   readonly visit: string;
   readonly on: SceneSession;
   readonly source: WorldSource;
-  /** Points `window.lab` at this thread until the returned function is called. */
+  /** Points `window.lab` at this worker until the returned function is called. */
   readonly takeLab: () => () => void;
-  /** The scene's state while the thread is paused. While it is shown, `useScene` has it. */
+  /** The lesson's saved state while its worker is paused. The visible lesson's state is in `useScene` instead. */
   paused: SceneState;
-  /** Null until the script has begun, and for a hand-in. */
+  /** Null until the script has begun, and when showing a student's submission. */
   run: SceneRun | null;
   /** The cluster's time and command count after the scene's last step. */
   left: SceneClock;
@@ -42,7 +42,7 @@ export interface Thread {
   turn: Promise<unknown>;
 }
 
-/** Each thread holds a whole cluster in memory. Beyond this limit one is closed, and its scene reopens from its URL. */
+/** The maximum number of paused workers, each of which holds a whole cluster. An evicted lesson reopens from its URL. */
 const PAUSED_MAX = 5;
 
 /** The threads by history entry, least recently shown first. */
@@ -88,7 +88,7 @@ export function setDrawn(thread: Thread, isDrawn: boolean): void {
 
 function resume({ session, source }: Live): void {
   session.setVisible(true);
-  // Time was paused, but the tab was not really hidden.
+  // Dismiss the "tab was hidden" notice, because the cluster was paused by navigation and the tab stayed visible.
   for (const notice of session.state().notices)
     if (notice.kind === 'tab-was-hidden') session.dismiss(notice.id);
   stopFrames = startFrames(session, source);
@@ -111,7 +111,8 @@ function pause(): void {
   setScene(NO_SCENE);
   const hasFailed = useViewer.getState().failure !== null;
   setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
-  // A scene that is still replaying toward a step holds no user work, and may stay busy for a long time.
+  // Close the worker if it failed or is still replaying toward a step, since it holds no user work and may stay busy for
+  // long.
   const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
   if (isLost || thread.paused.phase === 'coming') end(thread);
   else thread.on.session.setVisible(false);
@@ -130,14 +131,17 @@ function show(thread: Thread): void {
   resume({ session: thread.on.session, source: thread.source });
 }
 
-/** Ends a thread, however busy it is. */
+/** Terminates a worker, even if it is busy. */
 function end(thread: Thread): void {
   if (threads.get(thread.visit) === thread) threads.delete(thread.visit);
   thread.referee?.stop();
   thread.on.close();
 }
 
-/** Evicts hand-ins and lessons that were only watched first, because both can be restored without loss. */
+/**
+ * Closes a paused worker if there are too many. Submissions and unmodified lessons go first, because they reopen without
+ * loss.
+ */
 function evictThread(): void {
   const paused = [...threads.values()];
   const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
@@ -191,7 +195,7 @@ export function drawClusters(own: Live): void {
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
     const kind = routeKindOf(routeNow());
-    // Traffic is too expensive to keep running while another page hides it.
+    // Pause the user's cluster during a lesson, and behind any other page if it runs traffic, which is expensive.
     const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
     const isHome = thread === undefined && !rests;
     if (isHome && isHomeDrawn) return;

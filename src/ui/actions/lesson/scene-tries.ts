@@ -1,5 +1,5 @@
-// Computes the runs for a lesson's interactive "try" step in a background thread, and caches them in case a handle
-// returns to an earlier position.
+// Simulates a lesson's interactive "try" step in a background worker for each position of its handles (controls), and
+// caches the runs in case the user returns to an earlier position.
 
 import type { startReplays } from '../../../browser/page/replays.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -15,11 +15,11 @@ interface Tries {
   readonly scene: Scene;
   readonly step: number;
   play(moves: readonly HandleMove[]): Promise<TryResult>;
-  /** Plays this handle's other positions, the nearest first, until the next call of `play`. */
+  /** Precomputes the runs for this control's other positions, nearest first, until `play` is next called. */
   playAhead(moves: readonly HandleMove[], handle: string): void;
 }
 
-/** Each run holds a whole world, so the oldest ones are dropped beyond this many. */
+/** The size of the run cache. Each run holds a whole cluster state, so the least recently used are dropped. */
 const KEPT_MAX = 60;
 
 let thread: ReturnType<typeof startReplays> | null = null;
@@ -36,7 +36,7 @@ function newTries(scene: Scene, step: number): Tries {
     call,
     before: await call.startTry(scene, step),
   }));
-  // A failure is reported by the first move, which waits for the same promise.
+  // Only reset the cache on failure. The first `play` call awaits the same promise and reports the error.
   started.catch(() => (thread = current = null));
   const kept = new Map<string, Promise<TryResult>>();
   let turn = 0;
@@ -70,7 +70,7 @@ function newTries(scene: Scene, step: number): Tries {
       turn += 1;
       return runOf(moves);
     },
-    // A run that fails here fails again when the handle reaches it, and is reported then.
+    // Ignore precomputation errors. They are reported if the user moves the control to that position.
     playAhead: (moves, name) => void playAhead(moves, name).catch(() => undefined),
   };
   return tries;

@@ -1,5 +1,5 @@
-// Copies a link or the embed code for the open lesson, or for the moment on the screen. A history that is too long for a link is
-// offered as a file.
+// Copies a link or embed code for the open lesson, or for the cluster at the time on screen. A run that is too long for a
+// link is offered as a file.
 
 import { create } from 'zustand';
 import { forClass } from '../../../scenes/for-students.ts';
@@ -46,7 +46,7 @@ export function showLessonLink(scene: Scene, address: string): void {
   });
 }
 
-/** Copies a link to a moment. Saving it as a file uses the link's recording, even if the cluster has run on since. */
+/** Copies a link to the cluster at time `at`. Saving it as a file uses the link's recording, even if the cluster has moved on. */
 export function copyMoment(
   fragment: string,
   at: number,
@@ -78,7 +78,7 @@ export function unchangedLesson(): Scene | null {
   return hasActed || handIn !== null ? null : scene;
 }
 
-/** Shares the open lesson, or the current moment if the user has changed the lesson's cluster. */
+/** Shares the open lesson or, if the user has changed its cluster, the cluster's current state. */
 export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
   const scene = unchangedLesson();
   if (scene !== null) {
@@ -98,7 +98,7 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
   if (!(await copyMoment(fragment, at, 'caller', lastingWarning(session)))) return;
   const time = clock(at);
   const warning = noticesNow().find(({ topic }) => topic === 'copy');
-  // A warning about the link must stay in front.
+  // If a warning about the link is showing, add the confirmation to it instead of covering it.
   if (warning !== undefined)
     return updateNotice({ ...warning, head: t('Copied a link to {time}\u00a0s.', { time }) });
   showNotice({
@@ -109,7 +109,7 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
   });
 }
 
-/** The run is in the link, but the page that opens it comes from the playground. */
+/** Warns if the link points to a playground's server, because the link stops working when the playground exits. */
 function lastingWarning(session: Session): string | null {
   const isServed = (session.state().playground?.link ?? 'absent') !== 'absent';
   return isServed && new URL(addressOf('')).origin === location.origin

@@ -20,7 +20,10 @@ const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 const isCounted = (options: SceneQuestion['options']): boolean =>
   options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
 
-/** Each option's key. Stores use their number, and a single non-store option gets 0. Otherwise options are numbered in order. */
+/**
+ * Returns each option's keyboard shortcut. A store uses its number and a lone other option uses 0. With several other
+ * options, all are numbered in order.
+ */
 export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[] {
   return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
 }
@@ -80,7 +83,7 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
   return { head: stepWords(scene, step).title, lines: [say(text)], stretches };
 }
 
-/** What the class chose stays marked while the answer plays. */
+/** Returns the option to highlight. The class's choice stays highlighted while the answer is revealed. */
 export const markedOf = (
   { asking, predicted, answers, scene, steps }: SceneState,
   chosen: string | null,

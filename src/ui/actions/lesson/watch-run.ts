@@ -1,5 +1,5 @@
-// Opens one run from a chart in the workbench. Like a lesson, it runs in memory in its own thread, so the user's clusters
-// are unaffected.
+// Opens one of a chart's runs in the workbench for inspection. Like a lesson, it runs in memory in its own worker, so the
+// user's clusters are unaffected.
 
 import { endingOf } from '../../../experiments/run-ending.ts';
 import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
@@ -27,17 +27,20 @@ interface RunToWatch {
   readonly tellsEnding?: boolean;
   /** The actor to whom the narrator attributes the run's commands. */
   readonly actor: Actor;
-  /** The playhead waits at this moment, or else at the run's end. */
+  /** The initial playhead position. Defaults to the end of the run. */
   readonly at?: Micros | undefined;
 }
 
-/** Playing the rest of a run takes at least about this long, so that a write of 50 ms can be followed. */
+/** The approximate minimum time for playing the rest of a run, so that even a 50 ms write can be followed. */
 const PLAY_SECONDS = 4;
 
 /** The timeline's labels are at least a tenth of a second apart, so a shorter span would have too few. */
 const SPAN_MIN: Micros = 500_000;
 
-/** The timeline keeps the present in its right half, so twice the rest of the run includes the playhead. */
+/**
+ * Returns twice the run's remaining time, so that the playhead is visible although the timeline keeps the present in its
+ * right half.
+ */
 const spanFor = ({ recording: { end }, at }: RunToWatch): Micros =>
   at === undefined || !end ? Infinity : Math.ceil((2 * (end.at - at) + 1) / SPAN_MIN) * SPAN_MIN;
 
@@ -50,7 +53,7 @@ function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunN
   return { title, text: paragraph([about, sentence]), subject, outcome };
 }
 
-/** The note closes when the user starts another history, where it may no longer be true. */
+/** Shows the run's description until the user branches off a new history, where it may no longer be true. */
 function showNote(thread: Thread, watched: WatchedRun, run: RunToWatch): void {
   const { source } = thread;
   const { history } = source;
@@ -70,7 +73,7 @@ function cue({ on: { session }, source }: Thread, at: Micros): void {
   source.lookBack.to(at);
 }
 
-/** The Back button and the button in the workbench's bar both return to the current screen. */
+/** Opens the run in the workbench. Both the browser's Back button and the workbench's own lead back to the current screen. */
 export async function watchRun(run: RunToWatch): Promise<void> {
   const { recording, name, actor, at } = run;
   const chart = useNavigation.getState();
@@ -85,7 +88,7 @@ export async function watchRun(run: RunToWatch): Promise<void> {
   if (thread === null) return;
   await inTurn(thread, async () => {
     const shown = await thread.on.show(recording);
-    // The page is sure to have all the records only after this cluster has answered a request.
+    // Make one round trip to the worker, to be sure that all its records have reached the page.
     if (shown.ok) await thread.on.standing();
     if (!isCurrent(thread.visit)) return;
     if (!shown.ok) {
@@ -100,7 +103,7 @@ export async function watchRun(run: RunToWatch): Promise<void> {
   });
 }
 
-/** Waits for the recording of a repeated run. It is null if that fails, or if the visitor has gone elsewhere meanwhile. */
+/** Awaits the recording of a rerun. Returns null if it failed, or if the user has navigated away meanwhile. */
 export async function repeatedRecording(text: Promise<string>): Promise<Recording | null> {
   const { visit } = useNavigation.getState();
   const read = await text.then(readRecording, () =>

@@ -21,7 +21,7 @@ import { distanceActions } from './zone-actions.ts';
 const UNAVAILABLE = 'unavailable';
 const ACCOUNTS = 'begin; put ann 10; put bob 20; put cat 30; commit; wait 1s';
 
-/** S1 leads when the script begins. */
+/** Runs the script on a cluster that S1 leads, and returns a static session of the result. */
 async function after(script: string, settings = {}): Promise<Live> {
   const records = await recorded(1, { settings }, ['wait 3s', ...script.split('; ')]);
   const session = staticSession({ records, at: records.at(-1)?.at ?? 0 });

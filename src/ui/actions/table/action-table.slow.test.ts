@@ -1,5 +1,5 @@
-// Walks the table of actions on several clusters. Every action must be reachable, be described accurately, and have its
-// key in the manual.
+// Checks the table of UI actions on several clusters. Every action must be reachable, be described accurately, and have
+// its shortcut in the manual.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -144,7 +144,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     for (const entity of entitiesIn(live.source.world)) {
       const actions = actionsOn(live, entity);
       expect(repeated(actions.map(({ shortcut }) => shortcut))).toEqual([]);
-      // An entity's action may reuse a general shortcut only to do the same thing to that entity.
+      // An action on a selected item may reuse a global shortcut only if it does the same thing to that item.
       const taken = actions.flatMap(({ shortcut }) =>
         general.filter((each) => shortcut !== undefined && each.shortcut === shortcut),
       );
@@ -305,7 +305,7 @@ test('a cost says what would happen, also to PD', () => {
   expect(costOf('a PD group', 'cut:pd2')?.brief).toBe('PD would keep working');
 });
 
-/** The palette listens for its keys by itself. */
+/** The shortcuts that the command palette handles itself, outside the action table. */
 const PALETTE_KEYS = ['/', 'Ctrl K'];
 
 test('the manual lists exactly the shortcuts of the table', () => {
@@ -322,7 +322,7 @@ test('the manual lists exactly the shortcuts of the table', () => {
   expect([...new Set(inTable)].toSorted()).toEqual(documented.toSorted());
 });
 
-/** Each control of the earlier layout, with the actions that replace it. An entity's action is named by its verb. */
+/** Maps each control of the previous UI to the actions that replace it. Actions on a selected item are named by their verb. */
 const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'All tools and Fewer tools': 'workbench first-screen',
   'Lessons and Operations': 'course operators',

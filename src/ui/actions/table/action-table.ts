@@ -1,4 +1,5 @@
-// Collects all the actions available at the moment on screen, for the menus, the palette and keyboard shortcuts.
+// Collects all the user actions available in the cluster state being shown, for the menus, the command palette and
+// keyboard shortcuts.
 
 import { isAlive, storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
@@ -82,7 +83,7 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
   return () => stops.forEach((stop) => stop());
 }
 
-/** An entity's actions: those on the bar first, then those under More. Empty if the entity no longer exists. */
+/** Returns an entity's actions: those on its action bar, then those under “More”. Empty if the entity no longer exists. */
 export const actionsOn = (live: Live, entity: Entity): Action[] =>
   allowed(live, everyActionOn(live, entity));
 
@@ -115,7 +116,7 @@ function regionsOffered(world: World, node: NodeId, focus: RegionId): RegionId[]
   return [...new Set([focus, ...held, ...all])].slice(0, MENU_ENTRIES_MAX - 1);
 }
 
-/** With more Regions than this, only the one in focus and those that the text names are listed. */
+/** With more Regions than this, the palette lists only the one in focus and those named in the search text. */
 const REGIONS_LISTED = 12;
 const TRANSACTIONS_LISTED = 8;
 
@@ -160,12 +161,12 @@ export function allActions(live: Live, text = ''): Action[] {
   const named = (text.match(/\b\d+|(?<=\br)\d+/gi) ?? [])
     .map(Number)
     .filter((id) => id in world.regions);
-  // Recovery is the same on every node, so only one lists it.
+  // Offer unsafe recovery on only one node, because the action is the same on all of them.
   const recoveryNode = entities.find((entity) => {
     const node = entity.type === 'node' ? world.nodes[entity.node] : undefined;
     return node !== undefined && node.kind !== 'client' && isAlive(world, node.id);
   });
-  // Listing every store's actions for every Region would produce thousands of them.
+  // Limit each store to a few Regions, because listing every combination would produce thousands of actions.
   const actionsListed = (entity: Entity): Action[] => {
     if (entity.type !== 'node') return everyActionOn(live, entity);
     const offered = regionsOffered(world, entity.node, regionNow(live));
@@ -183,7 +184,7 @@ export function allActions(live: Live, text = ''): Action[] {
   ]);
 }
 
-/** With no key selected or pinned, a stale read is offered for the key that the text names, or else for the first. */
+/** Offers stale reads when no key is selected or pinned, for the key named in the search text or else the first key. */
 function anyStaleRead(world: World, text: string): Action[] {
   const keys = [...world.samples.raw, ...versionsNow(world).map(({ key }) => key)];
   const key = text.split(' ').find((word) => keys.includes(word)) ?? keys[0];
@@ -203,7 +204,7 @@ export const actionById = (live: Live, id: string): Action | undefined =>
     everyGeneralAction(live).filter((action) => action.id === id),
   )[0];
 
-/** Looks up a shortcut on the entity whose bar is showing, then among the general actions, then on the Region in focus. */
+/** Looks up a shortcut on the entity whose action bar is showing, then among the general actions, then on the Region in focus. */
 export function actionByShortcut(live: Live, shortcut: string): Action | undefined {
   const find = (actions: readonly Action[]) => actions.find((each) => each.shortcut === shortcut);
   if (!showsCluster()) return find(generalActions(live));

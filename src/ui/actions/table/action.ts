@@ -31,13 +31,13 @@ export interface Action {
   /** The icon of those submenus, if not that of their first action. */
   readonly underIcon?: IconName;
   readonly entity?: Entity;
-  /** On a bar, actions with the same value here are collapsed into one button, such as “Merge into…”. */
+  /** Actions that share this value are collapsed into one button on the action bar, such as “Merge into…”. */
   readonly choiceOf?: string;
   /** A description of the action, shown on hover. */
   readonly hint?: string | undefined;
   /** Whether hovering previews the effect in the picture. On a touch screen, the first tap then only previews. */
   readonly hasPreview?: boolean;
-  /** The equivalent tool. */
+  /** The pointer tool that has the same effect. */
   readonly tool?: Tool;
   /** The keyboard shortcut as displayed, such as “Shift H”. */
   readonly shortcut?: string | undefined;
@@ -47,7 +47,7 @@ export interface Action {
   readonly commands?: readonly Command[];
   /** The action's console line, if it is not a command. */
   readonly line?: string;
-  /** The verbs of the resulting commands, if there is neither `commands` nor `line`. A challenge may forbid them. */
+  /** The console verbs that the action will use, so that a challenge can forbid it even without `commands` or `line`. */
   readonly verbs?: readonly string[];
   /** The reason why the action is currently unavailable. */
   readonly unavailable?: string | undefined;
@@ -55,12 +55,12 @@ export interface Action {
   readonly isOn?: boolean;
   /** Keeps the menu open afterward, so that the user sees the switch change. */
   readonly staysOpen?: boolean;
-  /** Computed only when the action is hovered or listed. */
+  /** Returns what the action would cost the cluster. It is called lazily, when the action is hovered or listed. */
   readonly cost?: () => LossCost | null;
   readonly run: (live: Live) => void;
 }
 
-/** A titled group under More, or a submenu in that group. */
+/** Places an action in a titled group of the “More” menu, or in a submenu of that group. */
 export const inMore = (heading: string, ...under: string[]) =>
   ({ place: 'more', section: heading, heading, under }) as const;
 

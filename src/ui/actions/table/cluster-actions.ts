@@ -29,7 +29,7 @@ export function clusterActions({ session, source }: Live): Action[] {
     ...(scene?.challenge ? [] : [presentAction()]),
     ...clusterChanges(source.world, scene !== null),
     settings,
-    // A lesson's or chart's cluster is not one of the user's own.
+    // Offer cluster management only for the user's own clusters, not for those of lessons or charts.
     ...(scene === null && watched === null
       ? [
           trafficAction(session.state()),
@@ -78,7 +78,7 @@ const ownClusterActions = (canUndo: boolean): Action[] => [
   },
   {
     ...MANAGE,
-    // The notice with Undo is soon replaced by another, so the menu offers it for as long as it is possible.
+    // Keep undo in the menu for as long as it is possible, because the notice that offers it soon disappears.
     place: canUndo ? 'cluster' : 'own',
     id: 'undo-start-over',
     label: t('Undo start over'),

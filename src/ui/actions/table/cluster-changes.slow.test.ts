@@ -1,4 +1,5 @@
-// The actions that change the cluster do what they say, and the cost that a tool shows is what using it costs.
+// Tests that the actions that change the cluster do what they say, and that a fault tool's preview matches its real
+// effect.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -99,7 +100,7 @@ const SITUATIONS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** For each Region, whether it commits a write once elections have had their time. */
+/** Waits for elections to finish, and returns whether each Region can commit a write. */
 async function commitsIn(lab: ClusterLab): Promise<boolean[]> {
   await lab.run('wait 4s');
   const commits = () => mapRegions(lab.world).map(({ id }) => lab.world.regions[id]?.applied ?? 0);
@@ -117,7 +118,7 @@ test.each(Object.entries(SITUATIONS))('the cost of a tool is real with %s', asyn
     const tool = (['kill', 'pause', 'cut'] as const)[(i + lines.length) % 3] ?? 'kill';
     if (lossOf(present.world, tool, store) === null) continue;
     const predicted = costOfLosing(present.world, store).map(({ after }) => after.hasMajority);
-    // The same lines give the same cluster, so this is a fork.
+    // Fork the cluster by running the same lines again, which is deterministic.
     const fork = await labAfter(lines);
     await use(fork, tool, store);
     expect(await commitsIn(fork), `${tool} ${store}`).toEqual(predicted);

@@ -21,7 +21,7 @@ import { advice } from '../../../projections/topics/wording/advice.ts';
 
 type Availability = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
-/** A lesson keeps its own cluster, so it does not offer the bank. */
+/** Returns the cluster-wide actions. “Open the bank” is omitted in a lesson, which is tied to its own cluster. */
 export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const heading = t('Change the cluster');
   const change = (id: string, entry: ActionDef & Partial<Pick<Action, 'place'>>): Action => ({

@@ -1,4 +1,4 @@
-// Builds the actions for an entity (a node, link, key and so on), including the two that all have: Why and Details.
+// Builds the actions for an entity (a node, link, key and so on), including the two that all share: “Why?” and “Details”.
 
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -10,7 +10,7 @@ import { commandsOf, toolKind } from '../tool-commands.ts';
 import { issueAll, selectEntity } from '../apply-tool.ts';
 import type { Action } from './action.ts';
 
-/** Without `run`, the action issues its `commands`. */
+/** Describes an action. If `run` is omitted, the action issues its `commands`. */
 export type ActionDef = Omit<Action, 'id' | 'entity' | 'run' | 'place' | 'section'> &
   Partial<Pick<Action, 'run'>>;
 
@@ -55,7 +55,10 @@ export function byTool(
 /** Overrides for a tool action that removes the fault. */
 export const REPAIR = { icon: 'heal', hint: undefined } as const;
 
-/** Why is the last button on the bar. `name` is a noun phrase, such as “the link between S1 and S2”. */
+/**
+ * Returns the “Why?” action, the last button on the action bar. `name` is a noun phrase, such as “the link between S1 and
+ * S2”.
+ */
 export const whyActions = (entity: Entity, name: string): Action[] =>
   section(
     entity,

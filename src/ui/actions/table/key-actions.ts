@@ -131,7 +131,10 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
   };
 }
 
-/** Prefers adding a client to restarting a dead one, whose locks may be what the read is meant to find. */
+/**
+ * Reads the key when no client is running. It prefers adding a client, because the point may be to run into a dead
+ * client's locks.
+ */
 function byNewReader({ clients }: World, request: ClientRequest): Pick<ActionDef, 'run' | 'verbs'> {
   const added = nextClient(Object.keys(clients));
   const client = added ?? 'c1';
@@ -195,7 +198,7 @@ export function staleReadActions(world: World, entity: KeyEntity): Action[] {
   });
 }
 
-/** The form suggests the next account in key order. */
+/** Defines the “Move money” action, which suggests the next account in key order as the recipient. */
 function moveEntry(world: World, entity: KeyEntity): ActionDef {
   const from = entity.key;
   const name = shown(from);
@@ -243,7 +246,7 @@ function splitEntry(world: World, entity: KeyEntity): ActionDef {
   const isKnown = isListComplete(world, region);
   if (region.startKey === bound || (isKnown && before.length === 0))
     return { ...entry, unavailable: t('{name} is already the first key of its Region.', { name }) };
-  // Keys of the other kind may have the same names, so a list of them would mislead.
+  // List the keys only if all are of the same kind, because a raw and a transactional key can share a name.
   const areNamed =
     isKnown && before.length <= KEYS_NAMED && before.every((each) => each.space === space);
   const keys = areNamed ? before.map((each) => shown(each.key)) : [];
@@ -254,7 +257,7 @@ function splitEntry(world: World, entity: KeyEntity): ActionDef {
     keys: [key],
     space,
   } as const;
-  // A `try` request names only the key, and means the transactional one if both kinds have that name.
+  // Use a direct PD command for a raw key that shares a transactional key's name, because `try` would pick the latter.
   const isRawDuplicate = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,

@@ -25,7 +25,7 @@ export function menuLevel(actions: readonly Action[], path: readonly string[] = 
   return [...groups.values()];
 }
 
-/** Arranges an entity's actions in a single menu. If there are too many, More becomes a submenu. */
+/** Arranges an entity's actions in a single menu. If there are too many, the “More” actions move to a submenu. */
 export function inOneMenu(actions: readonly Action[]): readonly Action[] {
   if (menuLevel(actions).flat().length <= MENU_ENTRIES_MAX) return actions;
   return actions.map((action) =>

@@ -94,7 +94,7 @@ export function linkActions(world: World, entity: Extract<Entity, { type: 'link'
         icon: 'filter',
         verbs: ['link'],
         keywords: ['latency', 'jitter'],
-        // The menu that this was chosen from has to close first.
+        // Defer opening the editor until the menu has closed.
         run: () => void inNextTask(() => setViewer({ opened: { what: 'link', target: entity } })),
       },
     }),
@@ -105,7 +105,7 @@ export function messageActions(world: World, id: string): Action[] {
   const entity = { type: 'message', id } as const;
   const name = entityName(world, entity);
   const flight = flightById(world, id);
-  // A message that has arrived can still be explained.
+  // Once the message has been delivered, only the “Why?” action still applies.
   if (flight === undefined) return whyActions(entity, name);
   const { sent: message, from, to } = flight;
   const kind = messageKindOf(flight.message);

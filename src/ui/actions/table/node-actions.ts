@@ -43,7 +43,7 @@ interface Subject {
   readonly ifGone: string | undefined;
 }
 
-/** A store gets actions for each of `regions`. A shortcut applies to the first in which the store has a replica. */
+/** Returns a node's actions. A store gets actions for each of `regions`, and shortcuts apply to the first that it hosts. */
 export function nodeActions(
   world: World,
   node: NodeId,
@@ -100,10 +100,13 @@ export function nodeActions(
   ];
 }
 
-// Untranslated: it is a name.
+// Untranslated: Raft is a proper name.
 const RAFT = 'Raft';
 
-/** Each action, or its submenu, names its Region. `running` lists the Regions where the store has a running replica. */
+/**
+ * Returns a store's Raft actions, each labeled with its Region. `running` lists the Regions in which it has a running
+ * replica.
+ */
 function raftActions(
   { world, entity: { node }, name, ifDown }: Subject,
   regions: readonly RegionId[],
@@ -244,7 +247,7 @@ const skewEntry = ({ world, entity, state: { clock }, name }: Subject): ActionDe
       : { ...REPAIR, label: t('Correct its clock'), title: t('Correct {name}’s clock', { name }) },
   );
 
-/** The entry for the disk's current fault becomes a repair action. */
+/** Returns the disk fault actions. The entry for the currently active fault repairs it instead. */
 function diskEntries({ world, entity, state, name, ifGone }: Subject): ActionDefs {
   const disk = (
     fault: 'slow' | 'full' | 'stuck' | 'lying',
@@ -290,7 +293,7 @@ const repairDisk = (name: string) => ({
 function linkEntries({ entity, name }: Subject): ActionDefs {
   const toOther = (tool: Tool, label: string, title: string): ActionDef => {
     const { icon, key } = toolKind(tool);
-    // X cuts the node off from all others.
+    // Omit the cut tool's shortcut here, because on a node it cuts all links rather than one.
     const shortcut = tool === 'cut' ? undefined : key;
     return {
       label,

@@ -82,7 +82,7 @@ const languageActions = (): Action[] =>
     label: name,
     title: t('Language: {name}', { name }),
     icon: 'language',
-    // Untranslated: somebody who cannot read the page's language looks for this word.
+    // Untranslated: users who cannot read the page's language are likely to search for the English word.
     keywords: ['Language'],
     run: () => void chooseLanguage(code),
   }));

@@ -64,7 +64,7 @@ export function panelActions(panels: Panels): Action[] {
     side('messages', t('Messages in flight'), 'messages', {
       shortcut: 'V',
       run: ({ session }) => {
-        // It is hard to pick from a list that keeps changing, so time stops when it opens.
+        // Pause the simulation when the list opens, because it is hard to pick from a list that keeps changing.
         if (panels.side !== 'messages') session.stop();
         toggleSide('messages');
       },
@@ -93,7 +93,8 @@ export function panelActions(panels: Panels): Action[] {
       run: () => toggleSide('legend'),
     }),
     side('rules', t('Safety checks'), 'check', { place: 'own', keywords: ['invariants'] }),
-    // On a phone, the side panel is a bottom sheet that the headline opens and closes.
+    // Phones have no “Hide the side panel” action, because the panel is a bottom sheet that is toggled by tapping the
+    // headline.
     ...(isPhoneNow() ? [] : [hideSide]),
   ];
 }

@@ -67,7 +67,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
   ];
 }
 
-/** A Region can merge only into a neighbor, so the button offers one or two. */
+/** Returns the merge actions, one for each adjacent Region. */
 function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined): ActionDefs {
   const map = mapRegions(world);
   const place = map.findIndex(({ id }) => id === region);

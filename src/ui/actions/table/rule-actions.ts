@@ -1,4 +1,4 @@
-// Defines the actions that switch a protocol rule off, restore it, and search for the harm that breaking it causes.
+// Defines the actions that disable a protocol rule, restore it, and search for a failure that disabling it causes.
 
 import { t } from '../../../language/translate.ts';
 import { brokenWords } from '../../../projections/topics/rules/mutation-words.ts';
@@ -10,7 +10,7 @@ import type { Action } from './action.ts';
 
 export const findTheHarm = (): void => useRuleTools.setState({ isFinding: true });
 
-/** `off` lists the rules that are switched off. While they must stay hidden, no action names them. */
+/** Returns the rule actions. `off` lists the disabled rules, which no action names while `isSecret` is set. */
 export const ruleActions = (off: readonly string[], isSecret: boolean): Action[] => [
   {
     id: 'break-a-rule',

@@ -46,7 +46,7 @@ export const shareActions = (live: Live): Action[] => [
     hint: t('Plays this run from its first action, as the readers of a link or an embed can.'),
     run: replayRun,
   },
-  // A copy packaged for a class has neither the editor nor the list of custom lessons.
+  // Omit “Save as a lesson” from builds packaged for a class, which have no lesson editor or list of custom lessons.
   ...(offersTeaching() ? [lessonAction(live)] : []),
   {
     ...SAVE,

@@ -5,7 +5,7 @@ import { openPage } from '../../../testing/dom/open-page.ts';
 test('a fault’s key acts on the selection, or else picks up a tool that asks for its target', async () => {
   const page = await openPage('?seed=1&storage=memory');
   await page.run('wait 1s');
-  // A space lets the page catch up.
+  // In these key sequences, a space means waiting for the page to settle.
   const cases = [
     ['2 k', 'kill s2'],
     ['r', 'restart s2'],

@@ -89,7 +89,7 @@ function speedActions({ session, source }: Live): Action[] {
     staysOpen: true,
     run: () => session.setAutoPace(!state.autoPace),
   };
-  // In the past, the large button replays the past, so running the cluster needs its own entry.
+  // While the past is shown, the play button controls the replay, so the live cluster needs its own run/stop entry.
   const cluster: TimeAction = {
     id: 'run-cluster',
     label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
@@ -174,7 +174,7 @@ function stepActions(): Action[] {
   ].map((action) => ({ ...action, under: [t('Step by')] }));
 }
 
-/** Keyboard equivalents of the controls on the playhead, the speed slider and the story panel. */
+/** Keyboard equivalents of the controls on the playhead, the speed slider and the narration panel. */
 function keyActions({ session, source }: Live): Action[] {
   const move = (shortcut: string, key: string, label: string, icon: IconName): TimeAction => ({
     id: `playhead-${shortcut}`,
@@ -202,9 +202,9 @@ function keyActions({ session, source }: Live): Action[] {
     speed(-1, t('Let time run slower'), '−'),
     move('←', 'ArrowLeft', t('Look back 0.1 s'), 'left'),
     move('→', 'ArrowRight', t('Look forward 0.1 s'), 'right'),
-    // Untranslated: the first argument names keys.
+    // Untranslated: the first argument is a keyboard shortcut.
     move('Shift ←', 'ArrowLeft', t('Look back 1 s'), 'left'),
-    // Untranslated: the first argument names keys.
+    // Untranslated: the first argument is a keyboard shortcut.
     move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
     move('Home', 'Home', t('Look at the beginning'), 'previous'),
     move('End', 'End', t('Back to now'), 'clock'),

@@ -24,7 +24,7 @@ import type { Action } from './action.ts';
 import { tryEntry } from './try-actions.ts';
 
 const OWN = { place: 'own', section: 'hand' } as const;
-/** These actions also appear under More in every client's form. */
+/** Placement for client actions, which also appear under “More” in every client's form. */
 const CLIENTS = { place: 'own', section: 'clients' } as const;
 
 export const untargetedActions = (live: Live): Action[] => [
@@ -51,7 +51,7 @@ export function toolActions(): Action[] {
       run: ({ session }) => {
         toggleTool(tool);
         if (useViewer.getState().tool !== 'drop') return;
-        // A moving message is hard to hit, so time stops and the list opens.
+        // Pause and open the message list, because a moving message is hard to click.
         session.stop();
         showSide('messages');
       },
@@ -155,7 +155,7 @@ function cycleRegion({ source }: Live, by: 1 | -1): void {
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
-/** The palette also matches this action by its heading. */
+/** The action that opens manual transactions. The palette also searches its heading. */
 const byHand = (): Action => ({
   ...OWN,
   id: 'transactions-by-hand',
@@ -172,7 +172,8 @@ function requestActions({ source }: Live): Action[] {
   const entity = barEntity();
   const nearest =
     clients.find((each) => entity?.type === 'node' && entity.node === each) ?? clients[0];
-  // Without pinned accounts, Loom chooses them. A lesson without tools keeps its keys as they are.
+  // If no accounts are pinned, let `try` choose them. Outside the workbench the action is unavailable, so that a lesson's
+  // keys stay unchanged.
   const unlessPinned = (type: 'move' | 'conflict'): Partial<Action> => {
     if (pinsNow().length >= 2) return {};
     return isOnBench(routeNow())

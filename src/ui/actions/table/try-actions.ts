@@ -41,13 +41,16 @@ export const QUICK_ACTION_LABELS: Readonly<Record<QuickAction, () => string>> = 
   store: () => t('Add a store'),
 };
 
-/** Two transfers at once are easiest to follow in the table of steps. */
+/** Runs a one-click action. “Two at once” also opens the Transactions tab, where concurrent transfers are easiest to follow. */
 export async function runTry(session: Session, type: QuickAction): Promise<void> {
   const { answer } = await runLine(session, printTry({ type }));
   if (answer.ok && type === 'conflict' && routeNow().screen === 'bench') openTransactions();
 }
 
-/** Computing an offer scans every key, and actions are listed many times a second, so it is computed only when shown. */
+/**
+ * Lists the one-click actions. `hint` and `unavailable` are getters, because they scan every key and this list is rebuilt
+ * many times a second.
+ */
 export const tryActions = (world: World): Action[] =>
   QUICK_ACTIONS.map((type) => {
     const line = printTry({ type });
@@ -63,7 +66,7 @@ export const tryActions = (world: World): Action[] =>
         place: 'cluster',
         heading: t('Change the cluster'),
       }),
-      // A presentation has no space for the client's form, which W opens elsewhere.
+      // Bind W to this action in a presentation, which has no space for the client form that W normally opens.
       ...(type === 'write' && routeNow().present && isOnBench(routeNow()) && { shortcut: 'W' }),
       keywords: [type],
       line,

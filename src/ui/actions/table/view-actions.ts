@@ -33,7 +33,7 @@ export const figureActions = (shown: ViewName): Action[] =>
 
 const openCluster = (live: Live): void => setViewer({ view: openedByClusterTab(live) });
 
-/** One key goes back and forth between the cluster and its transactions. */
+/** Toggles between the cluster and the Race view of its transactions. */
 export const raceSwitch = (shown: ViewName): Action => ({
   id: 'race-switch',
   label: t('Switch between the cluster and Race'),
@@ -78,7 +78,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       shortcut: `Alt ${tab.digit}`,
       ...('formerName' in tab && { keywords: [tab.formerName] }),
       isOn: view === tabOf(shown),
-      // A selection would cover the headline, which explains each step.
+      // Clear the selection when opening the step table, so that it does not cover the headline that explains each step.
       run: () =>
         setViewer({ view: openedByTab(view), ...(view === 'steps' && { selection: null }) }),
     };

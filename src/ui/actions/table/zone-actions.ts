@@ -22,10 +22,10 @@ import { inNextTask } from '../../clock/timers.ts';
 import { tryEntry } from './try-actions.ts';
 
 const LATENCIES = [1000, 20_000, 80_000, 150_000];
-/** These are offered until the cluster has two zones of its own. */
+/** The zone names to suggest until the cluster has two zones. */
 const SUGGESTED = ['west', 'east'];
 
-/** Opens the palette for the rest of the line, after the current menu has closed. */
+/** Makes an action that opens the palette prefilled with `start`, once the current menu has closed. */
 const promptFor = (start: string): Pick<Action, 'line' | 'run'> => ({
   line: start.trim(),
   run: () => void inNextTask(() => openPalette(start)),

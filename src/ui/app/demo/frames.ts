@@ -7,13 +7,16 @@ import { wakeFrameLoop } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { settled } from '../../state/settled.ts';
 
-/** Views have no use for the conductor's calls, so `Session` does not list them. */
+/** Returns the low-level simulation controls, which the `Session` type omits because views do not need them. */
 export const conductorOf = ({ session }: Live): ReturnType<PageSession['conductor']> =>
   (session as PageSession).conductor();
 
 let filmClock: ManualClock | undefined;
 
-/** The recorder has paused the document's timeline, so running animations advance only here. */
+/**
+ * Advances animations and timers by one video frame. The recorder has paused the document timeline, so nothing else moves
+ * them.
+ */
 export function drawFrame(ms: number): Promise<void> {
   for (const animation of document.getAnimations())
     if (animation.playState === 'running')

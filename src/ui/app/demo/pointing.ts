@@ -1,5 +1,5 @@
-// Lets a demo highlight entities in the picture, the way lessons do.
-// Untranslated file: only programs get these answers.
+// Lets a scripted demo highlight stores, keys and other entities in the cluster diagram, as lessons do.
+// Untranslated file: only programs see these messages.
 
 import { refProblem } from '../../../scenes/scene-refs.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -24,7 +24,7 @@ function placeOf(ref: string): string | null {
   return selector && `${selector}, .stage [data-ref='${ref}']`;
 }
 
-/** A store's highlight is on its frame, which lies under its cards, so the click goes to its header instead. */
+/** Returns the selector to click for an entity. For a store this is its header, because its cards cover the highlighted frame. */
 export async function clickTarget(live: Live, entity: string): Promise<string | null> {
   const ref = await interpolate(live, entity);
   const store = /^store:(s\d+)$/.exec(ref)?.[1];

@@ -1,5 +1,6 @@
-// The page side of the demo kit: switches views and steps through a scene without any visible clicks.
-// Untranslated file: only programs get these answers.
+// Lets a Playwright demo script control the page: it switches views and steps through a lesson without any visible
+// clicks.
+// Untranslated file: only programs see these messages.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Remote, RemoteSceneStatus } from '../../../browser/protocol/remote.ts';
@@ -38,7 +39,7 @@ import { settled } from '../../state/settled.ts';
 
 const STARTING: RemoteSceneStatus = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
-/** Also true while the scene's thread is starting. */
+/** Checks whether a lesson is open, or its worker is still starting. */
 const isInScene = (): boolean =>
   routeKindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
 
@@ -99,7 +100,8 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
-  // For accounts and simple cards, the page chooses the view. A topic applies only while its own view is chosen.
+  // Let the page pick the view when keys are pinned or the cards are plain. A demo view with a `topic` needs its view set
+  // explicitly.
   const chosen = pins !== undefined || (isPlain && topic === undefined) ? null : view;
   setViewer({ view: chosen, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
@@ -115,7 +117,7 @@ function followTransactions({ session, source }: Live): () => void {
   return session.onRecords({
     reset: () => undefined,
     records(batch) {
-      // The source subscribed first, so its world already includes this batch.
+      // `source` subscribed to records before this listener did, so its state already includes this batch.
       const used = keysInUse(source.live);
       const before = shown;
       if (used.length === 0 && shown.length > 0 && batch.some(isUnrelated)) shown = [];

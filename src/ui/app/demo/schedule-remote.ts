@@ -1,5 +1,6 @@
-// Lets a demo open a schedule, step through its slides, and reorder its steps.
-// Untranslated file: only programs get these answers.
+// Lets a demo script open a schedule (an interleaving of transaction steps), step through its slides and reorder its
+// steps.
+// Untranslated file: only programs see these messages.
 
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -63,7 +64,7 @@ function stepsIn(name: string): ScheduleStep[] {
   }
 }
 
-/** A step's name may omit a write's value and condition. The suffix `#2` picks the second match. */
+/** Finds a step by name. The name may omit a write's value and condition, and the suffix `#2` picks the second match. */
 function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
   const [, plain = '', nth] = /^(.*?)(?:#(\d+))?$/s.exec(name) ?? [];
   const wanted = stepsIn(plain).map(printStep).join(' ');
@@ -80,7 +81,10 @@ function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
   throw new Error(`There is no step ${name}. Use one of: ${steps.map(printStep).join(', ')}.`);
 }
 
-/** Indexes follow the table's row order, as in a drag. That differs from the text order while a transaction waits. */
+/**
+ * Computes the drag that moves one step next to another. Indexes follow the table's rows, which differ from the text
+ * order while a transaction waits.
+ */
 function moveOf(name: string, side: 'before' | 'after', other: string): StepMove {
   const { schedule } = openPlan();
   const steps = [...document.querySelectorAll<HTMLElement>('.schedule-sheet [data-step]')].flatMap(
@@ -96,7 +100,7 @@ function moveOf(name: string, side: 'before' | 'after', other: string): StepMove
   return { from, to, text: printSchedule(moveStep({ ...schedule, steps }, from, to)) };
 }
 
-/** A thrown error would reach the script with the page's stack in its message. */
+/** Returns errors as strings, because a thrown error would reach the demo script with the page's stack trace in its message. */
 export function planMove(...move: Parameters<typeof moveOf>): StepMove | string {
   try {
     return moveOf(...move);

@@ -1,6 +1,6 @@
-// Advances virtual time frame by frame for a reproducible demo video. A frame's step depends only on the cluster and the
-// frame count, so a video has the same length on every computer. Where time stops does not depend on frames at all.
-// Untranslated file: only programs get these answers.
+// Advances virtual time frame by frame for a reproducible demo video. Each step depends only on the cluster and the frame
+// count, so a video has the same length on every computer. The stopping point does not depend on frames at all.
+// Untranslated file: only programs see these messages.
 
 import { must } from '../../../base/assert.ts';
 import { pendingWork } from '../../../browser/protocol/pending-work.ts';
@@ -20,24 +20,24 @@ import { settled } from '../../state/settled.ts';
 
 /** Virtual time per second of video. At this speed, a message takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;
-/** A wait keeps its speed for this many seconds of video, and then doubles it every two seconds. */
+/** After this many seconds of video in one wait, the speed starts doubling every two seconds. */
 const RAMP_AFTER_SECONDS = 6;
-/** At a speed that shows heartbeats, they may be the topic, so a lull plays for this many seconds before speeding up. */
+/** The seconds of idle time to play before speeding up, when the speed is slow enough that heartbeats may be the subject. */
 const HEARTBEATS_WATCHED = 1.5;
-/** Each frame of a lull covers this factor more time than the last, so an election timeout takes about a second. */
+/** The per-frame growth of the time step while the cluster is idle, chosen so that an election timeout takes about a second. */
 const LULL_GROWTH = 1.15;
-/** A lull is checked this often, so that the message that ends it is seen for most of its flight. */
+/** How often to check whether the cluster is still idle, so that the next message is visible for most of its flight. */
 const LULL_CHECK: Micros = 10_000;
 
 let goal: Promise<UntilAnswer> | null = null;
 let isGoalPending = false;
-/** The number of frames in the current wait, and in its current lull. */
+/** The number of frames in the current wait, and in its current idle stretch. */
 let frames = 0;
 let lullFrames = 0;
 
 export async function begin(live: Live): Promise<void> {
   await settled();
-  // The page adjusts a default speed based on the wall clock, but leaves an explicitly set speed alone.
+  // Set the speed explicitly, because the page varies a default speed by the wall clock, which is not reproducible.
   if (isDefaultSpeed(live.session.state().speed))
     live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);
 }
@@ -65,7 +65,7 @@ function hasGoal(): boolean {
   return isGoalPending || (scene !== null && (phase === 'running' || phase === 'coming'));
 }
 
-/** The script's calls to `window.lab` must all have started before time moves, however long they take to arrive. */
+/** Waits until the script's pending `window.lab` calls have started, so that time does not move before they arrive. */
 async function afterCalls(): Promise<void> {
   if (pendingWork().some((name) => name.startsWith('program'))) await settled();
 }
@@ -92,7 +92,7 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const by = Math.ceil((speed * factor) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
-  // Virtual time does not move between two conditions of a lesson step. That takes real time, but must not use up frames.
+  // Keep going until virtual time moves, so that a lesson step's work between two conditions uses up no video frames.
   while (session.shownAt() === start) {
     if (!hasGoal()) return false;
     ({ ended } = await pump({ by, idleBy: by }, true));

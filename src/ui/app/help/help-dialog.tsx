@@ -15,7 +15,7 @@ function close(): void {
   closeLayer('help');
 }
 
-/** Esc ends a search before it closes Help. */
+/** Makes Esc clear an active search instead of closing Help. */
 function endSearch(event: KeyboardEvent): void {
   if (useReader.getState().query === '') return;
   event.preventDefault();

@@ -35,7 +35,7 @@ import { placeFor, type HelpContext } from './screen-place.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
-/** Links in pages, the contents and search results all have their destination in `data-place`. */
+/** Handles clicks on links in pages, the contents and search results, which all keep their destination in `data-place`. */
 function follow(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
   if (link === null) return;
@@ -144,7 +144,7 @@ function Contents({ shown }: { shown: Page | undefined }) {
 /** A section can be a long table, so this marks the row or paragraph that matched and scrolls to it. */
 function showMatch(heading: Element, sought: string, article: HTMLElement): void {
   const parts = [heading];
-  // Only headings have an id.
+  // Collect the blocks up to the next heading, which is the next element with an id.
   for (let block = heading.nextElementSibling; block?.id === ''; block = block.nextElementSibling)
     parts.push(...(block.matches('table, ul, ol') ? block.querySelectorAll('tr, li') : [block]));
   const match =
@@ -175,7 +175,7 @@ function Article({ page, visit, hidden }: { page: Page; visit: ManualPosition; h
     if (heading && visit.sought && visit.scrollTop === null)
       showMatch(heading, visit.sought, element);
     noteScroll(element.scrollTop);
-    // Move focus to the heading for keyboard and screen reader users, or to the search field after Back to a search.
+    // Focus the heading for keyboard and screen reader users, or the search field if the user went back to a search.
     heading?.setAttribute('tabindex', '-1');
     const { query, earlyQuery } = useReader.getState();
     if (earlyQuery !== null) useReader.setState({ query: earlyQuery, earlyQuery: null });

@@ -7,7 +7,7 @@ import { t } from '../../../language/translate.ts';
 import { pictureHtml } from './pictures.ts';
 
 export interface PageSection {
-  /** Generated the way GitHub does it, so that a link works both there and in Help. */
+  /** The heading's anchor, generated as on GitHub so that links work both there and in Help. */
   readonly anchor: string;
   readonly heading: string;
   readonly level: number;
@@ -69,9 +69,9 @@ export function readPage(name: string, source: string, anchors: readonly string[
       section.text += `${token.type === 'inline' ? plain(token) : token.content} `;
     }
     if (section && /^(?:td|th|list_item)_close$/.test(token.type)) section.text += '· ';
-    // The dialog's title is an h2.
+    // Demote headings by two levels, so that they nest under the dialog's h2 title.
     if (token.type.startsWith('heading_')) token.tag = `h${Math.min(6, Number(token.tag[1]) + 2)}`;
-    // On a phone a row becomes a list, and each cell is labeled with its column.
+    // Label each cell with its column, because phones show table rows as lists.
     if (token.type === 'table_open') columns = [];
     if (token.type === 'tr_open') column = 0;
     if (token.type === 'th_open') columns.push(plain(tokens[i + 1]));
@@ -84,7 +84,10 @@ export function readPage(name: string, source: string, anchors: readonly string[
   return { name, title: sections[0]?.heading ?? name, sections, links, html };
 }
 
-/** Keeps links to pages inside Help, opens the web in a new tab, and shows a link to a source file as its path. */
+/**
+ * Rewrites links: manual pages open inside Help, web links open in a new tab, and source files become text with a path
+ * tooltip.
+ */
 function routeLinks(inline: readonly Token[], page: string): string[] {
   return inline.flatMap((token, i) => {
     if (token.type !== 'link_open') return [];

@@ -13,14 +13,14 @@ export interface PageGroup {
 
 export const INDEX = 'README.md';
 
-/** Translated pages, such as `teaching.zh.md`, are loaded with their language instead. */
+/** The English pages. Translations such as `teaching.zh.md` are loaded with their language instead. */
 const SOURCES = import.meta.glob<string>(['../../../manual/*.md', '!**/*.*.md'], {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-/** Parsed when Help first opens, not when this module is fetched ahead of time. */
+/** Returns the manual's page groups. They are parsed when Help first opens, not when this module is prefetched. */
 export const groups = perLanguage((): readonly PageGroup[] => {
   const texts = new Map(
     Object.entries(SOURCES).map(([path, text]) => [path.replace(/.*\//, ''), text]),

@@ -21,7 +21,7 @@ export function pictureHtml(source: string, alt: string): string {
   const picture = PICTURES[`../../../manual/${source}`];
   if (picture === undefined) return alt;
   const address = ownAddress(picture.path, 'image/webp');
-  // The size reserves space for the picture, so that the text does not shift when it loads.
+  // Set the size up front, so that the text does not shift when the image loads.
   const size = `width="${picture.width}" height="${picture.height}"`;
   // Pictures are scaled down on phones, so each links to its full-size version.
   return `<a class="markdown-picture" href="${address}" target="_blank"><img loading="lazy" src="${address}" ${size} alt="${alt}"></a>`;

@@ -10,7 +10,7 @@ export interface ManualPosition {
   readonly scrollTop: number | null;
   /** The search that was open when the user left. Back returns to its results. */
   readonly query: string;
-  /** The search that led here. */
+  /** The search query that led to this page. */
   readonly sought?: string;
 }
 
@@ -20,7 +20,7 @@ interface Reader {
   readonly query: string;
   /** A query that was typed while the manual was still loading. */
   readonly earlyQuery: string | null;
-  /** On a narrow screen the contents take the place of the page. */
+  /** Whether the table of contents is open. On a narrow screen, it replaces the page. */
   readonly contentsOpen: boolean;
 }
 
@@ -48,7 +48,7 @@ export function enterManual(named: string, forScreen: string): void {
   const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
   screenPlace = forScreen;
   if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
-  // A query passed in from elsewhere only highlights its match. It was not typed here, so Back does not return to it.
+  // Clear a query that came from outside Help, so that it highlights its match but Back does not return to its results.
   useReader.setState({ query: '' });
   return goTo(named === '' ? forScreen : named, query);
 }

@@ -23,7 +23,7 @@ const WEIGHTS: Readonly<Record<string, number>> = {
   'workbench.md': 2,
 };
 
-/** In another language, a page is also found by its English title, and a term by each of its names. */
+/** Returns extra search terms outside English: a page's English title, or every name of a glossary term. */
 function otherNames({ name }: Page, { anchor, level, heading }: PageSection): string {
   if (languageNow() === ENGLISH) return '';
   if (level === 1) return heading;
@@ -48,8 +48,8 @@ export const manualIndex = perLanguage(
 );
 
 /**
- * Pages about the source code and event names rank last, unless the query matches one of their headings and other pages
- * only mention it.
+ * Ranks a hit, lowest first. Pages about the source code or event names come last, unless the query matches their heading
+ * and other pages only mention it.
  */
 function rankOf({ item: { page }, fit }: SearchHit<ManualSection>): number {
   const isSource = isAboutSource(page);
@@ -58,7 +58,7 @@ function rankOf({ item: { page }, fit }: SearchHit<ManualSection>): number {
   return isSource ? 4 : 3;
 }
 
-/** Returns the best match first. */
+/** Searches the manual, and returns the best matches first. */
 export const searchManual = (query: string): SearchHit<ManualSection>[] =>
   manualIndex()
     .search(query)
@@ -68,7 +68,7 @@ export const searchManual = (query: string): SearchHit<ManualSection>[] =>
 export function bestOf(texts: readonly string[], query: string): number {
   const words = queryWords(query);
   const scores = texts.map(formsIn).map((forms) =>
-    // A long word carries more information than a short one.
+    // Weight each word by its length, because long words are more specific.
     words.reduce((sum, word) => sum + (matchesWord(forms, word) ? word.length : 0), 0),
   );
   return scores.indexOf(Math.max(1, ...scores));
@@ -82,7 +82,7 @@ export function excerptOf(text: string, query: string): string[] {
     return new Set(following.map(({ word }) => word)).size;
   });
   const first = matches[near.indexOf(Math.max(...near))]?.at ?? 0;
-  // Chinese has few spaces, so it is cut at its punctuation too.
+  // Treat Chinese punctuation as word boundaries too, because Chinese text has few spaces.
   const spaced = text.replace(/[，。；：、]/g, ' ');
   const from = first <= BEFORE ? 0 : spaced.lastIndexOf(' ', first - BEFORE) + 1;
   const space = spaced.indexOf(' ', from + EXCERPT);

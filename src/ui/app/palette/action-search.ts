@@ -41,7 +41,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       if (!hasLast(all) || !words.slice(0, -1).every((word) => matchesWord(all, word))) return [];
       const own = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
-      // Typing “leader” asks about the leader, and must not kill it.
+      // Require a verb, so that typing “leader” and pressing Enter does not run “Kill the leader”.
       const hasVerb =
         DISPLAY_MENUS.has(menuOf(action)) || words.some((word) => matchesWord(verbs, word));
       const isNamed = hasVerb && spells(formsIn(names));

@@ -1,4 +1,4 @@
-// Renders one entry of the palette's log: a command, its answer and its first consequences.
+// Renders one entry of the command palette's log: a command, its response and its first effects.
 
 import { useEffect, type ReactNode } from 'react';
 import { advised, verbOf } from '../../../lab/console/all.ts';
@@ -70,7 +70,7 @@ function useConsequences(entry: CommandLogEntry): void {
 
 const NO_LINES: readonly ListLine[] = [];
 
-/** A one-line summary of the answer. */
+/** Returns a one-line summary of a command's result. */
 export function useSummary(entry: CommandLogEntry): string {
   const outcome = useOutcome(entry);
   useConsequences(entry);

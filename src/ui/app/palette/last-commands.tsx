@@ -19,7 +19,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const { phone } = useScreenKind();
   const [showsAll, setShowsAll] = useState(false);
   const newest = entries.at(-1);
-  // An answer from before the palette opened counts as read.
+  // Treat a response that arrived before the palette opened as already read.
   const [read] = useState(newest?.answer === null ? undefined : newest?.id);
   const answer = newest?.id === read ? null : (newest?.answer ?? null);
   const isUnread = answer !== null && needsReading(answer);

@@ -115,7 +115,7 @@ function withEnglish(make: () => Lesson): Lesson {
 export const builtInLessons = (): Lesson[] =>
   ITEMS.map((place) => withEnglish(() => lessonAt(place)));
 
-/** The classic schedules rank below a lesson that explains the same term. */
+/** Returns the classic transaction schedules, weighted to rank below lessons that explain the same term. */
 export const classicCases = (): Lesson[] =>
   SCHEDULE_EXAMPLES.map((example) =>
     withEnglish(() => ({

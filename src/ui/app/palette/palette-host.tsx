@@ -87,7 +87,7 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   const isOpen = usePalette.getState().opened !== null;
   const prompt = document.getElementById(PROMPT_ID);
   const open = (): void => (prompt === null ? openPalette() : prompt.focus());
-  // Closing would drop a line that has not run yet.
+  // Ignore Esc while submitted lines are still waiting to run, because closing the palette would drop them.
   if (key === 'Escape') return hasEarlyLines() ? () => undefined : isOpen ? closePalette : null;
   if (key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey)
     return isOpen && isInPalette() ? closePalette : open;
@@ -96,7 +96,10 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
 }
 
-/** Deferred because the opener may be hidden until the palette is gone. Anything that the palette opened keeps the focus. */
+/**
+ * Returns focus to the palette's opener, unless something else has taken it. It waits a microtask, because the opener may
+ * be hidden until the palette is gone.
+ */
 function returnFocus(opener: Element | null): void {
   takeEarlyLine();
   queueMicrotask(() => {

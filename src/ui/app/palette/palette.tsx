@@ -56,7 +56,10 @@ export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): R
 
 const { stateChangeTypes: BY } = useCombobox;
 
-/** Downshift also reports a new highlight when the text or focus changes, but then the default row must stay highlighted. */
+/**
+ * The Downshift events that count as the user moving the highlight. Text and focus changes must keep the default row
+ * highlighted.
+ */
 const MOVES: ReadonlySet<string> = new Set([
   BY.InputKeyDownArrowDown,
   BY.InputKeyDownArrowUp,
@@ -141,7 +144,7 @@ interface KeyContext {
   readonly take: (row: PaletteRow, stays: boolean) => void;
 }
 
-/** Returns null to leave the key to Downshift, or `native` to leave it to the input. */
+/** Returns the handler for a key, null to leave it to Downshift, or `native` to leave it to the input. */
 function keyAction(event: KeyboardEvent, at: KeyContext): (() => void) | 'native' | null {
   const { key, shiftKey } = event;
   const { place, line, row, index } = at;

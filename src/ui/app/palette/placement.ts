@@ -21,6 +21,7 @@ export function placementOf(
   if (!hasCluster || routeKindOf(route) === 'page' || (present === true && !isChallenge))
     return null;
   if (isOnBench(route)) return 'bench';
-  // Challenges, tasks and the editor have their own controls, which a stray key must not hide.
+  // Do not offer the palette in challenges, tasks or the editor, where a stray key would switch to the workbench and hide
+  // their controls.
   return screen === 'first' || (screen === 'scene' && !isChallenge) ? 'away' : null;
 }

@@ -19,7 +19,7 @@ interface Props {
 
 /** The number of rows rendered beyond the last one reached. */
 const OVERSCAN = 40;
-/** Computing a cost scans every Region, so only the first rows and the highlighted one show theirs. */
+/** Only this many rows, plus the highlighted one, show their action's impact, because computing it scans every Region. */
 const COST_ROWS = 12;
 
 export function RowList({
@@ -50,7 +50,7 @@ export function RowList({
       setReached({ text, count: count + OVERSCAN });
   };
   const press = (row: PaletteRow, stays: boolean): void => {
-    // Touch has no hover, so the first tap on a harmful action only shows its cost.
+    // Touch has no hover, so the first tap on a harmful action only shows its impact.
     const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
     setArmed(asksFirst ? row.id : null);
     if (asksFirst) onChoose(row);

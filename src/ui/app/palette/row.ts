@@ -9,12 +9,12 @@ export type RowEffect =
   /** Runs the line as typed, even if it only produces an error. `typed` is the input that the row was suggested for. */
   | { readonly type: 'line'; readonly line: string; readonly typed?: string }
   | { readonly type: 'action'; readonly action: Action }
-  /** The line with one more word. */
+  /** Completes the word at the cursor. `text` is the resulting line. */
   | { readonly type: 'complete'; readonly text: string; readonly cursor: number }
   | { readonly type: 'lesson'; readonly lesson: Lesson }
   | { readonly type: 'schedule'; readonly text: string }
   | { readonly type: 'manual'; readonly place: string }
-  /** `next` is the id of the first row that it unfolds. */
+  /** Expands a collapsed section. `next` is the id of the first row revealed. */
   | { readonly type: 'more'; readonly section: string; readonly next: string };
 
 export interface PaletteRow {

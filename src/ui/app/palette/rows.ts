@@ -73,14 +73,14 @@ const lessonRow = (lesson: Lesson): PaletteRow => ({
   effect: { type: 'lesson', lesson },
 });
 
-/** The note defines a console verb or glossary term. For any other section, it names the page. */
+/** Builds the row for a manual section. Its note is the definition of a verb or glossary term, or else the page's title. */
 function manualRow({ page, place, title, text, context }: ManualSection): PaletteRow {
   const verb = page === 'console.md' ? verbOf(title) : null;
   const note = verb?.what() ?? (page === 'glossary.md' && context !== '' ? text : context);
   return { id: place, icon: 'help', title, note, effect: { type: 'manual', place } };
 }
 
-/** A line that is equivalent to an action is shown as that action, with its entity and cost. */
+/** Builds the row for the typed line. If the line is equivalent to an action, the row shows that action's entity and impact. */
 function lineRow(line: string, read: LineRead, actions: readonly Action[]): PaletteRow {
   const plain: PaletteRow = {
     id: 'line',
@@ -90,7 +90,7 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Pale
     note: read.ok ? (verbIn(line)?.verb.what() ?? '') : read.reason,
     effect: { type: 'line', line },
   };
-  // Only the cluster can evaluate an expression in braces.
+  // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
   if (!read.ok || line.includes('{')) return plain;
   const meant = read.action.type === 'command' ? printCommand(read.action.command) : line.trim();
   const same = actions.find(
@@ -138,13 +138,13 @@ export function completionRows(line: string, cursor: number, world: World): Pale
 }
 
 /**
- * A command line starts with a client, or has a number or symbol after its first word, as in `kil s1`. A question may
- * too, but it has no console verb.
+ * Guesses whether the text is a command: it starts with a client, or has a number or symbol after its first word, as in
+ * `kil s1`. Prose without a console verb is excluded.
  */
 const looksLikeLine = (text: string): boolean =>
   /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(toHalfWidth(text)) && (verbIn(text) !== null || !isProse(text));
 
-/** An obvious command line is listed alone, so the lessons need not load for it. */
+/** Checks whether the text is clearly a command, in which case the lesson index need not be loaded. */
 export const isPlainlyLine = (text: string, world: World | null): boolean =>
   text.length > QUERY_MAX ||
   scheduleRow(text, world) !== null ||
@@ -161,7 +161,10 @@ interface Matches {
   readonly sections: readonly SearchHit<ManualSection>[];
 }
 
-/** A verb alone most likely refers to the selection, or else the leader. */
+/**
+ * Sorts the actions so that those on the selection come first, then those on the leader, since a bare verb most likely
+ * means one of them.
+ */
 function likeliestFirst({ actions, selected, world }: PaletteQuery): Action[] {
   const ids = new Set(selected.map(({ id }) => id));
   const leader = world === null ? undefined : leaderOf(world, 1)?.store;
@@ -197,11 +200,11 @@ function finishes({ title, action }: PaletteRow, { verb }: LineVerb): boolean {
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
 }
 
-/** On the course pages, a query that is a glossary term gets its definition first. */
+/** Checks whether a search on the course pages names a glossary term, whose definition then comes first. */
 const asksForTerm = ({ isSearch }: PaletteQuery, { sections: [best] }: Matches): boolean =>
   isSearch && best?.fit === 'name' && best.item.page === 'glossary.md';
 
-/** Enter must not guess, so an unfinished or invalid line shows its error instead of running something similar. */
+/** Picks the row that Enter runs. An unfinished or invalid line shows its error instead of running something similar. */
 function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null {
   const { text, isSearch, library } = query;
   const { line, read, actions, words, lessons, sections } = matches;
@@ -267,7 +270,7 @@ export function listingFor(query: PaletteQuery): Listing {
     most: number,
   ): PaletteSection => folded({ id, title, rows }, most, unfolded);
   const actionRows = matches.actions.map(({ action }) => actionRow(action));
-  // Only the cluster can evaluate an expression in braces.
+  // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
   const meant = text.includes('{') ? [] : correctionRows(query, read);
   const doing = section(
     'do',
@@ -279,7 +282,8 @@ export function listingFor(query: PaletteQuery): Listing {
     matches.lessons.flatMap(({ item }) =>
       (item.kind === 'schedule') === areCases ? lessonRow(item) : [],
     );
-  // Classic cases get their own section, or they would be collapsed behind lessons with the same term.
+  // Give the “Classic cases” schedules their own section, or lessons that match the same term would push them out of
+  // sight.
   const learn = [
     section('learn', t('Learn'), lessons(false), isSearch ? 6 : 2),
     section('cases', t('Classic cases'), lessons(true), isSearch ? 6 : 2),
@@ -292,7 +296,7 @@ export function listingFor(query: PaletteQuery): Listing {
       ? [...reading, doing]
       : [doing, section('next', t('Next word'), words, 6), ...learn, lookUp],
   );
-  // The default row may have been collapsed behind rows that match equally well.
+  // Drop the default row if it ended up in a collapsed part of its section.
   const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === lead?.id));
   return { sections, lead: isListed ? (lead?.id ?? null) : null };
 }

@@ -17,11 +17,14 @@ export const pastedLine = (pasted: string): string =>
         .map((part) => part.trim())
         .join(' ');
 
-/** Does the same for text that was typed or pasted before the palette's code had loaded. */
+/** Applies `pastedLine` to text that was typed or pasted before the palette's code had loaded. */
 export const earlyLine = (text: string): string =>
   text.includes(LINE_BREAK) ? pastedLine(text.replaceAll(LINE_BREAK, '\n')) : text;
 
-/** Returns null unless the text is a schedule. A valid console line is never treated as one. */
+/**
+ * Returns the row that opens the text as a schedule, or null if it is not one. A valid console line never counts as a
+ * schedule.
+ */
 export function scheduleRow(line: string, world: World | null): PaletteRow | null {
   const text = line.replaceAll(LINE_BREAK, '\n');
   if (!looksLikeSchedule(text)) return null;

@@ -53,7 +53,10 @@ const written = (text: string, cursor = text.length): LineState => ({
   recalled: null,
 });
 
-/** Whether the answer must be read in the palette. Snapshots, comparisons, traces and store internals appear in the picture. */
+/**
+ * Checks whether a response must be read in the palette. Snapshots, comparisons, traces and store internals open their
+ * own views.
+ */
 export function needsReading(answer: RunAnswer): boolean {
   if (!answer.ok || answer.kind === 'link') return true;
   return (
@@ -71,7 +74,7 @@ function openLesson(live: Live, { id, kind, place, example }: Lesson): void {
 }
 
 function takeAction({ live, isSearch }: PaletteContext, action: Action, stays: boolean): void {
-  // The row already says why the action is unavailable.
+  // Do nothing for an unavailable action, because its row already explains why.
   if (action.unavailable !== undefined) return;
   const run = (): void => action.run(live);
   if (isSearch && [courseAction(), ...pageActions()].every(({ id }) => id !== action.id))
@@ -88,7 +91,7 @@ export function useLine(place: PaletteContext): PaletteLine {
   const opened = usePalette((palette) => palette.opened);
   useLayoutEffect(() => {
     if (opened === null || (place.isSearch && opened.chosen !== undefined)) return;
-    // Move focus directly from the early field to this one, so that a phone keeps its keyboard open.
+    // Take focus before removing the temporary input used during loading, so that a phone keeps its keyboard open.
     input.current?.focus();
     const early = takeEarlyLine();
     line.write(earlyLine(early?.text ?? opened.text));
@@ -130,13 +133,13 @@ function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetStat
   const write: PaletteLine['write'] = (text, cursor) => set(() => written(text, cursor));
   const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
-    // The user may type the next line while this one is still running.
+    // Clear the input only if it still holds this line, because the user may already be typing the next one.
     set((now) => (now.text === typed ? written('') : now));
     const { opened } = usePalette.getState();
     const answer = await runTyped(live, text);
     const field = input.current;
     if (field === null || (field.value !== '' && field.value !== typed)) return;
-    // A line such as `wait` can take long, and the user may have opened the palette again for the next one.
+    // Close the palette only if the user has not reopened it during a slow line such as `wait`.
     if (!stays && !needsReading(answer) && usePalette.getState().opened === opened) closePalette();
     if (answer.ok) return;
     const { from, to } = answer;

@@ -24,7 +24,7 @@ export interface PaletteContext {
 
 export type TypedInput = Pick<PaletteQuery, 'text' | 'cursor' | 'unfolded'>;
 
-/** While time runs, rows would be unreadable if they changed more often than this. */
+/** The minimum time between row updates while the simulation runs, which keeps the rows readable. */
 const REFRESH_MS = 500;
 
 const importLibrary = lazyModule(() => import('./library.ts'));
@@ -58,7 +58,7 @@ export async function settledListing(place: PaletteContext, text: string): Promi
   return quick.lead === null ? listingNow(place, typed, await loadLibrary()) : quick;
 }
 
-/** `isLoading` means that rows may still be added. */
+/** Returns the palette's rows. `isLoading` is true while more may still be added. */
 export function useListing(
   place: PaletteContext,
   typed: TypedInput,

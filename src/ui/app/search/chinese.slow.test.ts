@@ -1,4 +1,4 @@
-// The palette and Help with the real Chinese translation.
+// Tests searching the palette and Help with the real Chinese translation.
 
 import { beforeEach, expect, test } from 'vitest';
 import { catalogOf, languageOf } from '../../../language/catalog.ts';

@@ -20,7 +20,10 @@ export interface Searchable {
   /** Alternative names, comma-separated with the best first. Each language has its own line. */
   readonly keywords: string;
   readonly text: string;
-  /** The name of what the item is part of. It may match some words of a query, as in “console kill”, but not all. */
+  /**
+   * The name of the item's parent, such as its page. It may match some query words, as in “console kill”, but not all of
+   * them.
+   */
   readonly context: string;
   /** A multiplier for the score. */
   readonly weight: number;
@@ -40,11 +43,11 @@ type Ranked<Item> = SearchHit<Item> & { readonly id: number; readonly score: num
 
 const FIELDS = ['title', 'keywords', 'text', 'context'] as const;
 const BOOST = { title: 4, keywords: 3, context: 0.5 };
-/** Indexing this many items takes a few milliseconds. */
+/** The number of items to index per batch, which takes a few milliseconds. */
 const CHUNK = 25;
 const WORDS_MAX = 12;
 const PAIRS_MAX = 40;
-/** About half of a query's character pairs straddle two words, so even a good result lacks them. */
+/** The share of a Chinese query's character pairs that a result must contain. It is low because about half straddle two words. */
 const SHARE_MIN = 1 / 4;
 
 /** Joins the stems with spaces, so that a phrase can be found as a substring. */
@@ -137,7 +140,7 @@ export class TextIndex<Item extends Searchable> {
   }
 }
 
-/** The query words that are not in the item's context, or all of them if the context has every one. */
+/** Returns the query words that the item's `context` does not contain, or all of them if it contains every one. */
 function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
   const around = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
   const own = words.filter((word) => !around.includes(stemOf(word)));

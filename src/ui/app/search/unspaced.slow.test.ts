@@ -1,4 +1,4 @@
-// Search and glossary links in a language that has no spaces between its words.
+// Tests search and glossary links in a language that has no spaces between words.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -8,7 +8,10 @@ import { toHalfWidth } from '../../../base/full-width.ts';
 const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]`;
 const LETTER = String.raw`(?:(?!${UNSPACED})\p{L})`;
 
-/** An apostrophe inside a word is part of it. A run of unspaced script is one match, and is indexed by character pairs. */
+/**
+ * Matches one word, including inner apostrophes. A run of Chinese or Japanese is one match, and is indexed by character
+ * pairs.
+ */
 export const WORD = new RegExp(
   String.raw`${UNSPACED}+|(?:${LETTER}|\p{N})+(?:['’]${LETTER}+)*`,
   'gu',
@@ -24,7 +27,7 @@ function pairsOf(run: string): string[] {
   return chars.slice(1).map((char, i) => `${chars[i]}${char}`);
 }
 
-/** The fewest pairs that cover the run, so that two query words need not be adjacent in the text. */
+/** Returns the fewest character pairs that cover a Chinese phrase, so that its words need not be adjacent in the matched text. */
 function coveringPairs(run: string): string[] {
   const pairs = pairsOf(run);
   return pairs.length === 0 ? [run] : pairs.filter((_, i) => i % 2 === 0 || i === pairs.length - 1);
@@ -32,7 +35,7 @@ function coveringPairs(run: string): string[] {
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** People type whole questions, and these words say nothing about the subject. */
+/** Words to ignore in a query, because people often type whole questions. */
 const STOP_WORDS: ReadonlySet<string> = new Set(
   `a about an and are at be by can do does find for how i if in is it lesson lessons many me much my of
   on or that the to what when where which who why with`.split(/\s+/),
@@ -48,7 +51,7 @@ const normalized = (word: string): string =>
     .normalize('NFD')
     .replace(/['’]s$|['’\p{M}]/gu, '');
 
-/** Where there are no spaces, each character counts as a word. */
+/** Splits text into normalized words. In Chinese and Japanese, each character counts as a word. */
 export const wordsOf = (text: string): string[] =>
   (text.match(WORD) ?? []).flatMap((word) =>
     isUnspaced(word) ? Array.from(word) : normalized(word),
@@ -85,7 +88,7 @@ export function formsOf(word: string): string[] {
 
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
-/** Stop words count only if the query has no other words. */
+/** Returns the query's words without stop words, unless it has no others. */
 function significantWords(query: string, divide: (run: string) => string[]): string[] {
   const wordsIn = (text: string): string[] =>
     (text.match(WORD) ?? []).flatMap((word) =>
@@ -103,13 +106,13 @@ export const queryWords = (query: string): string[] => significantWords(query, c
 /** All candidate words of the query. In unspaced scripts, that is every pair of characters. */
 export const possibleWords = (query: string): string[] => significantWords(query, pairsOf);
 
-/** Whether a text is prose. A mistyped command has no Chinese, and does not begin with a word such as “why”. */
+/** Checks whether the text is prose rather than a mistyped command: it contains Chinese, or begins with a word such as “why”. */
 export function isProse(text: string): boolean {
   const words = wordsOf(text);
   return STOP_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
-/** A number or a single letter must match exactly, or `s1` would find S10 and `a` would find everything. */
+/** Checks whether a word may match as a prefix. Numbers and single letters may not, or `s1` would find S10 and `a` everything. */
 export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.test(word);
 
 /** Whether any of these word forms matches a query word. */

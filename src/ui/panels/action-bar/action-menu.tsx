@@ -39,7 +39,7 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
   <ActionList actions={useActions((live) => menuActions(live, menu))} />
 );
 
-/** Renders only the entries, for any `Menu`. A submenu replaces them, so it needs neither hovering nor space beside them. */
+/** Renders a menu's entries. A submenu replaces them in place, so it needs neither hover nor extra space. */
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
   const asking = useActionHover(actions);
   const list = useRef<HTMLDivElement>(null);
@@ -83,7 +83,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
       className="action-list"
       role="none"
       onKeyDown={(event) => event.key === 'ArrowLeft' && goBack(event)}
-      // The second click of a double click would land on an entry of the submenu.
+      // Ignore the second click of a double click, which would land on an entry of the submenu that just opened.
       onClickCapture={(event) =>
         level !== null && event.detail > 1 && !asking.isAsked && event.stopPropagation()
       }
@@ -123,7 +123,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
   );
 }
 
-/** More holds several groups, so neither the heading nor the icon of its first action fits it. */
+/** Checks for the “More” submenu. It mixes several groups, so it does not take its first action's heading or icon. */
 const isMoreMenu = ({ submenu }: MenuEntry): boolean => submenu === t('More');
 
 function Entry({ action, asking }: { readonly action: Action; readonly asking: ActionHover }) {
@@ -183,7 +183,7 @@ function rowAcrossMenu(item: Element | null): DOMRect {
   return new DOMRect(menu?.x, row?.y, menu?.width, row?.height);
 }
 
-// Untranslated: these are keys.
+// Untranslated: these are names of keyboard keys.
 const KeyCap = ({ shortcut }: { readonly shortcut: string }) => (
   <kbd className="key">
     {shortcut.startsWith('Ctrl ') ? withCommandKey(shortcut.slice('Ctrl '.length)) : shortcut}

@@ -1,4 +1,4 @@
-// Renders an entity's action bar: buttons for its main actions and Why, and a More menu for the rest.
+// Renders an entity's action bar: buttons for its main actions and “Why?”, and a “More” menu for the rest.
 
 import { Toolbar } from 'radix-ui';
 import { useEffect, type ReactNode } from 'react';
@@ -18,7 +18,7 @@ import { useActionHover, type ActionHover } from './use-action-hover.ts';
 
 interface Props {
   readonly entity: Entity;
-  /** Set this to false if there is already a more descriptive Why button beside the bar. */
+  /** Set this to false if there is already a more descriptive “Why?” button beside the bar. */
   readonly hasWhy?: boolean;
 }
 
@@ -41,7 +41,7 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
       <Toolbar.Root className="entity-tools" aria-label={t('Actions for {name}', { name })}>
         {buttons.map((action, i) =>
           action.choiceOf === undefined ? (
-            // Keyed by index, so that focus stays on the button when Hold becomes Release.
+            // Keyed by index, so that the button keeps focus when “Hold” becomes “Release”.
             <BarButton key={i} action={action} asking={asking} />
           ) : (
             <BarMenu key={i} actions={onBar.filter(({ choiceOf }) => choiceOf === action.choiceOf)}>

@@ -24,7 +24,7 @@ export function OnPicture(): ReactNode {
   );
 }
 
-/** A sample key stays selected when it changes between raw and transactional, in either direction of time. */
+/** Keeps a sample key selected when it is converted from raw to transactional, or the user rewinds to before that. */
 function useSampleStaysSelected(entity: Entity | null): void {
   const moved = useModel(
     (world) => {
@@ -42,7 +42,7 @@ function useSampleStaysSelected(entity: Entity | null): void {
   }, [moved]);
 }
 
-/** Dragging one account onto another asks for the amount in a client's form. */
+/** Opens a client's form to ask for the amount when the user drags one account onto another. */
 function useDraftOpensForm(): void {
   const { source } = useLive();
   useEffect(

@@ -1,4 +1,4 @@
-// Renders an entity's context menu, which combines its action bar and More. One instance serves the whole page.
+// Renders an entity's context menu, which combines its action bar and “More” menu. One instance serves the whole page.
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';

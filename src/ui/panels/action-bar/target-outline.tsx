@@ -59,7 +59,7 @@ interface MarkProps {
 function boxOf(entity: Entity, frame: Element): Box | null {
   const element = elementOf(entity, frame);
   if (element === null) return null;
-  // In a ring, a store's button is only the name on its card.
+  // In the ring layout, a store's button covers only its name, so outline its whole card instead.
   const store = element.matches('[data-on]') ? element.getAttribute('data-node') : null;
   const whole = (store && frame.querySelector(`[data-menu-of=${store}]`)) || element;
   const { left, top, width, height } = whole.getBoundingClientRect();
@@ -71,7 +71,7 @@ function boxOf(entity: Entity, frame: Element): Box | null {
   return element.matches('[data-link]') ? { x: x - 8, y: y - 8, width: 16, height: 16 } : box;
 }
 
-/** Nothing reports when an entity moves, so its position is polled at this interval. */
+/** How often to measure the entity's position, because no event fires when it moves. */
 const POLL_MS = 100;
 
 function Mark({ frame, aim, entity }: MarkProps) {

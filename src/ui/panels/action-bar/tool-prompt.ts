@@ -1,4 +1,4 @@
-// Builds the prompt that asks the user to choose a target for the active tool. The picture shows the cost.
+// Builds the prompt that asks the user to choose a target for the active tool, such as “Kill”.
 
 import { t } from '../../../language/translate.ts';
 import { nameIn } from '../../../projections/state/format.ts';

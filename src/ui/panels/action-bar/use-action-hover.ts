@@ -50,7 +50,7 @@ export function useActionHover(actions: readonly Action[]): ActionHover {
         setState({ id, isAsked: unavailable === undefined });
         return false;
       }
-      // Pause becomes Resume under the pointer, and a note about Resume would only distract.
+      // Clear the hover note, because the button may now show the opposite action, as when “Pause” becomes “Resume”.
       setState(null);
       perform(live, action);
       return true;

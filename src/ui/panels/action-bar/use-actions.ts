@@ -18,7 +18,7 @@ export function useActions(list: (live: Live) => readonly Action[]): readonly Ac
   return useSyncExternalStore(subscribe, () => {
     const actions = list(live);
     const data = actions.map(dataOf);
-    // A cost function reads the world that its action was built from, and viewing the past uses a different one.
+    // Also compare the cluster state, because `cost` closes over it and viewing the past switches to a different one.
     const { world } = live.source;
     const last = cached.current;
     if (last !== null && last.world === world && equalPlain(last.data, data)) return last.actions;

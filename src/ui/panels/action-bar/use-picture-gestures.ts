@@ -15,7 +15,7 @@ import { watchKeys } from '../../navigation/keys.ts';
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
 
-/** Opening the side panel shifts the picture, so it waits until no second tap or drag can follow. */
+/** Whether a second tap or a drag may still follow. The side panel waits to open, because it would shift the diagram. */
 export const useGesture = create<{ readonly isTapping: boolean }>()(() => ({ isTapping: false }));
 
 // Untranslated: this is a selector.
@@ -24,7 +24,7 @@ const DOUBLE_TAP_MS = 300;
 
 const endTapping = (): void => useGesture.setState({ isTapping: false });
 
-/** Also records which element of the picture was last pressed or focused. */
+/** Installs the shared gestures, and records which element of the diagram was last pressed or focused. */
 export function usePictureGestures(): void {
   const { phone } = useScreenKind();
   useEffect(() => {
@@ -60,7 +60,7 @@ export function usePictureGestures(): void {
     document.addEventListener('pointercancel', onUp, early);
     watchKeys(() => usePreview.setState({ asksFirst: false }), signal);
     document.addEventListener('focusin', note, { signal });
-    // This comes after the views' own handlers, which may have selected something.
+    // Listen in the bubble phase, after the views' own handlers, which may have selected something.
     document.addEventListener('click', onClick, { signal });
     return () => {
       stop.abort();

@@ -1,5 +1,5 @@
-// Renders the form for sending a client request: an operation, its arguments and Send. The response appears on the
-// client's card and in the story panel.
+// Renders the form for sending a client request: an operation, its arguments and a “Send” button. The response appears on
+// the client's card and in the narration panel.
 
 import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
@@ -31,7 +31,7 @@ interface FormValues {
 
 type Draft = ViewerState['draft'];
 
-/** The typed values outlive the form, which closes often. They apply to only one cluster and one pair of accounts. */
+/** Keeps the typed values while the form is closed. They are valid for only one cluster and one pair of accounts. */
 const useFormValues = create<{
   cluster: string | undefined;
   draft: Draft;
@@ -98,7 +98,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     useFormRequest.setState({ pair: undefined });
     // An open transaction needs further requests, so the form stays until it ends.
     const keepsSelection = isInTransaction(source.world, client);
-    // If a key exists as both raw and transactional, `try` means the transactional one.
+    // Bypass `try` when editing a raw key, because it would pick a transactional key of the same name.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&
@@ -110,7 +110,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     });
   };
   const choose = (chosen: FormVerb): void => {
-    // The default key has not been written yet, so it has no old versions to read.
+    // Switch to an existing key for a stale read, because the default key has no old versions yet.
     const isNew = isStale(chosen) && words['key'] === DEFAULTS.key;
     fill({ verb: chosen, words: isNew ? { ...words, key: DEFAULTS.payer } : words });
   };

@@ -36,7 +36,7 @@ export const operations = perLanguage((): readonly Operation[] => {
   return [
     { verb: 'put', means: t('write a value'), fields: pair },
     { verb: 'get', means: t('read a value'), fields: [key] },
-    // Untranslated: a verb is a word of the console.
+    // Untranslated: the verb is a console command.
     { verb: 'read --stale', means: t('read an old value from one replica'), fields: aged },
     { verb: 'delete', means: t('remove a key'), fields: [key] },
     { verb: 'scan', means: t('read a range'), fields: range },
@@ -46,7 +46,7 @@ export const operations = perLanguage((): readonly Operation[] => {
       fields: [{ name: 'amount', label: t('amount') }, ...transfer],
     },
     { verb: 'cas', means: t('compare and swap'), fields: swap },
-    // Untranslated: a verb is a word of the console.
+    // Untranslated: the verb is a console command.
     {
       verb: 'read --max-stale',
       means: t('read as fresh as the nearest replica can'),

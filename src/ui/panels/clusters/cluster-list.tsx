@@ -55,7 +55,7 @@ export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
 
 interface RowsProps {
   readonly onOpened: () => void;
-  /** Rendered only once the list has loaded, which would otherwise push these out from under the pointer. */
+  /** The dialog's buttons. They are rendered only once the list has loaded, so that they do not shift under the pointer. */
   readonly children?: ReactNode;
 }
 
@@ -105,7 +105,7 @@ const usageWords = (usage: number, quota: number | null): string =>
 const withSize = (facts: string, bytes: number | null): string =>
   bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
 
-/** There is always an open cluster, so deleting it replaces it with a fresh one under a new name. */
+/** Describes a deletion. Deleting the open cluster creates a fresh one under a new name, because one must always be open. */
 const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undefined): string =>
   open === 'here' && !isTraffic
     ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
@@ -118,7 +118,7 @@ const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undef
 
 async function restore(session: Session, name: string): Promise<void> {
   const done = await session.clusters.undoRemove();
-  // Untranslated: it stands in for a console line.
+  // Untranslated: this is shown as a console line.
   reportResult(
     `bring back ${name}`,
     done,
@@ -173,7 +173,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       : t('{facts}, open in another tab', { facts });
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
-      // Untranslated: it stands in for a console line.
+      // Untranslated: this is shown as a console line.
       reportResult(`delete ${row.name}`, done, '');
       if (done.ok)
         showNotice({
@@ -190,7 +190,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       : session.clusters.open(row.id);
   const open = () =>
     void switchTo().then((done) => {
-      // Untranslated: it stands in for a console line.
+      // Untranslated: this is shown as a console line.
       reportResult(
         `open ${row.name}`,
         done,

@@ -1,5 +1,5 @@
-// The error page for when a whole screen fails to load or render, or a bug has stopped the cluster. Trying again and
-// saving the cluster need no download.
+// The error page shown when a whole screen fails to load or render, or a bug has stopped the cluster. Its retry and save
+// buttons work without downloading more code.
 
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { NotLoaded } from '../../../browser/protocol/downloads.ts';
@@ -25,7 +25,7 @@ function rerender(): void {
   tryAgain();
 }
 
-/** If the workbench itself has failed, the first screen still shows the cluster. */
+/** Returns to the user's cluster. If the workbench itself has failed, this uses the simpler start screen instead. */
 function backToCluster(): void {
   navigate(routeKindOf(routeNow()) === 'cluster' ? { screen: 'first' } : clusterScreen());
   rerender();
@@ -33,7 +33,7 @@ function backToCluster(): void {
 
 const noChanges = () => () => undefined;
 
-/** The state of the user's own cluster, even while a scene is open. Undefined while the page is starting. */
+/** Returns the state of the user's own cluster, even while a lesson is open. Undefined while the page is starting. */
 function useHomeState(): SessionState | undefined {
   const home = homeSession();
   return useSyncExternalStore(home?.subscribe ?? noChanges, () => home?.state());
@@ -47,7 +47,7 @@ export const SaveCluster = ({ session }: { readonly session: Session }): ReactNo
 
 interface RecoveryOptionsProps {
   readonly canRetry: boolean;
-  /** A reload is offered only if it could help, and if the cluster survives it. */
+  /** Whether reloading could fix the problem. The button is still hidden if a reload would lose the cluster. */
   readonly reloadHelps: boolean;
 }
 

@@ -1,4 +1,4 @@
-// Renders the New cluster dialog, which asks for the number of stores, PD members and zones, and the seed.
+// Renders the “New cluster” dialog, which asks for the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -36,7 +36,7 @@ export function NewCluster({ open, onClose }: { open: boolean; onClose: () => vo
   );
 }
 
-/** Also used on the page shown for a cluster that is open in another tab. */
+/** The form for creating a cluster. It also appears on the page shown when a cluster is open in another tab. */
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);
@@ -62,7 +62,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         stores,
         seed: number,
       });
-      // Untranslated: it stands in for a console line.
+      // Untranslated: this is shown as a console line.
       if (done.ok) reportResult('new cluster', done, words);
       return done;
     }).then((done) => {

@@ -1,5 +1,5 @@
-// Renders the pages shown while no cluster runs, because it is starting, locked, newer than this page, or out of storage.
-// Each says what happened and what is safe, and offers a way to continue.
+// Renders the pages shown while no cluster runs, because it is starting, locked by another tab, saved by a newer Loom, or
+// out of storage. Each explains what happened and whether data is safe, and offers a way to continue.
 
 import { useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
@@ -15,7 +15,7 @@ import { useSessionState } from '../../state/cluster/live.ts';
 const ClusterRows = deferred(() => import('./cluster-list.tsx'), 'ClusterRows');
 const NewClusterForm = deferred(() => import('./new-cluster.tsx'), 'NewClusterForm');
 
-/** A cluster that a bug has stopped gets the page in failed.tsx instead. */
+/** Picks the page for a session phase. A cluster stopped by a bug is handled in failed.tsx instead. */
 export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' | 'rerunning' }> }) {
   switch (phase.name) {
     case 'starting':

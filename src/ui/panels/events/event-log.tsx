@@ -33,7 +33,10 @@ const COLUMN = 34;
 const nodesOf = (world: World): NodeId[] => logColumnsOf(Object.keys(world.nodes));
 const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
 
-/** On a phone the columns become one list. A tap highlights a row's causes and effects, and a button jumps to its time. */
+/**
+ * Renders the event log. On a phone it is a single list, where a tap highlights a row's causes and effects and a button
+ * jumps to its time.
+ */
 export function EventLog({ phone = false }: { phone?: boolean }) {
   const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
   const columns = useLiveModel(nodesOf);

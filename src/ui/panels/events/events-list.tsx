@@ -51,7 +51,7 @@ export function EventsPanel() {
   return <EventsList key={`${isBank}`} first={isBank ? BANK_FAMILIES : null} />;
 }
 
-/** The line that the user clicked, and the resulting selection. The line stays chosen until the selection changes. */
+/** The line that the user clicked, and the resulting selection. The line stays highlighted until the selection changes. */
 interface Chosen {
   readonly line: ListLine;
   readonly selection: Selection;

@@ -1,4 +1,4 @@
-// Shows glossary definitions in place. Terms in a sentence open by mouse, touch or keyboard, and terms in a picture on
+// Shows glossary definitions in popovers. Terms in a sentence open by mouse, touch or keyboard, and terms in a diagram on
 // hover.
 
 import { Popover } from 'radix-ui';
@@ -14,9 +14,12 @@ import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 /** How long the mouse must hover over a word before its definition appears. */
 const HOVER_MS = 450;
 
-/** A line must not break at a hyphen of `--dry-run`. */
+/** Matches a command-line flag such as `--dry-run`, so that it can be kept from wrapping at a hyphen. */
 const FLAG = /(--[a-z][\w-]*)/;
-/** A browser may break a line after any button, so a term is kept together with its number and punctuation. */
+/**
+ * Matches the number and punctuation after a term. They are grouped with its button, after which a browser may otherwise
+ * wrap.
+ */
 const TRAILING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
 const OPENING = /[“(（《]*$/;
 
@@ -118,7 +121,7 @@ interface HoveredTerm {
   readonly y: number;
 }
 
-/** Finds the term under the mouse in a picture. Its texts ignore pointer events, so their boxes are tested instead. */
+/** Finds the glossary term under the mouse in a diagram. It tests bounding boxes, because the labels ignore pointer events. */
 function termAt(x: number, y: number): HoveredTerm | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
   // Untranslated: This is a selector.
@@ -142,7 +145,7 @@ export function StageTerms() {
       if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
       cancel = wallClock.after(HOVER_MS, () => setHovered(termAt(clientX, clientY)));
     };
-    // A press changes the picture under a stationary pointer, and may open a bar that must not be covered.
+    // Hide the definition on a press, which may change the diagram under the pointer or open an action bar there.
     const onPress = () => {
       cancel?.();
       setHovered(null);

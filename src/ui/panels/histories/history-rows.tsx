@@ -79,7 +79,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
     onChanged?.();
   };
   const open = async () => {
-    // The list closes first, because it would cover the progress of a long replay.
+    // Close the list first, because it would cover the progress of a long replay.
     onOpened();
     const opened = isHere ? null : await session.clusters.open(cluster.id);
     noteDone(

@@ -1,4 +1,4 @@
-// The common frame of the side panel's pages: a back link to Now, a title with controls, and a scrolling body.
+// The common frame of the side panel's pages: a link back to the “Now” page, a title with controls, and a scrolling body.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -25,7 +25,7 @@ const mark = (names: string, words: string, drawing: ReactNode): LegendMark => (
   drawing,
 });
 
-/** A color of the theme, by its name. */
+/** Returns the CSS value of a theme color. */
 const paint = (name: string): string => (name === 'none' ? name : `var(--${name})`);
 
 const box = (fill: string, stroke = 'none', dashes?: string) => (
@@ -67,11 +67,11 @@ const LINK = 'M1 11H31';
 const stores = (): LegendMark[] => [
   mark('leader', t('Leader'), box('inv', 'inv')),
   mark('follower', t('Follower'), box('raised', 'ink2')),
-  // Untranslated: these are the names of marks.
+  // Untranslated: the first argument lists `data-mark` values.
   mark('candidate pre-candidate', t('Candidate'), box('election-soft', 'election')),
   mark('learner', t('Learner, which has no vote'), box('raised', 'ink2', '1.5 3')),
   mark('empty', t('A replica that has no data yet'), box('raised', 'muted', '3 2.5')),
-  // Untranslated: these are the names of marks.
+  // Untranslated: the first argument lists `data-mark` values.
   mark('down destroyed', t('Down'), box('paper', 'fault', '3 2.5')),
   mark(
     'paused',

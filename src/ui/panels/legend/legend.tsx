@@ -1,5 +1,5 @@
-// Renders the legend: first the marks currently in the picture, then all of them. Hovering a mark fades the others in the
-// picture.
+// Renders the legend: first the symbols currently in the cluster diagram, then all of them. Hovering over one fades the
+// others in the diagram.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -11,10 +11,10 @@ import { wallClock } from '../../clock/wall-clock.ts';
 
 const PICTURE = '.bench-picture';
 const POLL_MS = 250;
-/** Messages come and go within a moment. Their marks stay listed for this long, so that the list does not flicker. */
+/** How long a message's symbol stays in the legend after the message is gone, so that the list does not flicker. */
 const LINGER_MS = 4000;
 
-/** The names of the marks currently drawn. It queries the DOM, so it works for every view and density. */
+/** Returns the `data-mark` names of the symbols currently drawn. It queries the DOM, so it works for every view. */
 function useMarksDrawn(): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
@@ -39,7 +39,7 @@ function useMarksDrawn(): readonly string[] {
   return names;
 }
 
-/** The name of the mark in the picture that the pointer is on. */
+/** Returns the `data-mark` name of the symbol under the pointer. */
 function useMarkUnderPointer(): string | null {
   const [under, setUnder] = useState<string | null>(null);
   useEffect(() => {
@@ -100,7 +100,7 @@ const Sample = ({ mark }: { readonly mark: LegendMark }) => (
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Lists the marks in the picture. The pointer, a tap or the arrow keys choose one to highlight. */
+/** Lists the symbols currently drawn. The pointer, a tap or the arrow keys choose one to highlight. */
 function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
   const [name, point] = useState<string | undefined>();
   const under = useMarkUnderPointer();

@@ -121,7 +121,7 @@ export const LinkSquares = memo(function LinkSquares() {
   );
 });
 
-/** Initially selects a working link, if there is one, for the description below the matrix. */
+/** Returns the position of the first working link, which is described below the matrix until the user picks another. */
 function firstOpen(rows: readonly (readonly LinkSquare[])[]): readonly [number, number] {
   const open = rows.flat().findIndex(({ state }) => state === 'open');
   return open < 0 ? [0, 1] : [Math.floor(open / rows.length), open % rows.length];

@@ -14,13 +14,13 @@ import { deliveryLine } from '../../drawing/message-words.ts';
 export interface MessageRow {
   readonly id: string;
   readonly state: 'held' | 'flying' | 'doomed' | 'lost';
-  /** `MsgAppend`, `RawPut`. */
+  /** The message type, such as `MsgAppend` or `RawPut`. */
   readonly name: string;
-  /** `S1 to S2`. */
+  /** The sender and receiver, such as `S1 to S2`. */
   readonly way: string;
-  /** `entries 7 to 9`. */
+  /** A summary of the contents, such as `entries 7 to 9`. */
   readonly label: string;
-  /** `arrives in 19 ms`, `held since 3.120`, `lost at 3.120: it was dropped on purpose`. */
+  /** The delivery status, such as `arrives in 19 ms` or `held since 3.120`. */
   readonly status: string;
 }
 

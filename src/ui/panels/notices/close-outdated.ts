@@ -15,9 +15,9 @@ const beginsAction = ({ at, event, mark }: JournalRecord): boolean =>
   !mark?.isOpening &&
   perspectiveAt(useScene.getState(), at).actor === 'you';
 
-/** Returns a function that stops watching. */
+/** Closes the transient notice on each new user command. Returns a function that stops watching. */
 export function closeOutdated({ session }: Live): () => void {
-  /** Ignore the old records sent on subscribing, and those that a new history shares with the old one. */
+  /** Ignore the records delivered on subscribing, and those that a new timeline branch shares with the old one. */
   let isListening = false;
   let shared = 0;
   const leaveCluster = (): void => {

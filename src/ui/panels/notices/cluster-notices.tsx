@@ -35,13 +35,14 @@ export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();
   const isBench = useRoute(isOnBench);
-  // How the cluster is stored is of no interest to an audience.
+  // Hide the storage and restart notices in a presentation, where they would only distract the audience.
   const isPresenting = useRoute(({ present }) => present === true);
-  // The storage-lost notice is more detailed, and offers to save the file.
+  // Skip the in-memory notice if the storage-lost notice is showing, which says more and offers to save a file.
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
-  // Nobody expects a figure embedded in another page to survive a reload.
+  // Warn about in-memory clusters only where users expect persistence, so not in an embed, playground or presentation.
   const expectsStorage = playground === null && !isPresenting && !isEmbedded();
-  // Lessons break safety checks on purpose, in the edition that they were written for.
+  // Do not blame an old engine version for a failed check if the lesson was written for that version and fails it on
+  // purpose.
   const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
   const lacks = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
   return (
@@ -58,7 +59,7 @@ export function ClusterNotices() {
       )}
       {lacks !== null && (
         <PersistentNotice
-          // Untranslated: a topic is an id.
+          // Untranslated: `topic` is an internal id.
           topic={`edition ${cluster?.id}`}
           head={t(
             'This history began with edition {edition} of the engine, which may be why a safety check failed.',
@@ -80,7 +81,7 @@ export function ClusterNotices() {
   );
 }
 
-/** An older power cut was not caused by loading this page. */
+/** Only a power cut this recent can have been caused by loading the page. */
 const JUST_NOW = 5_000_000;
 let isFirstCluster = true;
 
@@ -89,7 +90,7 @@ function hadPowerCut({ timeline, at }: World): boolean {
   return newest?.command.type === 'power-cut' && at - newest.at < JUST_NOW;
 }
 
-/** Shown once, for the cluster that the page opens with. On the workbench, the story panel reports it instead. */
+/** Tells the user once that reopening the page acted as a power cut. On the workbench, the narration panel reports it instead. */
 function PowerCut(): null {
   const { phase } = useSessionState();
   const isDue = useLiveModel(hadPowerCut) && phase.name === 'running';
@@ -181,7 +182,10 @@ function Offline() {
 const recoveryOf = (world: World) =>
   isRecovering(world.recovery) ? 'running' : recoveryWithout(world, ['destroyed']);
 
-/** Only a recovery brings such a Region back, and PD schedules nothing until it ends. Lessons explain this themselves. */
+/**
+ * Shows a notice when a Region has permanently lost its majority, which only an unsafe recovery can fix, and while that
+ * recovery runs, because PD schedules nothing meanwhile. Lessons explain this themselves.
+ */
 function Recovery() {
   const recovery = useModel(recoveryOf);
   const { cluster } = useSessionState();
@@ -203,7 +207,7 @@ function Recovery() {
   const recover = (): void => setViewer({ recovery });
   return (
     <PersistentNotice
-      // Untranslated: a topic is an id.
+      // Untranslated: `topic` is an internal id.
       topic={`lost ${cluster?.id} ${recovery.stores.join()}`}
       {...REFUSED}
       head={t('A Region has lost its majority for good.')}
@@ -235,7 +239,7 @@ function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNot
   }
   return (
     <PersistentNotice
-      // Untranslated: a topic is an id.
+      // Untranslated: `topic` is an internal id.
       topic={`session ${notice.id}`}
       {...(!HARMLESS.includes(notice.kind) && REFUSED)}
       {...sessionWords(notice)}

@@ -59,7 +59,7 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
   </section>
 );
 
-/** A notice about a cluster, lesson or page makes no sense on another kind of screen. */
+/** Closes the transient notice when the user navigates, unless both screens show their own cluster. */
 const closeOnLeaving = (): (() => void) =>
   useNavigation.subscribe(({ route, visit }, before) => {
     const staysInCluster =

@@ -68,7 +68,7 @@ export function NoticeView({ notice, isLive, children }: Props) {
   );
 }
 
-/** The numbers are outside the live region, because they change too often to announce. */
+/** A progress bar. It stays outside the live region, because its numbers change too often to announce. */
 const Progress = ({ done, of, label }: NonNullable<PageNotice['progress']>) => (
   <div className="notice-progress">
     <progress max={of || 1} value={of === 0 ? 1 : done} aria-label={label} />

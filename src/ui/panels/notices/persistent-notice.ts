@@ -8,12 +8,12 @@ import {
   type PageNotice,
 } from '../../platform/notices.ts';
 
-/** A notice that the user has closed stays closed when they return from another screen. */
+/** The topics of the notices that the user has closed, so that they stay closed after navigating away and back. */
 const closed = new Set<string>();
 
 type Props = PageNotice & { readonly topic: string };
 
-/** A notice with its own `onClose` is ended by its owner, so it is not remembered as closed. */
+/** Shows a notice while mounted. Closing it is remembered, unless the caller handles that with its own `onClose`. */
 export function PersistentNotice(notice: Props): null {
   const { topic } = notice;
   const shown = { onClose: () => void closed.add(topic), ...notice };

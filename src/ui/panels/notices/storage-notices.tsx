@@ -47,7 +47,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
       {notices.filter(isAboutStorage).map((notice) => (
         <PersistentNotice
           key={notice.id}
-          // Untranslated: a topic is an id.
+          // Untranslated: `topic` is an internal id.
           topic={`storage ${notice.id}`}
           {...REFUSED}
           {...storageWords(notice, state)}

@@ -16,7 +16,10 @@ interface BarContent {
   readonly more: ReactNode;
 }
 
-/** The notice about the past takes over the bar. A later notice replaces it, but keeps Back to now beside it. */
+/**
+ * Returns the “You are looking at the past” notice if it applies. A newer notice replaces it, but keeps the “Back to now”
+ * button.
+ */
 export function usePastOr(newest: PageNotice | undefined): BarContent {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
@@ -30,7 +33,7 @@ export function usePastOr(newest: PageNotice | undefined): BarContent {
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
   const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
-  // On a phone, the winning moment's picture needs the bar's space.
+  // On a phone, hide the notice while a challenge's winning moment is shown, because the diagram needs the space.
   if (!isPast || (isWin && phone)) return { notice: newest, more: null };
   const label = t('Back to now');
   const run = (): void => source.lookBack.backToNow();

@@ -20,7 +20,7 @@ const onOpenChange = (isBreaking: boolean): void => useRuleTools.setState({ isBr
 export function BreakMenu() {
   const session = useSession();
   const off = useModel(brokenOf);
-  // A check mark would give away the missing guard in an unsolved true story.
+  // Hide the check marks in an unsolved incident case study, because they would reveal which rule is disabled.
   const broken = useScene(isCaseOpen) ? [] : off;
   const open = useRuleTools(({ isBreaking }) => isBreaking);
   const offered = mutations().filter(([rule]) => adviceLimit()?.rules.includes(rule) ?? true);

@@ -42,7 +42,7 @@ test('Find the harm reproduces the chosen bug, and shares or opens that run', as
   await page.click(page.css('.invariants-chip'));
   await page.click(/^Find the harm/);
 
-  // This bug shows in the first commit, so the search is short.
+  // Choose a bug that appears at the first commit, so that the search is short.
   await page.fill(page.css('.harm select'), 'mut:M10');
   await page.click('Find a reproduction');
   expect(page.text(page.css('.harm-status'))).toContain('without a single command');

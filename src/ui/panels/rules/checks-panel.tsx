@@ -1,4 +1,4 @@
-// Renders the Safety checks panel: all checks, the evidence for those that failed, and the rules that are switched off or
+// Renders the “Safety checks” panel: all checks, the evidence for those that failed, and the rules that are disabled or
 // rewritten.
 
 import type { ReactNode } from 'react';
@@ -156,7 +156,7 @@ function SwitchedOff() {
   );
 }
 
-/** Whether the scene started with a rule switched off, and may still ask the reader which one it is. */
+/** Checks whether the lesson started with a disabled rule, and may still ask the reader which one it is. */
 const isPuzzleOpen = ({ scene, steps }: SceneState): boolean =>
   scene !== null &&
   scene.cluster.mutations.length > 0 &&

@@ -52,7 +52,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
 /** The latest violation that opened the panel. It is module state, because the chip remounts when the layout changes. */
 let shown: string | null = null;
 
-/** Opens the panel on a new violation, unless a lesson's script caused it or the user has Why open. */
+/** Opens the panel on a new violation, unless a lesson's script caused it or the “Why?” panel is open. */
 function usePanelOnFailure(): void {
   const { violations, cluster } = useSessionState();
   const userActs = useIsUserActing();

@@ -145,7 +145,7 @@ function progressWords({ storms, runs, commands }: SearchProgress): string {
   );
 }
 
-/** Screen readers announce this, so it changes with the phase and not with each count. */
+/** Returns the search's status. Screen readers announce it, so it changes only with the phase and omits the running counts. */
 function statusWords(state: State): string {
   switch (state.type) {
     case 'idle':

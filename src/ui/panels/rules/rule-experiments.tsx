@@ -22,7 +22,7 @@ interface Props {
 export function RuleExperiments({ rule, model }: Props): ReactNode {
   const route = useRoute((now) => now);
   const isChallenge = useScene(({ scene }) => scene !== null && scene.challenge !== null);
-  // A challenge restricts which rules may be changed, and presentation mode has no room for these tools.
+  // Hide these buttons in a challenge, which restricts rule changes, and in a presentation, which has no room for them.
   if (isChallenge || route.present === true) return null;
   const canSwitchOff = model.change === null && switchesOf(rule).includes(rule.id);
   const write = writeAction({ rule, model }, route);

@@ -17,7 +17,8 @@ import { noteAssignment } from '../../state/library/unsolved-rules.ts';
 import { clausesOf, type Clause } from './clauses.ts';
 import { ruleModel, type RuleModel } from './rule-model.ts';
 
-// The modules that keep a student's work start listening to other tabs as soon as they are imported.
+// Stub `addEventListener`, because the modules that store a student's work listen for other tabs as soon as they are
+// imported.
 vi.hoisted(() => vi.stubGlobal('addEventListener', () => undefined));
 
 const VOTE_LOG = 'term > myTerm || (term === myTerm && index >= myIndex)';

@@ -22,7 +22,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { meaningsOf, peerWords, specialValues, type Meaning } from './rule-legend.ts';
 
 export interface RuleModel {
-  /** The rule and its reason in the reader's language, or null while the rule is hidden for an unsolved exercise. */
+  /** The rule and its rationale in the reader's language, or null while the rule is hidden for an unsolved exercise. */
   readonly words: string | null;
   /**
    * The text that says why the rule exists, for a panel whose heading already states the rule. If the rule has no such

@@ -82,8 +82,8 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
 }
 
 /**
- * Moves the picture to the decision's record if it shows an earlier moment, which would contradict the panel. A lesson
- * controls its own picture, so nothing moves there.
+ * If the cluster is shown at a time before the decision, jumps to the decision so that it matches the panel. It does
+ * nothing in a lesson, which controls its own picture.
  */
 function advanceTo({ session, source }: Live, record: number | null): void {
   if (record === null || useScene.getState().scene !== null) return;

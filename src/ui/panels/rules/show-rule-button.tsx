@@ -17,8 +17,8 @@ interface Props extends Omit<ShownRule, 'decision'> {
 
 export function ShowRuleButton({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
-  // Hide the button while a true story or a puzzle is asking the reader to find the broken rule. Even the button's
-  // position could give away the answer.
+  // Hide the button while a case study or puzzle asks the reader to find the broken rule, since even its position could
+  // give that away.
   if (useScene(isCaseOpen)) return null;
   const find = typeof decision === 'function' ? decision : () => decision;
   return (

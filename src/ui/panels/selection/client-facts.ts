@@ -34,7 +34,7 @@ import { stoppedWords } from './store-facts.ts';
 export function clientFacts(world: World, node: NodeId): SelectionFacts {
   const { ended = [], open = [], cache = {} } = world.clients[node] ?? {};
   const operations = [...ended, ...open].filter(({ op }) => !isSetupOp(world, op)).toReversed();
-  // Old operations are discarded, so the number of omitted rows is unknown.
+  // Leave out the "and N more" count, because old operations are discarded and the total is unknown.
   const { rows } = firstRows(operations, (each) => [
     { words: printRequest(each.request), to: { type: 'operation', op: each.op } },
     resultWords(each),

@@ -1,4 +1,4 @@
-// Renders a client's column of the step table in the side panel: its buttons, and the steps of one transaction.
+// Renders a client's manual transaction controls in the side panel, and lists the steps of one transaction.
 
 import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -11,7 +11,7 @@ import type { FactCell } from './facts.ts';
 
 const wordsOf = (value: FactCell): string => (typeof value === 'string' ? value : value.words);
 
-/** One line for the title, the state, the remark, each field and each row. */
+/** Returns the selection's details as text, with a line each for the title, state, remark, fields and rows. */
 function linesOf(world: World, selection: Selection, now: number, isPlain = false): string[] {
   const facts = factsOf(world, selection, { region: 1, now, isPlain });
   if (facts === null) return [];
@@ -98,7 +98,7 @@ test('a call and its answer link to the client’s operation; a request to PD li
     }
   });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 2s', 'put a 1', 'put b 2', 'wait 1s']);
-  // Both are sent again and again, to the same stores, until there is a new leader.
+  // Both puts are retried at the same stores until there is a new leader.
   await runAll(lab, ["kill {leader('r1')}", 'put a 1', 'put b 2', 'wait 5s']);
   const under = (key: string) => [...(led.get(key) ?? [])];
   expect([under('a'), under('b')]).toEqual([['put a 1'], ['put b 2']]);

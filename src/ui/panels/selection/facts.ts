@@ -15,12 +15,12 @@ export type FactCell =
   | { readonly words: string; readonly to: Selection; readonly region?: RegionId };
 
 export interface Field {
-  /** TiKV's own name, if it has one. */
+  /** The field's label, which is TiKV's own name for it if there is one. */
   readonly name: string;
   readonly value: FactCell;
   /** An explanation, given only if the name is not self-explanatory. */
   readonly means?: string | undefined;
-  /** The value in a default TiKV, where Loom's is scaled. */
+  /** TiKV's default value, if Loom uses a scaled one. */
   readonly real?: string | undefined;
 }
 
@@ -91,7 +91,7 @@ export const toTransaction = (world: World, startTs: number): FactCell => ({
   to: { type: 'transaction', startTs },
 });
 
-/** A setting's value in a default TiKV, if Loom's differs. */
+/** Returns TiKV's default for a setting, if Loom's differs. */
 export function tikvDefaultOf(name: SettingName): string | undefined {
   const setting = SETTINGS[name];
   if (setting.teach === setting.tikv || typeof setting.tikv === 'boolean') return undefined;

@@ -27,7 +27,7 @@ import { protoField } from './meanings.ts';
 import type { LinkState } from '../../../projections/state/cluster.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
-/** Each direction gets a column, because all their properties can differ. */
+/** Describes a link, with a column for each direction because their properties can differ. */
 export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): SelectionFacts {
   const linkOf = (a: NodeId, b: NodeId): LinkState =>
     world.links[linkKey(a, b)] ?? newLink(world, a, b);
@@ -111,7 +111,7 @@ function routeFields(world: World, { from, to, kind, message, sentAt }: Flight):
 const FIELDS_MAX = 30;
 const DEPTH_MAX = 3;
 
-/** Raft's own fields come before the envelope's. For a snapshot's data, only the length is shown. */
+/** Returns a message's fields for display, with Raft's own before the envelope's. Snapshot data is reduced to its length. */
 function contentOf(message: NodeMessage): object {
   if (message.type === 'raft') {
     const { message: core, type: _type, ...envelope } = message;
@@ -144,7 +144,7 @@ function flatten(path: string, value: unknown, depth: number): Field[] {
   );
 }
 
-/** Returns null for an object that should be expanded into its own fields. */
+/** Formats a value as text, or returns null for an object that should be expanded into its own fields. */
 function plainWords(value: unknown, depth: number): string | null {
   if (value === null) return t('none');
   if (typeof value === 'number') return commas(value);

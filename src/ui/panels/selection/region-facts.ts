@@ -112,7 +112,7 @@ export function keyFacts(world: World, entity: KeyEntity): SelectionFacts | null
     );
   return {
     title: capital(entityName(world, entity)),
-    // The page keeps only some of a large Region's values, so a missing one proves nothing.
+    // Show nothing for a missing value, since the key may exist but the page keeps only some of a large Region's values.
     state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
     parts: [{ fields }],
   };

@@ -30,7 +30,7 @@ import { usePanelFocus } from './use-panel-focus.ts';
 
 interface Props {
   readonly selection: Selection;
-  /** True beside a lesson or on the first screen, which have no other panels or figures to link to. */
+  /** Selects the simplified panel used in lessons and on the start screen, which have no other panels to link to. */
   readonly isPlain?: boolean;
 }
 
@@ -94,12 +94,12 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const node = selection.type === 'node' ? selection.node : '';
   const isClient = useModel((world) => node.startsWith('c') && isAlive(world, node), [node]);
   const isLesson = useInScene() && isPlain;
-  // A lesson hides the form to protect its keys, unless the user asks to write one.
+  // Hide the request form in a lesson so that its data stays intact, unless the user explicitly chose to write a key.
   const hasForm = useFormRequest(({ pair }) => !isLesson || pair !== undefined) && isClient;
   const { phone } = useScreenKind();
   const isBusy = useModel((world) => (world.clients[node]?.open.length ?? 0) > 0, [node]);
-  // A phone fits either the form or the fault buttons, and users tap a busy client to interrupt it. The order is then
-  // fixed.
+  // On a phone, put the fault buttons first for a busy client, which the user probably wants to interrupt. Decide once,
+  // so that they do not move.
   const [isFormLast] = useState(phone && isBusy);
   if (selection.type === 'dying') return <KillPoints client={selection.client} />;
   if (entity === null)

@@ -77,7 +77,7 @@ export function soleRole(world: World, store: NodeId): string {
   return role === 'pre-candidate' ? 'candidate' : role;
 }
 
-/** Returns null for a running node. */
+/** Describes how long a node has been down or paused, or returns null if it is running. */
 export function stoppedWords(world: World, id: NodeId): string | null {
   const node = world.nodes[id];
   if (node === undefined || node.status === 'up') return null;
@@ -101,7 +101,7 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
   );
 }
 
-/** The picture already shows the queue length and CPU usage. */
+/** Lists a store's mean queue wait and rejections. Queue length and CPU usage are omitted, because the diagram shows them. */
 function queueParts(world: World, store: NodeId): SelectionFacts['parts'] {
   if (world.settings['cpu.request-time'] === 0 || !isAlive(world, store)) return [];
   const { waited = null, refused = 0 } = measureTraffic(world, 1).stores[store] ?? {};
@@ -170,7 +170,7 @@ function timerFields(world: World, replica: Replica, now: Micros): Field[] {
     fields.push(field(t('heartbeat'), interval, TERMS['heartbeat']?.().is, '2\u00a0s'));
   } else if (timer !== null) {
     const timeout = duration(timer.ticks * timer.tickMicros);
-    // Untranslated: it is the term's id.
+    // Untranslated: this is a glossary key.
     const meaning = TERMS['election timeout']?.().is;
     fields.push(field(t('election timeout'), timeout, meaning, t('10 to 20\u00a0s')));
   }

@@ -1,5 +1,5 @@
-// Random transactions in every commit mode, with kills. At every instant, the card, the narrator and Race show
-// the stage that the journal confirms. `LOOM_STAGE_RUNS=200 LOOM_STAGE_SEED=1000` tries more and other seeds.
+// Runs random transactions in every commit mode, with kills. At every instant, the transaction card, the narrator and the
+// Race figure must show the stage that the journal confirms. `LOOM_STAGE_RUNS=200 LOOM_STAGE_SEED=1000` tries more seeds.
 
 import { expect, test } from 'vitest';
 import { newRng, pick } from '../../../base/rng.ts';
@@ -21,7 +21,10 @@ import { transactionModel } from './transaction-model.ts';
 
 const RUNS = Number(process.env['LOOM_STAGE_RUNS'] ?? sampled(16, 200));
 const FIRST = Number(process.env['LOOM_STAGE_SEED'] ?? 0);
-/** In 36, a one-phase commit falls back late. In 59, an async commit waits for a key that it has only locked. */
+/**
+ * With seed 36, a one-phase commit falls back late. With seed 59, an async commit waits for a key that it locked but did
+ * not write.
+ */
 const SEEDS = new Set([36, 59, ...Array.from({ length: RUNS }, (_, i) => FIRST + i)]);
 const MODES = ['', 'async', '1pc', 'async 1pc'].flatMap((path) => [path, `pessimistic ${path}`]);
 const OPENING = [
@@ -67,7 +70,7 @@ async function journalOf(seed: number): Promise<JournalRecord[]> {
     'split bob --txn',
   ]);
   await lab.pass(pick(rng, [1, 70, 130, 210, 330, 460, 600]) * 1000);
-  // A kill is refused if its client has died at a step already, and a restart if nothing has died.
+  // Ignore rejections: the client to kill may already be dead, and the node to restart may never have died.
   for (const line of [harm, 'wait 4s', `restart ${store}`, 'restart c1']) await lab.run(line);
   await runAll(lab, ['c3: read ann bob zoe', 'wait 4s']);
   return records;
@@ -82,7 +85,7 @@ const HEADLINES: Readonly<Record<string, RegExp>> = {
   finish: /^It is committed/,
   none: /Both changed| is committed\.$| committed \w+ = /,
 };
-/** Any other headline is about an obstacle. */
+/** The kinds of headline that describe a transaction's stage. All others describe an obstacle. */
 const ABOUT_A_STAGE = ['reading', 'open', 'locking', 'locked', 'committed', 'finished'];
 const PART_OF: Readonly<Record<string, string>> = {
   meet: 'read',
@@ -102,8 +105,8 @@ function flawsOf(world: World, txn: TrackedTxn, oracle: StageOracle): string[] {
   const { narration } = txnStory(world, world.at, txn);
   const bar = attempts.find((it) => it.startTs === startTs)?.stages.find(({ to }) => to === null);
   const raced = bar && (PART_OF[bar.does] ?? bar.does);
-  // The Race figure uses the client's times, so its bar lasts until the response to a finished stage has arrived.
-  // Meanwhile, another client may even finish the transaction.
+  // Accept the previous stage too. The Race figure uses the client's view, so a stage lasts until its response arrives,
+  // even if another client has finished the transaction by then.
   const reached = [kind, stages.findLast((it) => it.isDone && it.kind !== 'finish')?.kind];
   const holds = {
     journal: oracle.stageOf(startTs) === kind,

@@ -1,4 +1,4 @@
-// The details of a selected transaction, starting with its column of steps and what is currently stored.
+// Renders the details of a selected transaction: its steps, the account totals and its timestamps.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -21,7 +21,7 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
     <div className="txn-facts">
       <TransactionSteps startTs={startTs} />
       {isUnfinished && <ClientSteps client={client} />}
-      {/* If all of these accounts are pinned, their totals are already shown below the picture. */}
+      {/* Skip the totals if all these accounts are pinned, because they are then shown below the diagram. */}
       {accounts.some((key) => !pinned.includes(key)) && <Totals keys={accounts} hasBoth />}
       <div className="txn-line">
         {rivals.map((rival) => (

@@ -1,4 +1,5 @@
-// Computes the side panel's details for a selected transaction, apart from its steps. The reason comes from the narrator.
+// Computes the side panel's details for a selected transaction, apart from its steps. The explanation of its state comes
+// from the narrator.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { txnStory } from '../../../projections/explanations/narrator/transactions.ts';
@@ -17,7 +18,7 @@ export interface TransactionModel {
   readonly writes: boolean;
   /** Empty unless the transaction moves money. */
   readonly accounts: readonly Bytes[];
-  /** The transactions that it waits for, or that wait for it. */
+  /** The transactions that this one waits for, or that wait for it. */
   readonly rivals: readonly Pick<TrackedTxn, 'name' | 'startTs'>[];
   readonly reason: string | null;
   readonly fields: readonly (readonly [name: string, value: string])[];

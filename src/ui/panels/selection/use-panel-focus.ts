@@ -17,18 +17,22 @@ function focus(element: Element | null | undefined): boolean {
   return element === document.activeElement;
 }
 
-/** The panel does not take focus automatically, because Space would then press Kill instead of running time. */
+/**
+ * Links the panel to the selected entity in tab order. It never takes focus by itself, or Space would press “Kill”
+ * instead of running time.
+ */
 export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: Selection): void {
   useEffect(() => {
     const entity = entityOf(selection);
     const opener = document.activeElement === document.body ? null : document.activeElement;
     const origin = (): Element | null =>
       (entity && elementOf(entity, document.body, touched.current)) ?? opener;
-    // A digit selects a store without moving the focus, so the first Tab leads to the panel from anywhere.
+    // The first Tab after selecting enters the panel from anywhere, because digit shortcuts select a store without
+    // focusing it.
     let isFresh = true;
     let hasFocus = false;
-    // Shift+Tab also reaches the panel at its real DOM position. Jumping back to the entity from there would cause a
-    // loop.
+    // Set while Shift+Tab passes through the panel at its real DOM position, where jumping back to the entity would cause
+    // a loop.
     let isPassingBack = false;
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
@@ -42,14 +46,15 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
       } else if (event.shiftKey) {
         if (!isPassingBack && stops[0]?.contains(active) && focus(origin())) event.preventDefault();
       } else if (stops.at(-1)?.contains(active)) {
-        // The browser then continues tabbing from the entity.
+        // Focus the entity without preventing the default, so that the browser continues tabbing from there.
         focus(origin());
       }
     };
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isFresh = false;
-      // After a click, the entity must not get focus, because it would keep Space from stopping time.
+      // Return focus to the entity only for keyboard users. After a click, a focused entity would take over the space
+      // bar.
       hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };
     const stop = new AbortController();

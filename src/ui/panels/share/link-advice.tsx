@@ -51,7 +51,7 @@ export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNo
   );
 }
 
-/** An embed gets less advice, because a file cannot replace it and no mail program truncates its code. */
+/** Advice for embed code. It has no file alternative or length warning, because neither applies to an embed. */
 export function EmbedAdvice(): ReactNode {
   if (!isPageLocal()) return null;
   return (
@@ -72,7 +72,7 @@ function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
   const { said, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');
   const route = parseRoute(opens);
-  // Hand-ins have their own file format, which the gradebook reads.
+  // Offer no file for a student's submission, which has its own file format for the gradebook.
   if (route.screen === 'hand-in' || route.screen === 'work') return null;
   return (
     <>

@@ -23,7 +23,7 @@ import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 
 const ActionMenu = lazily(() => import('../action-bar/action-menu.tsx'), 'ActionMenu');
 
-/** An unchanged lesson has only its link to share. Once the user has acted, this is the workbench's Share menu. */
+/** Copies the link to an unchanged lesson. Once the user has acted, it opens the full “Share” menu instead. */
 export function ShareButton(): ReactNode {
   const session = useSession();
   const isInScene = useInScene();

@@ -7,7 +7,7 @@ import { t } from '../../../language/translate.ts';
 interface ClassFileSaving {
   /** The progress or result message, initially empty. */
   readonly said: string;
-  /** Does nothing while a file is being packed. */
+  /** Packs and downloads the file, unless packing is already under way. */
   readonly save: (content: ClassContent, stem: string) => void;
 }
 

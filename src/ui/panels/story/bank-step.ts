@@ -1,5 +1,5 @@
-// Suggests the user's next action while the picture shows bank accounts: making one transfer, making two at once, or
-// waiting for a dead client's locks to expire. The suggestion appears below the headline.
+// Suggests the user's next action in the bank example: making one transfer, making two at once, or waiting for a dead
+// client's locks to expire. The suggestion appears below the narrator's headline.
 
 import { useEffect } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -59,7 +59,7 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 
 let hasStopped = false;
 
-/** Pauses time until a client starts a request. The user did not ask for the pause, and should not have to end it. */
+/** Pauses time, and resumes as soon as a client starts a request, so that the user need not end a pause they never asked for. */
 function pauseUntilRequest({ session, source }: Live): void {
   session.stop();
   const check = (): void => {

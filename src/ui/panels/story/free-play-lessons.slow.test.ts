@@ -1,4 +1,5 @@
-// Seeded runs of free play become lessons. LOOM_LESSON_RUNS sets how many, and prints what each needed. LOOM_SEED is the first.
+// Tests converting random user sessions into lessons. LOOM_LESSON_RUNS sets how many and prints statistics for each, and
+// LOOM_SEED sets the first seed.
 
 import { expect, test } from 'vitest';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
@@ -36,13 +37,13 @@ const keysIn = ({ world }: ClusterLab): unknown => [
   }),
 ];
 
-/** The requests that the story and the lesson's “doing” line describe. */
+/** Lists the requests that the activity log and the lesson's “doing” line should describe. */
 const requestsIn = ({ conductor }: ClusterLab): string[] =>
   actionsOf(conductor.commands).flatMap(({ own }) =>
     own.flatMap(({ command }) => (command.type === 'request' ? command.request.type : [])),
   );
 
-/** Makes the lesson, reads it back from YAML, plays it, and checks what every such lesson promises. */
+/** Converts the run into a lesson, round-trips it through YAML, plays it, and checks the guarantees of generated lessons. */
 async function lessonOf(run: ClusterLab) {
   const made = await sceneFromRun(run.conductor.recording(), { id: 'mine' });
   if (!made.ok) throw new Error(made.reason);

@@ -1,5 +1,5 @@
-// Free play by mouse, with every headline and row checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
-// time is played, LOOM_GUIDE_SEED which game, and LOOM_GUIDE_PDS how many members PD has.
+// Simulates random clicks in the workbench, and checks every headline and activity log row against the journal.
+// LOOM_GUIDE_MINUTES sets the virtual duration, LOOM_GUIDE_SEED the seed, and LOOM_GUIDE_PDS the number of PD members.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -52,7 +52,8 @@ test('every headline and row is true in free play', { timeout: 60_000 * MINUTES 
     const { what, then, kind, claims } = narration;
     for (const problem of oracle.check(narration, at)) wrong.add(problem);
     if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
-    // The sentences about ongoing problems and PD's plans say more than their claims do.
+    // Check the wording of headlines about ongoing problems and PD's plans, because they say more than their structured
+    // claims.
     const isPlan = what.startsWith('PD is changing');
     const isAnswered = claims.some(({ type }) => type === 'op');
     const parts = kind === 'stopped' || isPlan ? [what, isAnswered ? null : then] : [];

@@ -1,4 +1,5 @@
-// Renders the buttons under the narrator's headline: Why, the figure that explains it, and one suggested next action.
+// Renders the buttons under the narrator's headline: “Why?”, a link to the diagram that explains it, and one suggested
+// next action.
 
 import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -74,7 +75,7 @@ function Links({ isFigure }: Props): ReactNode {
   );
   const isSteps = useView() === 'steps';
   const hasJumpedBack = useRef(false);
-  // One button both opens and leaves the figure, so that it keeps the focus.
+  // One button both opens and closes the diagram, so that it keeps the focus.
   const toggle = (): void => {
     if (hasJumpedBack.current && isFigure) live.source.lookBack.backToNow();
     hasJumpedBack.current = !isFigure && figure !== null && figure.at !== null;
@@ -127,7 +128,7 @@ function SuggestionButton({ isFigure }: Props): ReactNode {
       // Ignore the second click of a double click, which would trigger the next suggestion.
       onClick={({ detail }) => {
         if (detail > 1) return;
-        // The figure explained the last headline, and may show nothing of this step.
+        // Close the diagram first, because it illustrates the previous headline and may not show this action.
         if (isFigure) leaveFigure(live);
         void step.run(live);
       }}

@@ -1,5 +1,5 @@
-// Stops storms at random moments. Every view must then describe the status that `regionStatus` gives, and an oracle that
-// inspects the engine must find the same status. LOOM_STATUS_STORMS sets how many storms run, and LOOM_SEED is the first
+// Pauses randomized fault runs at random moments. Every view must then describe the status that `regionStatus` gives, and
+// an oracle that inspects the engine must agree. LOOM_STATUS_STORMS sets the number of runs, and LOOM_SEED the first
 // seed.
 
 // @ci
@@ -39,7 +39,7 @@ const PROFILES = [
   'regions',
 ] as const;
 
-/** Each kind of storm, with N such that one in N of its steps is checked. */
+/** Each kind of randomized run, with a sampling rate: one in N of its steps is checked. */
 const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] = [
   ...PROFILES.map((profile) => {
     const isWide = ['raft', 'members', 'regions'].includes(profile);
@@ -55,7 +55,10 @@ interface Reader {
   /** Whether the text describes the whole cluster, so that it applies to one Region only if there is no other. */
   readonly isAboutCluster?: boolean;
   readonly read: (world: World, region: RegionId) => string;
-  /** Kinds that a reader describes alike share one pattern. The text must not match any other pattern. */
+  /**
+   * The pattern that the view's text must match for each status, and no other. Statuses that it describes alike share a
+   * pattern.
+   */
   readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
 }
 
@@ -130,14 +133,14 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
 };
 
-/** Two readers deliberately omit a status. */
+/** Returns the pattern that a view's text must match. The alarm and the narrator deliberately omit some statuses. */
 function expectedClaim(name: string, world: World, region: RegionId): RegExp | undefined {
   const status = regionStatus(world, region);
   const hasLed = world.timeline.terms[region]?.some(({ leader }) => leader !== null) ?? false;
   if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
   // The narrator names the bad disk, but no election follows from it.
   if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
-  // The narrator says what the user's request is waiting for, and a request that waits for PD needs no leader yet.
+  // While a request waits for PD, the narrator reports that wait instead of the missing leader.
   if (name === 'guide' && tellsOfWaitForPd(world)) return GUIDE_CALM;
   return READERS[name]?.claims[status.kind];
 }
@@ -203,7 +206,7 @@ async function checkMoment(
   for (const store of storesOf(world)) {
     const { kind } = storeStatus(world, store);
     tally.count(`store ${kind}`);
-    // The oracle does not ask PD, which alone knows of a retirement.
+    // Treat retiring and retired stores as running, because only PD knows of a retirement and the oracle does not ask PD.
     if ((kind === 'retiring' || kind === 'retired' ? 'running' : kind) !== oracle.store(store))
       tally.wrong.push(
         `${moment}: ${store} is ${kind}, but the oracle finds ${oracle.store(store)}`,
@@ -211,7 +214,7 @@ async function checkMoment(
   }
 }
 
-/** A storm controls time itself, so the check hooks into some of its steps. */
+/** Hooks the status check into some steps of the next randomized run, because the run advances time itself. */
 function interruptNextStorm(oneIn: number, tally: Tally): void {
   const start = Storm.start.bind(Storm);
   vi.spyOn(Storm, 'start').mockImplementation(async (seed, ...rest) => {

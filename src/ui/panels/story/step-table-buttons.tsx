@@ -48,7 +48,7 @@ export function ClassicCases(): ReactNode {
   );
 }
 
-/** Finding the rule searches the journal, which is too slow for every frame, so the link appears only while paused. */
+/** Links to the rule behind the headline, but only while paused, because searching the journal is too slow for every frame. */
 export function RuleLink({ about }: { readonly about: Selection }): ReactNode {
   const live = useLive();
   const { playing } = useSessionState();

@@ -1,5 +1,5 @@
-// Lists the story: the user's actions and their results, newest first. Clicking a row jumps to its time and shows its Why
-// button.
+// Lists the story of a run: the user's actions and their results, newest first. Clicking a row jumps to its time and
+// shows its “Why?” button.
 
 import { useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -38,10 +38,10 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
 const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** `claims` holds the claims that the headline above the list already makes. */
+/** Lists the user's actions and their results, omitting the `claims` that the headline above already makes. */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
-  // In the past, the row that was just chosen must not disappear because the headline now covers it.
+  // Omit nothing while viewing the past, or a clicked row would vanish as soon as the headline repeated it.
   const rows = useStory(useIsPast() ? undefined : claims);
   const shownAt = usePastView()?.at;
   const [chosen, choose] = useState<number | null>(null);
@@ -65,7 +65,7 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
   );
 }
 
-/** A single row that keeps Undo and What if within reach when something else replaces the story list. */
+/** Shows only the latest action, to keep its “Undo” and “What if” buttons available when the full list is hidden. */
 export function NewestAction(): ReactNode {
   const row = newestOwn(useStory());
   return (
@@ -77,7 +77,7 @@ export function NewestAction(): ReactNode {
 
 interface RowProps {
   readonly row: StoryRow;
-  /** Whether the picture is showing this row's time. */
+  /** Whether the cluster is being shown at this row's time. */
   readonly isCurrent: boolean;
   /** Whether this is the user's latest action. */
   readonly isNewest: boolean;

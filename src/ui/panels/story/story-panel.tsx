@@ -1,4 +1,5 @@
-// Renders the side panel's default page: the narrator's headline, the suggested next action, and the story so far.
+// Renders the side panel's default page: the narrator's headline, the suggested next action, and the list of past actions
+// and their results.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -31,14 +32,14 @@ export function StoryPanel(): ReactNode {
   const { Panel, EventPanel } = VIEW_PARTS[view];
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
-  // The step table already shows what happened.
+  // Hide the action list if the view has its own panel, or is the step table, which already shows what happened.
   const hasStory = ViewPanel === undefined && view !== 'steps';
   return (
     <section className="job story-panel" aria-label={t('Now')}>
       <WholeLines className="job-body">
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
-          {/* A figure's own verdict is the explanation. */}
+          {/* Omit the explanation while a diagram is open, because the diagram has its own. */}
           <HeadlineText what={what} then={isFigure ? null : then} isHeld={isHeld} />
           {ViewPanel === undefined && (
             <div
@@ -55,7 +56,8 @@ export function StoryPanel(): ReactNode {
         {hasStory && (
           <div
             className="story-rows"
-            // Clicking a row changes the headline, so its height is fixed to keep the row from moving under the pointer.
+            // Freeze the headline's height on a press, because the click changes its text and would move the row under
+            // the pointer.
             onPointerDown={() =>
               head.current?.style.setProperty('min-height', `${head.current.offsetHeight}px`)
             }
@@ -91,11 +93,11 @@ export function StoryPanel(): ReactNode {
 interface HeadlineTextProps {
   readonly what: string;
   readonly then: string | null;
-  /** Whether the pointer is on a button below, in which case the text keeps its height. */
+  /** Whether the pointer is on a button below. The text then keeps its height, so that the button stays in place. */
   readonly isHeld: boolean;
 }
 
-/** Font scales for fitting longer text into the fixed height. If even the smallest is too large, the button moves. */
+/** The font scales to try when fitting a longer headline into the fixed height. If none fits, the box grows. */
 const SIZES = [1, 0.93, 0.87];
 
 function HeadlineText({ what, then, isHeld }: HeadlineTextProps) {

@@ -42,7 +42,8 @@ export function tryNext(
     return offered(recoveryEntries(world)['recover'] ?? null);
   if (narration.kind === 'data-lost')
     return offered(recoveryEntries(world)['show-recovery'] ?? null);
-  // Between two traffic steps, a button that stops the load would catch the next click.
+  // Do not suggest stopping a traffic load, because the button would appear between two other suggestions and catch a
+  // stray click.
   if (
     trafficLoad(world) !== null ||
     Object.values(world.clients).every(({ load }) => load === null)

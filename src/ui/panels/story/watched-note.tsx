@@ -37,7 +37,7 @@ export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
   );
 }
 
-/** On a phone, the note hides the headline and half of the picture, so the sheet closes when the run starts to play. */
+/** Closes the bottom sheet on a phone when playback starts, because the note hides the headline and half of the diagram. */
 function useCloseOnPlay(): void {
   const { source } = useLive();
   useEffect(() => {

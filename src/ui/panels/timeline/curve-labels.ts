@@ -41,7 +41,7 @@ export function curveLabels(
   });
 }
 
-/** PD's own moves within the window that shifted load. */
+/** Returns the leader and replica moves that PD started within the window and that shifted load. */
 export const pdMovesIn = ({ timeline }: World, { from, to }: TimelineWindow): MoveMark[] =>
   timeline.moves.filter(
     (move) => move.by === 'pd' && move.at >= from && move.at <= to && movedLoad(move),
@@ -51,7 +51,7 @@ export const pdMovesIn = ({ timeline }: World, { from, to }: TimelineWindow): Mo
 const MIN_GAP = 32;
 
 export interface MoveLabel {
-  /** The label ends here, just before its first move. */
+  /** The label's right edge, just before its first move. */
   readonly x: number;
   readonly text: string;
   /** The text to display, shortened if it does not fit. */

@@ -5,7 +5,7 @@ import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { typeScale, useSize } from '../../components/use-size.ts';
 
-// Untranslated: This is the name of an export.
+// Untranslated: the string is the name of an export.
 export const Curves = lazily(() => import('./curves-chart.tsx'), 'Curves');
 
 interface Props {

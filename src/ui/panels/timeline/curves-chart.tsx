@@ -40,7 +40,7 @@ import {
 import { SecondPicker } from './second-picker.tsx';
 
 export interface CurvesProps extends TimelineViewProps {
-  /** A strip has no time controls beside it, so it cannot be scrubbed. */
+  /** Whether the chart is shown without the time controls, in which case it cannot be scrubbed. */
   readonly isStrip?: boolean;
 }
 
@@ -77,7 +77,7 @@ export const Curves = memo(function Curves({
         <Patterns prefix="timeline" />
         <Causes model={model} {...place} />
         <Plots seconds={seconds} {...place} />
-        {/* PD often moves right after a command, so its labels get their own row. */}
+        {/* Give PD's moves their own row of labels, because they often come right after a command. */}
         {moves.map(({ x, shown }) => (
           <text
             key={x}
@@ -119,7 +119,7 @@ export const Curves = memo(function Curves({
   );
 });
 
-/** A shorter leaderless period, as in a leader transfer, would be too small to see. */
+/** The shortest leaderless period that is drawn. A shorter one, as in a leader transfer, would be too small to see. */
 const OUTAGE_FROM = SECOND / 2;
 
 type Marks = TimelineModel & { readonly moves: readonly MoveMark[] };
@@ -129,7 +129,7 @@ function useMarks(layout: TimelineLayout): Marks {
   return useLiveModel(
     (world, now) => {
       const model = timelineModel(world, layout, { region: null, showsTerms: false });
-      // A challenge's own commands would give away what the user has to find.
+      // In a challenge, mark only the user's commands, because the script's would give away the answer.
       const isShown = ({ at }: { readonly at: Micros }): boolean =>
         !scene.scene?.challenge || perspectiveAt(scene, at).actor === 'you';
       const commands = curveLabels(world, model.commands.filter(isShown));

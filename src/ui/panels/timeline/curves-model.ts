@@ -10,7 +10,7 @@ import type { TimelineRows, TimelineLayout } from './timeline-layout.ts';
 
 const MINUTE: Micros = 60 * SECOND;
 
-/** The span grows in steps, so that the start of the load stays in view for as long as possible. */
+/** Returns the charts' time span. It grows in steps, so that the start of the load stays in view for as long as possible. */
 export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Micros {
   const longest = (phone ? 2 : 3) * MINUTE;
   const first = traffic.seconds.find(({ second }) => second * SECOND >= now - longest);
@@ -22,7 +22,10 @@ export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Mic
 export const secondsIn = ({ traffic }: World, { from, to }: TimelineWindow): TrafficSecond[] =>
   traffic.seconds.filter(({ second }) => (second + 1) * SECOND > from && second * SECOND < to);
 
-/** The latest second completed by `at`, unless the load had stopped. Only a later record closes a second, so it may lag. */
+/**
+ * Returns the statistics of the latest second completed by `at`, or null if the load had stopped. They may lag, because a
+ * second is closed only by a later record.
+ */
 export function secondBefore({ traffic }: World, at: Micros): TrafficSecond | null {
   const last = traffic.seconds.findLast(({ second }) => (second + 1) * SECOND <= at);
   return last !== undefined && at < (last.second + 3) * SECOND ? last : null;
@@ -68,7 +71,7 @@ export interface CurvePaths {
   readonly wantedY: number;
 }
 
-/** Both plots begin at zero. A second without a value leaves a gap. */
+/** Computes the SVG paths of the throughput and latency plots. Both start at zero, and a second without a value leaves a gap. */
 export function curvePaths(
   seconds: readonly TrafficSecond[],
   layout: TimelineLayout,
@@ -127,7 +130,7 @@ export function demandLabel(
 ): DemandLabel | null {
   if (last === undefined || last.wanted === 0) return null;
   const words = t('{count, number} wanted', { count: last.wanted });
-  // The playhead is within the next second.
+  // Start the label after the next second, so that it clears the playhead.
   const after = layout.x((last.second + 2) * SECOND) + 6;
   const isAfter = after + textWidth(words, 12) <= layout.right + layout.rightMargin;
   return { words, x: isAfter ? after : layout.x((last.second + 1) * SECOND) - 6, isAfter };

@@ -4,7 +4,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 
 const BUCKETS = 100;
-/** A bucket with this many events fills the row, unless another has more. */
+/** The count at which a bar reaches full height, unless another bucket has more. */
 const FULL = 4;
 
 const pitchOf = ({ left, right }: TimelineLayout): number => (right - left) / BUCKETS;
@@ -12,7 +12,7 @@ const pitchOf = ({ left, right }: TimelineLayout): number => (right - left) / BU
 export const bucketOf = (layout: TimelineLayout, at: Micros): number =>
   Math.min(BUCKETS - 1, Math.floor((layout.x(at) - layout.left) / pitchOf(layout)));
 
-/** All buckets are equally wide on the screen. */
+/** Counts the instants in buckets of equal width on the screen. */
 export function histogram(layout: TimelineLayout, instants: readonly Micros[]): number[] {
   const { from, to } = layout.window;
   const counts = Array.from({ length: BUCKETS }, () => 0);
@@ -24,7 +24,7 @@ export function histogram(layout: TimelineLayout, instants: readonly Micros[]): 
   return counts;
 }
 
-/** A column's height is a rate, because a bucket covers more time where the axis is compressed. */
+/** Draws the bars. Heights show rates rather than counts, because a bucket covers more time where the axis is compressed. */
 export function histogramPath(
   layout: TimelineLayout,
   counts: readonly number[],

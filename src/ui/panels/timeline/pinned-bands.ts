@@ -30,7 +30,7 @@ export interface PinnedTimeline {
   readonly words: readonly TimelineLabel[];
 }
 
-/** A transfer takes about a second. */
+/** The timeline's span while keys are pinned. A transfer takes about a second. */
 export const PINNED_SPAN: Micros = 3_000_000;
 
 export function pinnedTimeline(

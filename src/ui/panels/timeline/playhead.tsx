@@ -65,7 +65,7 @@ export function NowMark({
   );
 }
 
-/** The playhead's cap is hidden where it would overlap a numbered mark. */
+/** Renders the playhead, hiding its cap where it would overlap a numbered explanation step. */
 export function Playhead({
   layout,
   rows,

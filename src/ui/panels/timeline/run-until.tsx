@@ -20,7 +20,7 @@ const EXAMPLES: readonly string[] = [
   'now >= 20000',
 ];
 
-/** Only the names are checked here. The lab evaluates them. */
+/** The names that a condition may use. An empty cluster is enough, because the dialog only validates the expression. */
 const vocabulary = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
 
 function problemOf(text: string): string | null {

@@ -69,7 +69,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     chooseAt(x);
   };
   const move = (event: PointerEvent): void => {
-    // The timeline would show its own label for the instant, too.
+    // Stop the event, or the timeline would also show its own time label.
     event.stopPropagation();
     point(event);
   };
@@ -101,7 +101,8 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
         onPointerDown={point}
         onPointerMove={move}
         onClick={click}
-        // A finger that leaves without lifting has begun to drag the playhead.
+        // Clear the choice when the mouse leaves, or when a finger leaves without lifting and so starts to drag the
+        // playhead.
         onPointerLeave={({ pointerType, buttons }) =>
           (pointerType !== 'touch' || buttons !== 0) && choose(null)
         }

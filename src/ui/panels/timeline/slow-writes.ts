@@ -1,4 +1,4 @@
-// Finds the writes for which the timeline offers a Why question: those that were slow or did not succeed.
+// Finds the slow or failed writes, for which the timeline offers a “Why?” explanation.
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -6,12 +6,12 @@ import { commandMark } from '../../../projections/topics/commands/command-words.
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
 
-/** No write is slow below this duration. */
+/** A write must take longer than this to count as slow. */
 export const SLOW_FROM: Micros = 500_000;
 const TIMES_THE_MEDIAN = 3;
 /** The median is taken over this many writes. */
 const RECENT = 20;
-/** A transaction makes this many calls in a row even when nothing goes wrong. A raw write makes one. */
+/** The number of sequential RPCs that a transaction makes when nothing goes wrong. A raw write makes one. */
 const CALLS = { commit: 3, move: 5 };
 /** The assumed duration of a call until a real write has been measured. */
 const USUAL_CALL: Micros = 150_000;
@@ -67,7 +67,7 @@ export function latestProblemWrite(
 /** Whether any command was issued since this write ended. A load's operations are not commands. */
 export function hasCommandSince({ timeline, clients }: World, write: EndedWrite): boolean {
   const { endedAt, op } = write;
-  // A write ended by its client's death has the same timestamp as the kill command.
+  // Exclude the kill command that ended this write, which has the same timestamp.
   const isLater = (at: Micros): boolean =>
     write.outcome === 'abandoned' ? at > endedAt : at >= endedAt;
   if (isLater(timeline.faults.at(-1)?.at ?? -1)) return true;
@@ -78,7 +78,7 @@ export function hasCommandSince({ timeline, clients }: World, write: EndedWrite)
   );
 }
 
-/** A fault that precedes a write by more than this is not shown with it. */
+/** The longest that a fault may precede a write and still be shown with it. */
 const FAULT_BEFORE: Micros = 3_000_000;
 
 /** The start of the period to show for a write: the fault shortly before it, or else when it was sent. */

@@ -18,7 +18,7 @@ import { useIsPast, useSession, useSessionState, type Live } from '../../state/c
 export function SpeedMenu() {
   const state = useSessionState();
   const isPast = useIsPast();
-  // A playground follows the wall clock, so the chosen speed applies only to its past.
+  // A playground always runs in real time, so the speed can be changed only while viewing its past.
   const isFixed = isFollowing(state) && !isPast;
   return (
     <Menu

@@ -4,7 +4,7 @@ import { ARROW_STEPS } from '../../components/arrow-focus.ts';
 
 const STEPS: typeof ARROW_STEPS = { ...ARROW_STEPS, Home: -Infinity, End: Infinity };
 
-/** Returns undefined for any other key. */
+/** Returns the item that a navigation key moves to, or undefined for any other key. */
 export function stepInRow<Item>(row: readonly Item[], from: Item, key: string): Item | undefined {
   const step = STEPS[key];
   if (step === undefined) return undefined;

@@ -1,4 +1,5 @@
-// Renders a labeled time band and the axis ticks below it. The Leader row, pinned keys and What if all use them.
+// Renders a labeled time band and the axis ticks below it, for the timeline's Leader row, pinned keys and the “What if”
+// view.
 
 import { useRef, type ReactNode } from 'react';
 import { fitting, textWidth } from '../../../language/text-width.ts';
@@ -60,7 +61,7 @@ interface GrowingProps extends Omit<BandProps, 'box'>, Pick<Box, 'y' | 'height'>
   readonly coveredAt?: Micros;
 }
 
-/** An ongoing band ends at the present, so its width is updated every frame. */
+/** Renders a time band. An ongoing one ends at the present, so its width is updated every frame. */
 export function GrowingBand(props: GrowingProps): ReactNode {
   const { layout, from, to, coveredAt = Infinity, y, height, ...rest } = props;
   const { source } = useLive();

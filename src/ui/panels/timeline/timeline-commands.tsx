@@ -18,7 +18,7 @@ export interface TimelineLabel {
 interface LabelsProps extends PartProps {
   /** Extra labels to place among those of the commands. */
   readonly more: readonly TimelineLabel[];
-  /** Other things in this row that labels must avoid, besides the playhead. */
+  /** The areas in this row that labels must avoid, besides the playhead. */
   readonly obstacles: readonly Extent[];
   readonly size: number;
   /** If true, each label describes the period after its command, and does not avoid the playhead. */
@@ -30,7 +30,10 @@ const HEAD_STEP = 4;
 /** The maximum number of labels that can fit. */
 const LABELS_MAX = 24;
 
-/** Clicking a command opens What if. Keyboard users get the same from the story list or the `I` key. */
+/**
+ * Renders the command labels. Clicking one opens the “What if” view, which keyboard users reach with the `I` key or from
+ * the side panel.
+ */
 export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
   const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);

@@ -19,7 +19,7 @@ export interface TimelineLayout {
 
 export interface TimelineSize {
   readonly width: number;
-  /** The row labels are to the left of this. */
+  /** The x position at which the time axis begins, after the row labels. */
   readonly left: number;
   readonly rightMargin: number;
 }
@@ -98,7 +98,7 @@ export interface Extent {
 
 export const extentAround = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
 
-/** Placement within a row is one-dimensional, so the placer gets boxes that are one unit high. */
+/** Converts a horizontal range to a box one unit high, so that `Placer` can lay out a single row. */
 export const boxOver = ({ from, to }: Extent): Box => ({
   x: from,
   y: 0,
@@ -114,7 +114,7 @@ interface LabelRequest {
 
 const GAP = 7;
 
-/** Places labels left of their mark, or else right of it, newest first. With `leads`, all try the right side first. */
+/** Places each label to the left of its mark, or else to the right, newest first. With `leads`, the right is tried first. */
 export function placeTexts(
   requests: readonly LabelRequest[],
   bounds: Extent,
@@ -130,12 +130,12 @@ export function placeTexts(
   return requests.toReversed().flatMap(({ key, x, width }) => {
     const placed = leading.find((each) => each.key === key);
     if (placed !== undefined) return placed;
-    // A label moves aside for any obstacle on its own mark.
+    // Widen the anchor to include any obstacle on top of the mark, so that the label is placed beside both.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
     const from = Math.min(x, ...onMark.map((each) => each.from + GAP));
     const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
     const choices = [{ key, width, height: 1 }];
-    // Of two labels on one mark, the later one goes right, so that they read in order.
+    // If two labels share a position, put the later one on the right so that they read in order.
     const isLater = requests.find((other) => other.x === x)?.key !== key;
     const mark = boxOver({ from, to });
     const right = isLater ? placer.place(choices, beside(mark, 'right')) : null;

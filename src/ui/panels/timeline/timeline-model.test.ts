@@ -72,7 +72,7 @@ describe('the timeline of many Regions', () => {
   test('of all: elections by bucket, and no leaders', () => {
     const model = modelOf(null);
     expect([model.bands, model.campaigns]).toMatchObject([[{ kind: 'nobody' }], []]);
-    // Three new Regions elect at 2.5 s.
+    // The three new Regions hold their elections at 2.5 s.
     expect(markAt(model, layout, 2_500_000)).toBe('3 elections');
     const { at = 0 } = world.timeline.splits.at(-1) ?? {};
     expect(markAt(model, layout, at)).toBe('R1001 split at b');

@@ -48,11 +48,11 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Tim
   const bands = region === null ? outagesOf(world) : bandsOf(world, region, showsTerms);
   return {
     bands: bands.filter((band) => (band.to ?? to) >= from && band.from <= to),
-    /** Only campaigns that have not won. A win is shown as the start of a band. */
+    /** The campaigns that have not won. A successful one appears as the start of a leader's band. */
     campaigns: votes
       .filter((mark) => mark.region === region && mark.won !== true)
       .map(({ store, term, at }) => ({ key: `${store} ${term}`, at, store })),
-    /** For all Regions, how many stores asked for votes in each bucket. */
+    /** When all Regions are shown, the number of campaigns in each histogram bucket. */
     elections:
       region === null
         ? histogram(
@@ -73,7 +73,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Tim
   };
 }
 
-/** A merge gets the same tick as a split. */
+/** Lists the splits and merges, which are drawn with the same tick. */
 function bordersOf({ timeline }: World, named: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => named === null || region === named || made === named)
@@ -145,7 +145,7 @@ export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros)
 function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBand[] {
   const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: LeaderBand[] = [];
-  // A Region created by a split was not leaderless before it existed.
+  // Start at the split that created the Region, so that the time before it does not count as leaderless.
   const born = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
   let end: Micros = born;
   led.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {

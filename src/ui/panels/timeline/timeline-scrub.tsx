@@ -44,9 +44,9 @@ const TENTH: Micros = 100_000;
 const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
 const liveTenths = (_: World, now: Micros): number => tenths(now);
 
-/** After a quick swipe Chromium starts a fling, even where nothing scrolls, and the next tap only stops it. */
+/** Prevents touch flings. Chromium starts one after a quick swipe even where nothing scrolls, and it swallows the next tap. */
 function preventFlings(timeline: HTMLElement | null): void {
-  // React's own touch listeners are passive.
+  // Use a native listener, because React's touch listeners are passive.
   timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
 }
 
@@ -74,7 +74,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
     if (source.looking === null) setTimelineZoom({ held: null });
   };
   const scrub = useDrag({ onStart: (event) => hold(placeOf(event)), onMove, onEnd });
-  // A click on the curves chooses a second, so only a drag scrubs there.
+  // On the traffic charts, scrub only after a drag begins, because a click selects a second.
   const scrubCurves = useDrag({ threshold: CLICK_THRESHOLD, axis: 'x', onMove, onEnd });
   const press = (event: PointerEvent): void => {
     if (event.target instanceof Element && event.target.matches('.curve-picker'))
@@ -150,7 +150,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
     const left = px(layout.x(now));
-    // Reading a style is cheaper than parsing it again.
+    // Skip unchanged writes, because reading a style is cheaper than having it parsed again.
     if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
   });
   const onKeyDown = (event: KeyboardEvent) => {

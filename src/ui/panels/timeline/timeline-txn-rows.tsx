@@ -38,7 +38,7 @@ export function TxnRows({ txns, layout, rows }: RowsProps) {
   );
 }
 
-/** An ongoing bar ends at the present, so its width is updated every frame. */
+/** Renders one segment of a transaction. An ongoing one ends at the present, so its width is updated every frame. */
 function Bar({ bar, layout }: { bar: TxnBar; layout: TimelineLayout }): ReactNode {
   const box = useRef<HTMLSpanElement>(null);
   const { source } = useLive();

@@ -13,7 +13,7 @@ import { useView } from '../../state/view/use-view.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
-/** A slowdown below this factor is only frame jitter. */
+/** The slowdown factor from which a note is shown. Anything smaller is just frame jitter. */
 const BEHIND_FROM = 1.5;
 
 /** Says why time does not move at the chosen speed, or returns null if it does. */
@@ -31,7 +31,7 @@ export function Transport() {
   const live = useLive();
   const { source } = live;
   const note = speedNote(useSessionState(), useView() === 'steps');
-  // Subscribe to the two values that the actions read.
+  // Subscribe to the two values that `transportActions` reads, so that the buttons update.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   useRunUntil(({ stepBy }) => stepBy);
   return (

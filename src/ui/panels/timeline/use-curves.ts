@@ -9,7 +9,10 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 
 const LINGERS: Micros = 60 * SECOND;
 
-/** After a load ends, its charts stay while they extend past `from`. A user request needs its own bar, so it dismisses them. */
+/**
+ * Checks whether to show the traffic charts. After a load ends, they stay while they extend past `from`, or until the
+ * user sends a request, which needs its own bar.
+ */
 export function hasCurves(world: World, from: Micros): boolean {
   if (isHeavy(world)) return true;
   const lastLoad = world.timeline.faults.findLast(

@@ -17,7 +17,7 @@ import {
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
 
-/** A slow or failed write, which offers a Why question, stays in view until the next command. */
+/** Returns the interval around the latest slow or failed write, which stays in view until the next command. */
 function writeEpisode(world: World): FocusInterval | null {
   const { writes } = world.timeline;
   const write = latestProblemWrite(writes, slowWrites(writes));
@@ -25,13 +25,13 @@ function writeEpisode(world: World): FocusInterval | null {
   return { from: storyStart(world, write), to: write.endedAt };
 }
 
-/** A new Why question's steps must come into view, even if the window was being held elsewhere. */
+/** Unfreezes the timeline when a new “Why?” explanation opens, so that its steps come into view. */
 const releaseOnNewQuestion = (): (() => void) =>
   useWhyMarks.subscribe(({ marks }, before) => {
     if (marks?.steps.join() !== before.marks?.steps.join()) setTimelineZoom({ held: null });
   });
 
-/** `showsWrites` is false while the rows are those of accounts or transactions. */
+/** Returns the time window to show. `showsWrites` is false while the rows show accounts or transactions instead. */
 export function useTimelineWindow(
   usual: Micros,
   showsWrites: boolean,

@@ -1,4 +1,4 @@
-// Renders the steps of the open Why explanation as numbered marks above the timeline.
+// Renders the steps of the open “Why?” explanation as numbered marks above the timeline.
 
 import { Toolbar } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -40,7 +40,7 @@ export const WhySteps = ({ marks, places, rows }: StepsProps) => (
   </Toolbar.Root>
 );
 
-/** Draws a leader line from each shifted mark to its actual time. */
+/** Draws a connector from each shifted mark to its actual time. */
 export function StepLeads({ marks, places, layout, rows }: StepsProps) {
   const leads = marks.steps.flatMap((at, i) => {
     const place = places[i] ?? 0;

@@ -21,7 +21,7 @@ export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' 
   readonly line: string | null;
   /** The request as a phrase, such as `write a = 1`. */
   readonly operation: string;
-  /** Bars that overlap share the row's height. */
+  /** The bar's sub-row and the number of sub-rows, since overlapping bars share the row's height. */
   readonly lane: number;
   readonly lanes: number;
 }
@@ -33,16 +33,16 @@ export interface WritesModel {
   readonly crowds: readonly { readonly at: Micros; readonly count: number }[];
   /** Under load, the number of writes completed in each bucket. */
   readonly counts: readonly number[] | null;
-  /** The write that gets a Why button, if it is in view. */
+  /** The operation id of the write that gets a “Why?” button, if it is in view. */
   readonly asked: number | null;
 }
 
-/** More visible writes than this count as a load. */
+/** With more visible writes than this, ordinary ones are drawn as a histogram instead of as bars. */
 const BARS_MAX = 16;
 const LANES_MAX = 3;
 /** In a group narrower than this, separate lanes would be too small to see, so only one is used. */
 const LANES_FROM = 36;
-/** The mark at a bar's end reaches this far beyond it. */
+/** The radius of the status icon at a bar's end. */
 export const END_RADIUS = 7;
 
 function writeStatusOf({ outcome }: WriteMark): WriteStatus {
@@ -76,7 +76,7 @@ function groupsOf(placed: readonly Placed[]): Placed[][] {
   return groups;
 }
 
-/** Assigns lanes by priority: first the writes in question, then those that went wrong, then the longest. */
+/** Assigns overlapping bars to lanes. The writes in `first` take priority, then failed ones, then the longest. */
 function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): Placed[][] {
   const rank = ({ write }: Placed): number =>
     first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
@@ -111,7 +111,7 @@ function barOf(world: World, write: WriteMark, lane: number, lanes: number): Wri
   };
 }
 
-/** `explained` is the operation that the open Why panel explains. It always gets a bar. */
+/** Computes the Writes row. `explained` is the operation in the open “Why?” panel, which always gets a bar. */
 export function writesModel(
   world: World,
   now: Micros,

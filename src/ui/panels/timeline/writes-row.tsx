@@ -1,4 +1,4 @@
-// Renders the timeline's Writes row, with a Why button on a slow or failed write. The bars form one list with a single
+// Renders the timeline's Writes row, with a “Why?” button on a slow or failed write. The bars form one list with a single
 // tab stop.
 
 import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
@@ -20,12 +20,12 @@ import type { TimelineFrame } from './timeline-model.ts';
 
 interface RowProps extends TimelineFrame {
   readonly model: WritesModel;
-  /** The operation that the open Why panel explains. */
+  /** The operation that the open “Why?” panel explains. */
   readonly explained: number | null;
   readonly phone: boolean;
 }
 
-/** Return to the present first, because Why uses the moment on screen, which may be before this write. */
+/** Explains a write. It first returns to the present, because the time on screen may be before the write. */
 function ask(live: Live, op: number): void {
   live.source.lookBack.backToNow();
   askWhy(live, { type: 'operation', op });
@@ -188,7 +188,7 @@ const boxOf = ({ startedAt, endedAt }: WriteBar, { x, right }: TimelineLayout): 
     to: endedAt === null ? right : x(endedAt) + END_RADIUS,
   });
 
-/** Places the count of overlapping writes just before them, unless another bar or the Why button is there. */
+/** Places the count of overlapping writes just before them, unless another bar or the “Why?” button is there. */
 function placeCounts(placer: Placer, { model, layout }: RowProps) {
   return model.crowds.flatMap(({ at, count }) => {
     const words = t('{count, plural, one {# write} other {# writes}}', { count });
@@ -205,7 +205,7 @@ function questionOf({ ending }: WriteBar): string {
 
 const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
 
-/** Places the Why button in the gap nearest to its bar. If there is no gap, it covers other bars rather than its own. */
+/** Places the “Why?” button in the gap nearest to its bar. If there is no gap, it covers other bars rather than its own. */
 export function placeQuestion(
   bar: WriteBar,
   placer: Placer,

@@ -29,7 +29,7 @@ export function FaultMenu() {
     [isRuleSecret],
   );
   const isHealable = useModel(canHeal);
-  // Why has moved the picture to the past, where a repair would start another history.
+  // Hide the menu while a “Why?” explanation is showing the past, where a repair would branch off a new history.
   const isExplaining = useWhyMarks(({ marks }) => marks !== null);
   if (faults.length === 0 || isExplaining) return null;
   return (

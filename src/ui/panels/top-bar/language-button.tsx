@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 
-/** Changing the language remounts the button, so keyboard focus has to be moved to the new one. */
+/** The button that was pressed by keyboard. Changing the language remounts it, so its replacement takes the focus. */
 let pressed: Element | null = null;
 
 function takeFocus(button: HTMLButtonElement | null): void {
@@ -19,7 +19,7 @@ export function LanguageButton(): ReactNode {
   const [other, ...more] = otherLanguages();
   if (other === undefined) return null;
   if (more.length > 0) {
-    // Untranslated: this keyword finds the languages in every language.
+    // Untranslated: this palette keyword matches the language actions whatever the current language is.
     const list = (): void => openPalette('Language');
     return <Button look="bare" icon="language" hint={t('Language')} onClick={list} />;
   }

@@ -11,7 +11,7 @@ export function ThemeButton() {
       look="bare"
       icon={dark ? 'sun' : 'moon'}
       hint={dark ? t('Light') : t('Dark')}
-      // Untranslated: these are keys.
+      // Untranslated: this is a keyboard shortcut.
       shortcut="Shift D"
       aria-label={dark ? t('Light theme') : t('Dark theme')}
       onClick={() => setTheme(dark ? 'light' : 'dark')}

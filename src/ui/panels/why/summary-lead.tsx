@@ -1,4 +1,4 @@
-// Renders the top of a Why summary: its one-sentence answer, where the time went, and any remarks.
+// Renders the top of a “Why?” explanation: its one-sentence answer, where the time went, and any remarks.
 
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { BreakdownBar } from './breakdown-bar.tsx';
 
-/** A longer sentence uses a smaller font, so that the content below it stays visible. */
+/** A sentence longer than this uses a smaller font, so that the content below it stays visible. */
 const LARGE_LETTERS = 84;
 
 interface Props {

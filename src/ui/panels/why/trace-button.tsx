@@ -31,7 +31,7 @@ export function TraceButton({
   );
 }
 
-/** Only a completed request can be the slowest, so there is no button if none completed in the last second. */
+/** Opens the trace of the last second's slowest request. Renders nothing if no request completed in that second. */
 export function SlowestButton(): ReactNode {
   const live = useLive();
   const second = useModel(({ traffic }) => traffic.seconds.at(-1), []);

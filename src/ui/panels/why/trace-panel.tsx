@@ -1,5 +1,5 @@
-// The side panel beside a trace. It shows the Why summary, and a button that replays the selected step in the cluster
-// picture.
+// The side panel beside a request trace. It shows the “Why?” summary, and a button that replays the selected step in the
+// cluster diagram.
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -77,7 +77,10 @@ export function TracePanel() {
   );
 }
 
-/** Mounted while the route has a trace. Only the user's own cluster has its view in the route. */
+/**
+ * Shows the trace while the route has one, and restores the view afterward. It sets the view itself in lessons, whose
+ * routes do not include it.
+ */
 export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {

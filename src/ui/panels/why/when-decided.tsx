@@ -1,4 +1,4 @@
-// Adds a “When was it decided?” button to the Why panel when the explanation leads back to chance.
+// Adds a “When was it decided?” button to the “Why?” panel when the explanation traces the outcome to a random event.
 
 import { useMemo, type ReactNode } from 'react';
 import { outcomeBehind } from '../../../experiments/odds/why-outcome.ts';

@@ -1,4 +1,4 @@
-// The button that opens the Why panel for a selection.
+// The button that opens the “Why?” panel for a selection.
 
 import { t } from '../../../language/translate.ts';
 import { askWhy } from '../../actions/open-why.ts';

@@ -1,4 +1,4 @@
-// Shows the full answer to “why”: the reasons, then the chain of causes. Clicking a step jumps to its moment.
+// Renders a full “Why?” explanation: the reasons, then the chain of causes. Clicking a step jumps to its time.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Opens the Why panel for the operation that the URL names.
+// Opens the “Why?” panel for the operation that the URL names.
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -21,7 +21,7 @@ export function WhyLayer({ op }: { readonly op: number }): null {
       openWhy(live, { type: 'operation', op }, (routeNow().whyStep ?? 0) - 1);
     };
     const about = useWhy.getState().open?.about;
-    // After a reload, the page is sure to have all its records only once the cluster has answered a request.
+    // Make a round trip to the cluster first, so that all journal records have arrived after a reload.
     if (about?.type !== 'operation' || about.op !== op)
       live.session.run('hash').then(ask, reportFailure);
     return () => void (isMounted = false);

@@ -63,7 +63,7 @@ test('an answer leads to What if, to the rule that decided, and to the trace', a
 
 test('a split vote leads to the figure of that election', async () => {
   const page = await openPage('?seed=1&storage=memory');
-  // A heartbeat that is still in flight would end a campaign.
+  // Wait after the kill, because a heartbeat that is still in flight would cancel the campaigns.
   await page.run('wait 1s', 'kill s1', 'wait 100ms');
   await page.run('campaign s2 r1', 'campaign s3 r1', 'put ann 1', 'wait 4s');
   await page.click('Why so slow?');
@@ -119,7 +119,7 @@ test('a queue, Typical time and the headline open one breakdown, which leads to 
     await page.press('{Enter}');
     expect(page.text(page.css('.why-sentence'))).toBe('One leader cannot keep up.');
     expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue [89]\d%$/);
-    // A replay without the load would have no traffic to compare.
+    // No “What if” is offered, because a replay without the load would have no traffic to compare.
     expect(page.texts('.why-what-if')).toEqual([]);
     expect(page.texts('.why-paused')).toEqual([]);
     await page.press('{Escape}');

@@ -1,4 +1,4 @@
-// The Why panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
+// The “Why?” panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
 // of causes is collapsed below them.
 
 import { useEffect, useRef, type ReactNode, type SyntheticEvent } from 'react';
@@ -155,7 +155,7 @@ function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummar
   const { root } = reason;
   if (root.kind !== 'command' && root.kind !== 'written') return null;
   const { at, given } = root;
-  // Without its load, the traffic would have no requests to compare.
+  // Do not offer to omit automatic setup, or the load that is being explained, which would leave no requests to compare.
   if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
   return (
     <footer className="job-foot">

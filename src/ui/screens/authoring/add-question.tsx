@@ -43,7 +43,7 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
           title={t('Add a question')}
           about={t('Your class makes a prediction, and then the step plays and shows the answer.')}
           onClose={() => setRequest(null)}
-          // With the focus in the text, the author can reword the question or undo it at once.
+          // Focus the editor after adding a question, so that the author can reword or undo it right away.
           onCloseAutoFocus={() => hasAdded.current && view.focus()}
         >
           <Search {...request} choose={choose} />

@@ -22,7 +22,7 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
   const chosen = builtIn.find((scene) => scene.id === id) ?? builtIn[0];
   if (chosen === undefined) return null;
   const copyId = `my-${chosen.id}`;
-  // A second copy would replace the first one when it is played.
+  // Reopen an existing copy if there is one, because a new copy with the same id would overwrite it.
   const earlier = own.find((scene) => scene.id === copyId);
   const open = async (): Promise<void> => {
     const text = await sceneText(earlier ?? { ...chosen, id: copyId });

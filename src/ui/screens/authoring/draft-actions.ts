@@ -47,7 +47,7 @@ export function askToFix(view: EditorView): void {
   notify(t('Fix the lesson’s mistake first. The cursor is on its line.'));
 }
 
-/** A preview stores nothing, because merely opening an old draft must not replace the newer lesson with its id. */
+/** Plays the draft without storing it, so that opening an old draft cannot overwrite a newer lesson with the same id. */
 export function previewDraft(view: EditorView, place: SceneAnchor = {}): void {
   const { scene } = draftStatusOf(view);
   if (scene !== null) playScene(withCustomId(scene), place).catch(reportFailure);
@@ -63,7 +63,7 @@ export function playToCursor(view: EditorView): void {
   playScene(played, { step: stepAtCursor(view) }).catch(reportFailure);
 }
 
-/** Adds a question to the step at `index`, as one edit for Undo, and shows it in the preview. */
+/** Adds a question to the step at `index` as a single undoable edit, and shows it in the preview. */
 export function addQuestion(view: EditorView, index: number, suggestion: QuestionSuggestion): void {
   const earlier = draftStatusOf(view).scene?.script.slice(0, index) ?? [];
   const changes = addSuggestion(view.state.doc.toString(), index, suggestion);
@@ -83,14 +83,14 @@ export function addQuestion(view: EditorView, index: number, suggestion: Questio
   previewDraft(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }
 
-/** The presentation gets its own history entry, so that its URL keeps the position across a reload. */
+/** Presents the draft in its own browser history entry, so that a reload keeps the position. */
 export function present(view: EditorView): void {
   const { scene, phase } = draftStatusOf(view);
   if (scene === null || phase === 'fails') return askToFix(view);
   // The editor's notices are not meant for the audience.
   closeNotice(TOPIC);
   const editor = useNavigation.getState();
-  // A presentation cannot show a challenge, so it ends with the last step.
+  // Drop the lesson's challenge, which presentation mode cannot show.
   openScene({ ...storeScene(scene), challenge: null });
   startPresenting();
   const presentation = useNavigation.getState().visit;
@@ -118,7 +118,7 @@ export function save(view: EditorView): void {
   storeScene(status.scene);
 }
 
-/** A lesson that the author has played stays on screen. */
+/** Closes the editor. If the author has played the lesson, it stays on screen. */
 export function closeEditor(): void {
   const { scene } = useScene.getState();
   if (scene !== null && scene === played) replaceRoute({ screen: 'scene', source: scene.id });

@@ -15,7 +15,7 @@ import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 import type { EditorProblem } from '../../components/yaml-editor.ts';
 
 export interface DraftStatus {
-  /** `unknown` means that the check ran out of time, or had no thread to run in. */
+  /** The state of the check. `unknown` means that it timed out, or that no worker was available. */
   readonly phase: 'checking' | 'plays' | 'fails' | 'unknown';
   /** Null if the text is invalid, or has not been parsed yet. */
   readonly scene: Scene | null;
@@ -43,7 +43,7 @@ export function stopChecking(): void {
   if (useDraftStatus.getState().phase === 'checking') checked = null;
 }
 
-/** The old marks stay until the new text is parsed, so that the lines do not jump on every keystroke. */
+/** Schedules a check of the text. Existing error markers stay until then, so that the lines do not jump on every keystroke. */
 export function checkSoon(text: string): void {
   useDraftStatus.setState({ phase: 'checking', scene: null });
   stopChecking();

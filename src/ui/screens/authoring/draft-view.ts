@@ -33,7 +33,7 @@ export function showDraft(parent: HTMLElement): EditorView {
   if (cached === null || isOtherDraft || cached.label !== label) {
     cached?.view.destroy();
     cached = { view: newView(parent, text ?? EXAMPLE, label), opened, label };
-    // Earlier messages may be in another language.
+    // Check the text again, because the existing error messages may be in another language.
     checkSoon(text ?? EXAMPLE);
   }
   const { view } = cached;

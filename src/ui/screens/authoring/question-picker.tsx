@@ -20,7 +20,10 @@ export interface PickerProps {
   readonly choose: (index: number, suggestion: QuestionSuggestion) => void;
 }
 
-/** If the author's current step has no questions, the list opens at the lesson's most interesting one. */
+/**
+ * Picks the step to show first: the author's current one or, if it has no suggestions, the one with the most interesting
+ * question.
+ */
 function openingStep({ steps, near }: PickerProps): number {
   const interests = steps.map(({ questions }) => questions[0]?.interest ?? 0);
   return (

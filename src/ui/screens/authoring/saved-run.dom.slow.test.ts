@@ -1,4 +1,4 @@
-// A run of transactions goes from Share to the editor, and gets a question there.
+// Tests sending a run of transactions from Share to the lesson editor, and adding a question there.
 
 import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';

@@ -46,7 +46,7 @@ export function LearnBar({
   const { phone } = useScreenKind();
   const number = useOpenTask((task) => task?.number);
   const place = number === undefined ? group : t('Task {number}', { number });
-  // The editor has a Present button of its own.
+  // Omit “Present” in the editor, which has its own button.
   const isEditor = useRoute(({ screen }) => screen === 'editor');
   return (
     <header className="top-bar learn-bar" data-phone={phone || undefined}>

@@ -24,7 +24,7 @@ interface Row {
   readonly voters: readonly NodeId[];
 }
 
-/** The rows follow the picture's order, and use the same figures from the last second. */
+/** Returns a row per Region with its load in the last second, in the same order as the cluster diagram. */
 function rowsOf(world: World): Row[] {
   const stores = Object.values(measureTraffic(world, 1).stores);
   return mapRegions(world).map((region) => {
@@ -72,7 +72,7 @@ function Splits(): ReactNode {
   ));
 }
 
-/** Each Region has one line, which ends with the stores that could lead it. */
+/** Lists each Region on one line, followed by buttons for the stores that could lead it. */
 function LeaderMoves(): ReactNode {
   const session = useSession();
   // Untranslated: This is a console line.

@@ -30,7 +30,10 @@ interface Props {
   readonly challenge: Challenge;
 }
 
-/** The attempts whose time has been started, keyed by their steps, so that opening the workbench does not end a pause. */
+/**
+ * The attempts that have already auto-started, keyed by their steps, so that remounting in the workbench does not undo a
+ * pause.
+ */
 const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {
@@ -38,7 +41,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
   const solved = attempt !== null && attempt.solvedAt !== null;
   const failed = attempt?.failed ?? null;
   const session = useSession();
-  // A challenge starts time automatically.
+  // Start the simulation automatically when an attempt begins.
   const steps = useScene((state) => state.steps);
   useEffect(() => {
     if (!started.has(steps) && !solved) session.play();
@@ -120,7 +123,7 @@ function Briefing({ scene }: { scene: Scene }) {
   );
 }
 
-/** A run does not survive a reload, but the fact that it was solved does. */
+/** Tells the user that they have solved this challenge before, since the run itself is lost on a reload. */
 function SolvedBefore({ id }: { id: string }) {
   const before = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
   const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);

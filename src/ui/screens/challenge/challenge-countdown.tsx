@@ -9,7 +9,7 @@ import { useLiveModel } from '../../state/cluster/live.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { useSpeedUp } from '../../actions/lesson/lesson-speed.ts';
 
-/** Uses tenths of a second, because whole seconds would seem frozen in slow motion. */
+/** Formats the time left in tenths of a second, because whole seconds would seem frozen in slow motion. */
 function secondsLeft({ at }: World): string | null {
   const due = challengeDueAt();
   return due === null ? null : (Math.max(1, Math.ceil((due - at / 1000) / 100)) / 10).toFixed(1);
@@ -18,7 +18,7 @@ function secondsLeft({ at }: World): string | null {
 export function ChallengeCountdown({ attempt }: { readonly attempt: ChallengeAttempt }) {
   const seconds = useLiveModel(secondsLeft, [attempt]);
   const isSettling = !attempt.goals.includes(null);
-  // The key resets the speed after each action, so that the user can see its effect.
+  // The key remounts `Waiting` after each action, which resets the speed so that the user can see the effect.
   return seconds === null && !isSettling ? null : (
     <Waiting key={attempt.actions} seconds={seconds} />
   );

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { hintsOf, noteHints, useProgress } from '../../state/library/progress.ts';
 
-/** A revealed hint stays revealed, even in the next attempt and after a reload. */
+/** Returns how many hints the user has revealed. The count persists across attempts and reloads. */
 export const useHintsRead = (id: string, { length }: readonly unknown[]): number =>
   useProgress((progress) => Math.min(length, hintsOf(progress, id)));
 

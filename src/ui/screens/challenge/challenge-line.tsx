@@ -17,7 +17,7 @@ const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
   campaign: t('Click the store that should ask for votes.'),
 });
 
-/** Between the bank's columns, there are no links to click. */
+/** The cut tool's instruction in the bank view, which draws no links to click. */
 const cutInBank = (): string =>
   t('Click a store or a client to cut it off from everyone, or to reconnect it.');
 

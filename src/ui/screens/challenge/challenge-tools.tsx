@@ -1,4 +1,4 @@
-// Renders a challenge's toolbar: the allowed actions, the remaining budget and the referee's status.
+// Renders a challenge's toolbar: the allowed actions, the remaining action budget and the status of the safety checks.
 
 import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -78,7 +78,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
   const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
   const hasConsole = usesPdCtl({ allow: typed });
-  // A win can come in the middle of a line. Without the console, the remaining letters would act as shortcuts.
+  // Keep the console after a win, which can come mid-typing. Otherwise the remaining letters would act as shortcuts.
   if (isSolved && (!hasConsole || narrow)) return null;
   return (
     <div
@@ -110,10 +110,10 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   );
 }
 
-/** A challenge allows a tool by listing its console verb. */
+/** The console verbs of the tools that ask for a target. A challenge allows a tool by listing its verb. */
 const TARGETED_VERBS: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
 
-/** Each tool asks for its target, so that no action from the budget is wasted on a forgotten selection. */
+/** Renders the allowed tools. Each asks for its target, so that a forgotten selection cannot waste one of the limited actions. */
 function Tools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const tools = useActions(() =>
@@ -130,7 +130,7 @@ function Tools({ allow }: { allow: readonly string[] }) {
 
 const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
 
-/** Built-in challenges are designed for the keys that the buttons suggest. A custom one may need any key and value. */
+/** Renders key and value inputs for custom challenges, which may need any key. Built-in ones use the suggested keys. */
 function KeyTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
   const clients = useModel(requestsOf);
@@ -289,13 +289,14 @@ export function RefereeChip() {
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isSafe = first === undefined && !failed;
-  // The safety checks excuse what an unsafe recovery loses, but the promise to the client is still broken.
+  // Report writes lost in an unsafe recovery separately, because the safety checks excuse them although they were
+  // acknowledged.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const safeWords = hasLost
     ? t('writes were lost, as the recovery warned')
     : t('no promise is broken');
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
-  // A capacity challenge puts no safety guarantee at risk.
+  // In a capacity challenge, report progress toward the goal instead, because safety is not at stake.
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const progress = isSolved ? t('the goal is met') : t('the goal is not met yet');
   const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : safeWords;

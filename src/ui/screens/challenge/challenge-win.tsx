@@ -71,7 +71,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
   );
 }
 
-/** The author's explanation cannot cover what this attempt moved, or what PD did in the meantime. */
+/** Says which moves the user made and which PD made, since the author's fixed explanation cannot know that. */
 function MoveCredits({ solvedAt }: { readonly solvedAt: number }): ReactNode {
   const beganAt = useScene(({ steps }) => steps.at(-1)?.at ?? 0);
   const words = useLiveModel(

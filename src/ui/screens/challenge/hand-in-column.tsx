@@ -1,4 +1,4 @@
-// Shows a student's handed-in challenge run beside its picture, after replaying and regrading it.
+// Shows a student's submitted challenge run beside the cluster diagram, after replaying and regrading it.
 
 import { useEffect, useState } from 'react';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
@@ -98,7 +98,7 @@ export function HandInColumn({ scene, handIn }: Props) {
   );
 }
 
-/** Undefined while the run is being replayed. */
+/** Replays and grades the submission. Returns undefined until that has finished. */
 function useDiagnosis(scene: Scene, handIn: HandIn): Diagnosis | undefined {
   const [diagnosis, setDiagnosis] = useState<Diagnosis>();
   useEffect(() => {

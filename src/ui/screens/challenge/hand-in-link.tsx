@@ -47,7 +47,7 @@ function HandIn({ scene, challenge }: Props) {
   }, []);
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const copyLink = async () => {
-    // The views' session would link to the moment on the screen, which may come before the win.
+    // Use the unwrapped session to link to the present, because the time on screen may be before the win.
     const made = await (shownThread()?.on.session ?? session).link();
     if (!made.ok) return setSaid(made.reason);
     const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isCustomScene(scene.id) ? carryScene(scene) : ''}`;

@@ -1,4 +1,5 @@
-// “Why it worked” credits some moves and dismisses others. Each claim is checked by a rerun without that move.
+// Tests “Why it worked”, which says which of a student's actions helped. Each claim is checked by a rerun without that
+// action.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -41,7 +42,7 @@ async function win(scene: Scene, lines: readonly string[]): Promise<Win> {
   return { ...credits, words: creditSentences(credits).join(' '), took: solvedAt - began / 1000 };
 }
 
-/** Runs these lines without a referee, and returns the share of the wanted requests that then get done. */
+/** Runs these lines outside the challenge, and returns the fraction of the offered load that the cluster then serves. */
 async function shareDone(scene: Scene, lines: readonly string[]): Promise<number> {
   const { lab } = await playScene({ ...scene, challenge: null });
   await runAll(lab, [...lines, 'wait 15s']);

@@ -1,4 +1,4 @@
-// The primary button that leads on after a challenge is solved.
+// The primary button that leads to the next item after a challenge is solved.
 
 import type { ReactNode } from 'react';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';

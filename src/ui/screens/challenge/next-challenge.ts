@@ -7,7 +7,10 @@ import { sceneText } from '../../../scenes/scene-words.ts';
 import { listOf, linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import type { Route } from '../../navigation/route.ts';
 
-/** A later chapter's challenges depend on its lessons, so a chapter's last challenge leads back to the course map. */
+/**
+ * Links to the chapter's next challenge. The last one leads back to the course map, because later chapters need their
+ * lessons first.
+ */
 export function nextLink(id: string, screen: Route['screen']): NavLink {
   const place = placeOf(id);
   const alike = ITEMS.filter(
@@ -20,7 +23,7 @@ export function nextLink(id: string, screen: Route['screen']): NavLink {
     return { ...listOf(place, { screen }), words };
   }
   const route = { screen: 'scene', source: next.id } as const;
-  // The cases share their introduction, so a later one opens at its task.
+  // These challenges share one introduction, so skip it and open the next one at its task.
   if (KEEP_UP_CASES.includes(id) && KEEP_UP_CASES.includes(next.id))
     return linkTo(t('Next case'), { ...route, place: { step: next.script.length } });
   const title = sceneText(next, next.title);

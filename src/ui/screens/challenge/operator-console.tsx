@@ -1,4 +1,4 @@
-// Renders the pd-ctl command line of an operator challenge. The user types or picks a line, and reads the answer.
+// Renders the pd-ctl command line of an operator challenge. The user types or picks a command, and reads the response.
 
 import { useLayoutEffect, useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -15,7 +15,10 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/** Every attempt has a new cluster, so drills share one command history and do not evict those of stored clusters. */
+/**
+ * The history key shared by all drills. Every attempt has a new cluster, so per-cluster keys would evict the user's own
+ * histories.
+ */
 const DRILLS = 'drills';
 
 const typed = (text: string): PromptInput => ({ text, recalled: null });
@@ -27,10 +30,10 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const line = prompt.text;
   const input = useRef<HTMLInputElement>(null);
   const [sentAt, setSentAt] = useState<number | null>(null);
-  // An answer from before this challenge opened is about another cluster.
+  // Ignore any response from before this challenge opened, because it is about another cluster.
   const [earlier] = useState(() => useViewer.getState().said);
   const said = useViewer((viewer) => (viewer.said === earlier ? null : viewer.said));
-  // PD refuses in a separate event, after the console has accepted the line.
+  // Watch for PD's rejection separately, because it arrives after the console has accepted the line.
   const refusal = useModel(
     ({ pd: { refused } }) =>
       sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null,

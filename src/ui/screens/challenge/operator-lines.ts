@@ -1,4 +1,4 @@
-// The console lines that an operator's challenge offers to pick from, so that a phone needs no typing.
+// Lists the console lines that an operator challenge offers in a drop-down, so that phone users need not type.
 // Untranslated file: These are console lines.
 
 import { t } from '../../../language/translate.ts';
@@ -9,9 +9,9 @@ import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 interface Group {
-  /** A briefing names no commands, so the list says what each group is for. */
+  /** Says what the group's commands are for, because a challenge's briefing does not name them. */
   readonly purpose: () => string;
-  /** `STORE` stands for each store in turn. */
+  /** `STORE` is a placeholder for each store. */
   readonly lines: (world: World) => readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// After a win, moves the picture back to the winning moment. Time has usually advanced a little before the page is
+// After a win, rewinds the view to the winning moment, because time has usually advanced a little before the page is
 // notified.
 
 import { useEffect, useSyncExternalStore, type ReactNode } from 'react';

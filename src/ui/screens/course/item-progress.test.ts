@@ -86,7 +86,7 @@ test.each<[string, string, Partial<CourseProgress>]>([
   expect(nextInCourse(earned(progress))).toMatchObject({ place: { id } });
 });
 
-/** Release 1.0.0 had this road of six chapters. `txn-client-dies` and `txn-same-key` were under Go deeper. */
+/** The course as of release 1.0.0, with six chapters. `txn-client-dies` and `txn-same-key` were optional lessons then. */
 const RELEASED_ROAD = Object.entries({
   leaders: ['elect', 'lose-the-leader'],
   log: ['write-done', 'power-cut'],
@@ -98,7 +98,7 @@ const RELEASED_ROAD = Object.entries({
 
 const RELEASED_STOPS = RELEASED_ROAD.filter((id) => !/-(?:opening|closing)$/.test(id));
 
-/** The scenes to which Continue leads, for a student who plays each one to its end. */
+/** Lists the scenes that the Continue button leads to, for a student who completes each one. */
 function wayFrom(...done: string[]): string[] {
   const onward = nextInCourse(earned(seen(...done)));
   return onward.kind === 'continue' ? [onward.place.id, ...wayFrom(...done, onward.place.id)] : [];

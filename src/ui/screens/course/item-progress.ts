@@ -20,7 +20,7 @@ export interface Achievements {
 
 export type ItemProgress =
   | { readonly kind: 'open'; readonly tries: number }
-  /** `missed` is null if no run has answered every question. */
+  /** The user has finished the item. `missed` counts wrong answers, and is null if no run has answered every question. */
   | { readonly kind: 'seen'; readonly missed: number | null }
   | { readonly kind: 'correct' }
   | { readonly kind: 'solved'; readonly actions: number | null };
@@ -49,7 +49,7 @@ export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievemen
     return actions === undefined ? OPEN : { kind: 'solved', actions };
   }
   const missed = progress.missed?.[id] ?? null;
-  // A case is a challenge that ends in a question.
+  // A challenge that ends in a question counts as solved once that is answered correctly.
   if (missed === 0)
     return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
   const { answered = [], done = false } = progress.lessons[id] ?? {};
@@ -65,10 +65,16 @@ export type NextInCourse =
   | { readonly kind: 'start' | 'continue' | 'retake'; readonly place: ItemPlace }
   | { readonly kind: 'workbench' };
 
-/** Release 1.0.0 had these in an earlier chapter, so progress on them does not mean the user passed this chapter's opening. */
+/**
+ * Lessons that were in an earlier chapter in release 1.0.0. Progress on them does not mean that the user skipped this
+ * chapter's intro.
+ */
 const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
 
-/** An unseen stop is always pending. A chapter's opening or closing is not, once the user has skipped or passed it. */
+/**
+ * Checks whether an item is still to do. An unseen lesson always is, but a chapter's intro or finale is not once the user
+ * has begun or passed it.
+ */
 function isPending(place: ItemPlace, earned: Achievements): boolean {
   const { stop, kind, chapter } = place;
   if (stop !== null || chapter === null) return itemProgressOf(place, earned).kind === 'open';
@@ -85,7 +91,7 @@ function isPending(place: ItemPlace, earned: Achievements): boolean {
 export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
   ROAD.find((place) => isPending(place, earned)) ?? null;
 
-/** Suggests the next scene on the road, or else the first stop that is only seen, or else the workbench. */
+/** Suggests the next pending item on the course map, or else a lesson with missed answers to retake, or else the workbench. */
 export function nextInCourse(earned: Achievements): NextInCourse {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');
@@ -95,7 +101,7 @@ export function nextInCourse(earned: Achievements): NextInCourse {
   return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };
 }
 
-/** The text above the title on the Continue button. */
+/** The text above the title on the “Continue” button. */
 export function continueLabel(upNext: NextInCourse): string {
   if (upNext.kind === 'workbench') return t('You answered every stop correctly');
   const { stop, kind } = upNext.place;
@@ -136,7 +142,7 @@ export function noteOf(place: ItemPlace, earned: Achievements): string {
   }
 }
 
-/** A shorter note for the horizontal course map, where a stop has little space. */
+/** A shorter progress note for the horizontal course map, where each lesson has little space. */
 export function shortNoteOf(place: ItemPlace, earned: Achievements): string {
   const mark = itemProgressOf(place, earned);
   if (mark.kind === 'correct') return t('All correct');

@@ -15,11 +15,11 @@ export const STOPS: readonly ItemPlace[] = ITEMS.filter(({ stop }) => stop !== n
 
 export const DRILLS: readonly ItemPlace[] = ITEMS.filter(({ kind }) => kind === 'drill');
 
-/** Rules, experiments and puzzles have no scene. */
+/** Returns an item's lesson script, or null for a rule exercise, experiment or puzzle. */
 export const sceneOf = (place: ItemPlace): SceneSource | null =>
   familyOf(place) === 'scene' ? (BUILT_IN.find(({ id }) => id === place.id) ?? null) : null;
 
-/** The bank is listed among the experiments, but it is a screen of the user's cluster. */
+/** Returns an item's experiment. It is null for the bank example, which is listed as one but opens a cluster screen. */
 export const experimentOf = ({ id, kind }: ItemPlace): { readonly title: string } | null =>
   EXPERIMENT_SOURCES.find((each) => kind === 'experiment' && each.id === id) ?? null;
 
@@ -43,7 +43,7 @@ export function titleOf(place: ItemPlace): string {
   }
 }
 
-/** The duration of a chapter's opening or closing. It is set here because a scene can specify only whole minutes. */
+/** The duration of a chapter's intro or finale. It is set here because lesson files can specify only whole minutes. */
 const BOOKEND_MINUTES = 0.5;
 
 export const minutesOf = (place: ItemPlace): number | null =>

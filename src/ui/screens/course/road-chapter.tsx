@@ -1,5 +1,4 @@
-// Renders one chapter of the road (the course map): its card, its opening, two lessons and closing, and its “Go deeper”
-// toggle.
+// Renders one chapter of the course map (the “road”): its card, a button for each lesson, and the “Go deeper” toggle.
 
 import { useId } from 'react';
 import { rich, t } from '../../../language/translate.ts';
@@ -28,7 +27,7 @@ interface Props {
   readonly reached: number;
 }
 
-/** Puzzles are mentioned explicitly, because nobody would expect a game behind a plain count. */
+/** Returns the text next to “Go deeper”. Puzzles are counted separately, so that users can tell that there are games. */
 function deeperWords(chapter: Chapter): string {
   const puzzles = chapter.deeper.puzzle?.length ?? 0;
   const count = deeperIn(chapter).length - puzzles;

@@ -24,7 +24,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
   const minutes = ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
   const seen = stopsWith(earned, 'seen', 'correct').length;
   const correct = stopsWith(earned, 'correct').length;
-  // In the vertical layout, the next stop itself serves as the Continue button.
+  // In the vertical layout, the next lesson's entry doubles as the Continue button.
   const isAtStop = verticalRoad && (upNext.kind === 'start' || upNext.kind === 'continue');
   return (
     <div className="road-head">
@@ -63,7 +63,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
   );
 }
 
-/** A longer title gets a smaller font, so that the button stays about as wide as a chapter. */
+/** Titles longer than this get a smaller font, so that the Continue button stays about as wide as a chapter card. */
 const LONG_TITLE = 34;
 
 function Continue({ onward: upNext }: { readonly onward: NextInCourse }) {

@@ -50,7 +50,10 @@ export function Road() {
 const reveal = (selector: string): void =>
   document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
 
-/** Scrolls to the open “Go deeper” section, or else the next stop in the vertical layout. Back and reload keep their position. */
+/**
+ * Scrolls to the open “Go deeper” section or, in the vertical layout, to the next lesson. Does not scroll after Back or a
+ * reload.
+ */
 function useScrollToCurrent(): void {
   const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
   const { verticalRoad } = useScreenKind();

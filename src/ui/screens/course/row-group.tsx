@@ -47,7 +47,6 @@ interface RowProps {
   readonly onClick: () => void;
 }
 
-/** A row that opens a page or does something. */
 export const ActionRow = ({ icon, title, about, onClick }: RowProps & { icon: IconName }) => (
   <li>
     <button type="button" className="road-item" onClick={onClick}>

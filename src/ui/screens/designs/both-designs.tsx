@@ -1,4 +1,5 @@
-// The comparison that ends a chapter. It shows how a simplified design and TiKV each fared under the same actions.
+// Renders the comparison that ends a chapter: how a simplified design (the chapter's opening scene) and TiKV (its closing
+// scene) coped with the same actions.
 
 import type { ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -32,7 +33,7 @@ const goTo = ({ id }: Scene): void =>
 
 export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNode {
   const endings = useEndings(closing, find);
-  // Replaying the opening would leave a plan's slides.
+  // Hide the replay button in a slide show, because it would navigate away from the slides.
   const canReplay = useRoute(({ screen }) => screen !== 'slides');
   return (
     <div className="both-designs">
@@ -82,7 +83,7 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
   );
 }
 
-/** The back row needs large text, so a presentation enlarges a picture as soon as it has this much space. */
+/** When presenting, a picture is enlarged once it has this much space, so that the back of the room can read it. */
 const PROJECTOR_SIZE = { width: 440, height: 380 };
 
 function FinalPicture({ scene, world, at }: SceneEnding): ReactNode {

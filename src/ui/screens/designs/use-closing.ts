@@ -1,4 +1,5 @@
-// Decides when the comparison of a chapter's two designs replaces the lesson's picture. Its code is loaded only then.
+// Decides when a chapter's last lesson swaps its picture for a comparison of TiKV with a simplified design. The
+// comparison is loaded lazily.
 
 import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -10,14 +11,17 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 
 export const BothDesigns = lazily(() => import('./both-designs.tsx'), 'BothDesigns');
 
-/** Returns the open closing scene once it has ended, unless the user has acted, highlighted something or gone back in time. */
+/**
+ * Returns the current scene if it is a chapter's last one and has finished playing. Returns null if the user has since
+ * acted, highlighted something or gone back in time.
+ */
 export function useEndedClosing(): Scene | null {
   // A file or draft can reuse a built-in scene's id, but only the built-in scene has that id as its source.
   const source = useRoute(sourceIn);
   const isPast = useIsPast();
   return useScene(({ scene, steps, phase, touched, pointed }) => {
     if (scene === null || scene.id !== source || placeOf(scene.id)?.kind !== 'closing') return null;
-    // A schedule's grid of outcomes is already a comparison.
+    // Skip scenes that end with a transaction schedule, because its grid of outcomes is already a comparison.
     if (scene.script.at(-1)?.schedule !== undefined) return null;
     const hasEnded = phase === 'standing' && steps.length === scene.script.length;
     return hasEnded && !touched && !isPast && pointed.length === 0 ? scene : null;

@@ -31,7 +31,10 @@ async function playBoth(closing: Scene, find: FindScene): Promise<void> {
   }
 }
 
-/** Returns undefined until both have been played. A failure is thrown to the nearest `Loading`, which offers Try again. */
+/**
+ * Returns the final states of both scenes, or undefined while they are playing. Errors are thrown to the nearest
+ * `Loading` boundary.
+ */
 export function useEndings(closing: Scene, find: FindScene = inLibrary): Endings | undefined {
   const [result, setResult] = useState<{ readonly error?: Error }>({});
   useEffect(() => {

@@ -10,13 +10,13 @@ import { useLive, usePastView, useSessionState } from '../../state/cluster/live.
 interface Props {
   readonly max: number;
   readonly step: number;
-  /** The positions of the actions. */
+  /** The slider positions at which to draw a tick, one for each user action. */
   readonly marks?: readonly number[];
   /** These two functions receive the past time being shown, or null for the present. */
   readonly positionOf: (past: Micros | null) => number;
   readonly wordsOf: (past: Micros | null) => string;
   readonly onSeek: (position: number) => void;
-  /** Plays or pauses. */
+  /** Toggles between playing and paused. */
   readonly onPlay: () => void;
   readonly onReplay?: () => void;
 }
@@ -26,7 +26,7 @@ export function Controls(props: Props): ReactNode {
   const { lookBack } = useLive().source;
   const { playing } = useSessionState();
   const isMoving = usePastView()?.replaying ?? playing;
-  /** While the reader holds the thumb, it stays where they put it, even in a step that takes no time. */
+  /** The slider's position during a drag. It keeps the thumb where the reader put it, even in a step with zero duration. */
   const [held, setHeld] = useState<number | null>(null);
   useEffect(
     () =>
@@ -70,7 +70,8 @@ export function Controls(props: Props): ReactNode {
           step={step}
           value={value}
           style={placed(value)}
-          // React's onChange fires again after the release, with the rendered value, which could undo a quick click.
+          // Use onInput, because React's onChange fires again on release with the rendered value, which could undo a
+          // quick click.
           onInput={({ currentTarget: { valueAsNumber } }) => {
             setHeld(valueAsNumber);
             onSeek(valueAsNumber);

@@ -1,5 +1,5 @@
-// Loads the small style and lesson extracts that the build makes for embeds (scripts/embed-files.mjs), and falls back to
-// the full code without them.
+// Loads the styles and lessons for an embedded Loom. It prefers the small files that scripts/embed-files.mjs extracts at
+// build time, and falls back to the full bundle.
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -16,7 +16,7 @@ const extract = (name: string, ending: string): string =>
 
 export const allStyles = (): Promise<unknown> => import('../../styles.ts');
 
-/** The extract has no styles for a schedule. */
+/** Loads the embed's reduced style sheet if possible. The schedule screen needs the full one. */
 export const loadStyles = async (): Promise<unknown> =>
   hasExtracts() && routeNow().screen !== 'schedule'
     ? linkFile(extract('styles', 'css'))?.catch(allStyles)
@@ -28,7 +28,7 @@ async function builtIn(id: string): Promise<Scene | null> {
   return response.ok ? (response.json() as Promise<Scene>) : null;
 }
 
-/** `source` is a lesson's name, the path of its file, or its link. */
+/** Loads a lesson. `source` is its name, file path or link. */
 export async function findScene(source: string): Promise<Read<{ readonly scene: Scene }>> {
   if (source.startsWith('#s='))
     return (await import('../../../scenes/scene-link.ts')).readSceneLink(source);

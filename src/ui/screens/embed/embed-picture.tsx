@@ -122,8 +122,8 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   const tried = tryShown(state) && about.topic;
   const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
   const isBank = accounts.length > 0 && about.topic === undefined;
-  // The labels (tags) that a lesson adds to the picture describe its current step, so hide them at any other moment.
-  // Clicking a labeled store can answer a question, so also hide them until a pending question is on the screen.
+  // Hide a lesson's labels (tags) unless the picture shows the step that they describe. Also hide them while a question
+  // is pending but not yet visible, because clicking a labeled store would answer it.
   const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
     const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);

@@ -24,10 +24,10 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { Controls } from './embed-controls.tsx';
 import { isFree } from './embed-store.ts';
 
-/** Replaying a whole segment takes this long. */
+/** How long the replay of a whole segment takes, in real time. */
 const REPLAY_MS = 6000;
 
-/** The segment from the start of the step, or of a run without actions, until now. */
+/** Returns the time range to replay: from the start of the current lesson step (or of the run) until now. */
 function segmentOf({ source }: Live): ReplayPart {
   const began = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
   const from = Math.max(began, source.lookBack.begins());
@@ -100,7 +100,7 @@ function StepPlayer(): ReactNode {
   );
 }
 
-/** Planning replays the whole journal, so there is no plan while time runs. */
+/** Returns the plan for the narrated replay, or null while the simulation runs, because planning replays the whole journal. */
 function usePlan(): ReplayPlan | null {
   const live = useLive();
   const { playing } = useSessionState();
@@ -115,7 +115,10 @@ function usePlan(): ReplayPlan | null {
   );
 }
 
-/** While the run still ends where its author left it, Play at the end replays it. After that, Play runs time. */
+/**
+ * The player for a shared run. At the end of an unchanged run, Play restarts the replay. Once the run has gone further,
+ * Play resumes the simulation.
+ */
 function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): ReactNode {
   const live = useLive();
   const { session, source } = live;
@@ -158,7 +161,7 @@ export function OpenInLoom(): ReactNode {
   const query = new URLSearchParams(pageSearch());
   query.delete('embed');
   const atStep = route.screen === 'scene' && step > 0 ? { ...route, place: { step } } : route;
-  // A schedule's own screen shows all of its steps at once.
+  // Drop the step from the link, because the full schedule screen shows all steps at once.
   const here = route.screen === 'schedule' ? { ...route, step: undefined } : atStep;
   return (
     <a

@@ -1,4 +1,5 @@
-// Holds an embed's state. It opens what the URL names, always in memory, and lets the reader kill and restart stores.
+// Holds the state of a Loom that is embedded in another page. It opens the lesson or run that the URL names, always in
+// memory, and lets the reader kill and restart stores.
 
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
@@ -21,11 +22,11 @@ import { regionNow } from '../../state/view/use-view.ts';
 import { allStyles, findScene } from './embed-files.ts';
 
 interface EmbedState {
-  /** The cluster for a shared moment or a seed. A lesson has its own. */
+  /** The cluster that was opened from a shared link or a seed. Lessons keep theirs in `useScene`. */
   readonly cluster: Live | null;
-  /** A schedule has no live cluster, and renders itself. */
+  /** The rendered figure for a transaction schedule, which needs no live cluster. */
   readonly figure: ReactNode;
-  /** Why the address cannot be opened. */
+  /** Why the URL cannot be opened. */
   readonly problem: string | null;
   /** Why the last kill was refused. */
   readonly refusal: string | null;
@@ -42,10 +43,10 @@ export const useEmbed = create<EmbedState>()(() => ({
 export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
   scene === null || touched || ownAt.length > 0;
 
-/** Until a lesson has opened, its thread does not know the step. */
+/** The requested step, held here while the lesson is loading and cannot report its own position yet. */
 let opening: { readonly step: number | undefined } | null = null;
 
-/** Undefined means the position that the URL names. */
+/** Returns the step that is shown or being opened, or undefined for the position given in the URL. */
 export const targetStep = (): number | undefined => (opening ?? shownThread())?.step;
 
 let endCluster = (): void => undefined;
@@ -88,7 +89,7 @@ async function openRoute(step: number | undefined): Promise<void> {
   // An embed's reduced style sheet does not cover schedules.
   if (found.scene.script.some(({ schedule }) => schedule !== undefined)) await allStyles();
   const start = route.place ?? {};
-  // The URL may also name a question or a note for its own step.
+  // At the URL's own step, use the URL's full position, which may include a question or a note.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
   const request = opening;
   await playScene(found.scene, isStart ? start : { step });

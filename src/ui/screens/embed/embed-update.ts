@@ -7,7 +7,7 @@ import { saveHistoryNote, historyNote, reloadPage } from '../../navigation/navig
 import { useUpdates, watchForUpdates } from '../../platform/updates.ts';
 import { openEmbedAt, targetStep } from './embed-store.ts';
 
-/** One build writes this and a later one reads it, so its fields must keep their meaning. */
+/** State that survives the reload. A newer build reads what an older one wrote, so never change a field's meaning. */
 interface ReloadState {
   /** The builds that have already reloaded. A cache may serve one of them again, which must not cause a reload loop. */
   readonly builds?: readonly string[];
@@ -32,7 +32,7 @@ export function reloadEmbed(): void {
   reloadPage();
 }
 
-/** Opens the embed where it was before its reload, or else at its URL. */
+/** Restores the embed's position from before a reload, or else opens what its URL names. */
 export function resumeEmbed(): void {
   const note: ReloadState = historyNote();
   builds = note.builds ?? [];

@@ -1,4 +1,5 @@
-// Renders an embed's caption. A step's text is true only at its own moment, so the narrator's text is shown at any other.
+// Renders the caption of an embedded Loom. A lesson step's text is true only at its own moment, so at any other the
+// narrator's description of events is shown.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -44,7 +45,7 @@ export function EmbedWords(): ReactNode {
     );
   const asked = scene.script[steps.length - 1]?.ask;
   const instead = doing ?? tryWords(state);
-  // Hidden text keeps its space, so that the picture and its handles stay under the pointer.
+  // Hidden text still takes up space, so that the picture does not shift while the user drags something in it.
   return (
     <FittedText>
       <div className="embed-step" data-moved={moves.length > 0 || doing !== null || undefined}>

@@ -6,7 +6,7 @@ import { played } from '../../../testing/fixtures/odds-runs.ts';
 import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 import { lastCommands } from '../../../testing/dom/learner-page.ts';
 
-/** Stands in for the script in index.html, which marks an embed, and for the page around the frame. */
+/** Fakes the script in index.html that marks an embed, and the page around the frame. */
 async function openEmbed(address: string) {
   const heard: string[] = [];
   const parent = { postMessage: ({ loom }: { loom: string }) => heard.push(loom) };
@@ -117,7 +117,8 @@ test('an embedded run replays its actions, and plays on once for a deck', async 
   expect(placeOf(page)).toMatch(/^3\.00\ss$/);
   expect(page.has('Pause')).toBe(true);
 
-  // The replay pauses and resumes, and the cluster's own time stays stopped.
+  // The replay pauses when the embed scrolls out of view and resumes when it returns. The live cluster stays paused
+  // throughout.
   for (const isInSight of [false, true]) {
     await setInSight(isInSight);
     expect([page.has('Pause'), page.lab.status().playing]).toEqual([isInSight, false]);

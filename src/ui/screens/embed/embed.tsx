@@ -91,19 +91,19 @@ function Phases(): ReactNode {
   const steps = useScene((state) => (state.scene && !state.failure ? state.steps.length : null));
   const refused = notices.find((notice) => notice.kind === 'link-refused');
   useEffect(() => pauseOutOfSight(live), [live]);
-  // The session opens a new cluster in place of a bad link. It is never shown, so stop it.
+  // When a link is invalid, the session falls back to a new cluster. The embed never shows that cluster, so stop it.
   useEffect(() => {
     if (refused && playing) session.stop();
   }, [refused, session, playing]);
   if (refused !== undefined) return <Problem>{refused.reason}</Problem>;
   if (phase.name === 'failed') return <Problem>{phase.reason}</Problem>;
-  // A link's run is replayed invisibly up to its moment.
+  // Opening a shared link replays its run off screen, so treat that phase as still starting.
   const isOpening =
     phase.name === 'starting' || (phase.name === 'rerunning' && phase.whose === 'opened');
   return (steps === null ? isOpening : steps === 0) ? <Starting /> : <Figure />;
 }
 
-/** Pauses time or a replay while the reader has scrolled past the embed, or its slide is hidden. Returns its cleanup. */
+/** Pauses the simulation or replay while the embed is scrolled out of view or on a hidden slide. Returns a cleanup function. */
 function pauseOutOfSight({ session, source }: Live): () => void {
   let isInSight = true;
   let paused: 'time' | 'replay' | null = null;

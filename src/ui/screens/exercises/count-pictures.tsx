@@ -8,16 +8,16 @@ import { Card, Controls, numberOf, type FactPictureProps } from './fact-controls
 
 interface PickProps {
   readonly word: string;
-  /** Replicas and voters are drawn as store cards, unlike terms. */
+  /** Whether to draw the choices as store cards. Set for replicas and voters, but not for terms. */
   readonly isStore?: boolean;
   readonly values: readonly (number | null)[];
   readonly isChosen: (value: number | null) => boolean;
-  /** The fact that a click sets. */
+  /** The name of the rule input that a click sets. */
   readonly name: string;
   readonly onPick: (value: number | null) => void;
 }
 
-/** A row of choices, of which a click picks one. */
+/** Renders a row of buttons for picking one value. */
 function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
   return (
     <div className="rule-pick">
@@ -44,7 +44,7 @@ function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
   );
 }
 
-/** The selectable values: those of the small cases, shifted up to include any that came from a reproduction. */
+/** Returns the values to choose from: the exercise's usual small ones, plus any current value that came from a failing run. */
 function valuesFor({ exercise, facts }: FactPictureProps, names: readonly string[], most: number) {
   const small = exercise.facts.find(({ name }) => name === names[0])?.values ?? [];
   const shown = names.map((name) => facts[name]).filter((value) => typeof value === 'number');

@@ -43,7 +43,7 @@ interface StepperProps {
   readonly children?: ReactNode;
 }
 
-/** At the end of its range a button stays focusable, so that keyboard focus is not lost. */
+/** Renders − and + buttons. They use `aria-disabled`, so that keyboard focus is not lost at the end of the range. */
 export function Stepper({ what, less, more, children }: StepperProps) {
   const button = (label: string, sign: string, act: (() => void) | null) => (
     <button type="button" aria-label={label} aria-disabled={act === null} onClick={() => act?.()}>
@@ -80,7 +80,7 @@ export function FactControl({
         {tag}
       </Checkbox>
     );
-  // A reproduction's facts may lie outside the small cases.
+  // Include the current value, which may come from a failing run and lie outside the exercise's usual range.
   const near = typeof value === 'number' && value > 1 && value < 12 ? [value - 1, value] : [value];
   const values = [...new Set([...fact.values, ...near])].toSorted((a, b) => order(a) - order(b));
   const step = (by: number) => {

@@ -13,7 +13,7 @@ import type { LogPicture, Logs, LogSide } from './two-logs.ts';
 
 type Names = Readonly<Record<LogSide, readonly [name: string, note: string, under: string | null]>>;
 
-/** Each card's name and note, and the fact that is shown under an entry. */
+/** Returns the text of each log's card: its name, its note, and the rule input to show under the marked entry. */
 const names = (): Readonly<Record<LogPicture, Names>> => ({
   'two-logs': {
     theirs: [t('Candidate'), t('wants to be leader'), 'term'],
@@ -59,7 +59,7 @@ interface LogCardProps extends Pick<FactPictureProps, 'facts'> {
   readonly change: (logs: Logs) => void;
 }
 
-/** The column of the entry that the card's second fact is about. */
+/** Returns the column of the log entry to highlight, the one whose term the rule looks at. */
 function markedColumn(picture: LogPicture, side: LogSide, { theirs, mine }: Logs): number {
   if (side === 'theirs' || picture === 'append') return theirs.last;
   if (picture === 'two-logs') return mine.last;

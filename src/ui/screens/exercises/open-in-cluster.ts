@@ -1,4 +1,5 @@
-// Opens a student's rule, or the reproduction that refutes it, in a new cluster on the workbench.
+// Opens a new cluster on the workbench that runs a rule written by a student, or replays the run in which the rule
+// failed.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
@@ -38,7 +39,7 @@ export async function runLive({ session }: Live, { rule }: Exercise, text: strin
   session.play();
 }
 
-/** Opens the reproduction at its end, with the reasons for the rule's wrong answer. */
+/** Opens the failing run at its end, and explains why the student's rule gave the wrong answer. */
 export async function explainReproduction(
   live: Live,
   { recording, hash, decision }: RuleReproduction,
@@ -50,7 +51,7 @@ export async function explainReproduction(
     ? await asActor(session, 'referee', () => session.openLink(link.fragment))
     : link;
   if (!enter(opened, back) || decision === null) return;
-  // The page is sure to have all its records only after this cluster has answered a request.
+  // Wait for a round trip to the cluster, to make sure that the page has received all of its records.
   await live.session.run('hash');
   askWhy(live, { type: 'event', key: `${decision.seq}` });
 }

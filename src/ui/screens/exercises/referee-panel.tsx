@@ -145,7 +145,7 @@ export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
 
 function Cases({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, compiled, facts } = attempt;
-  // Without a valid rule, the cells can still load their cases.
+  // Fall back to a dummy rule if the student's does not compile, so that clicking a cell still loads its example.
   const cells = useMemo(
     () => caseTable(exercise, compiled.ok ? compiled.rule : SILENT),
     [exercise, compiled],

@@ -65,7 +65,7 @@ export function Refuted({
   const head = useRef<HTMLHeadingElement>(null);
   useEffect(() => head.current?.focus(), []);
   const picture = useRef<HTMLElement>(null);
-  // On a phone, the Play button is a full screen below the picture.
+  // Scroll to the picture when playback starts, because on a phone the Play button is far below it.
   useEffect(() => {
     if (playing) picture.current?.scrollIntoView({ block: 'nearest' });
   }, [playing]);

@@ -1,4 +1,5 @@
-// Renders one cell in a row of a reproduction: a log entry, a key's version or lock, or a client's step.
+// Renders one cell in the replay of a run that broke a student's rule: a log entry, a key's version or lock, or a
+// client's step.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { ReproCell, ReproRow } from '../../../exercises/reproduction-rows.ts';

@@ -27,7 +27,7 @@ const marks = (exercise: Exercise) =>
       .map(({ 0: word, index }) => FACT.range(index, index + word.length));
     const checked = checkAnswer(exercise, text);
     if (!checked.ok && text.trim() !== '') {
-      // An error at the end of the text has no characters of its own to underline.
+      // Underline at least one character, even if the error is at the very end of the text.
       const to = Math.min(text.length, Math.max(checked.problem.to, checked.problem.from + 1));
       found.push(ERROR.range(Math.min(checked.problem.from, to - 1), to));
     }

@@ -29,7 +29,10 @@ interface Props {
   readonly link?: string | undefined;
 }
 
-/** Reads its props only once, because it then removes the answer and link from the URL so a reload does not offer them again. */
+/**
+ * Reads its props only on mount, because it then removes `answer` and `link` from the URL to keep a reload from
+ * reapplying them.
+ */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);
   const [found, setFound] = useState<ExerciseLookup | null>(null);

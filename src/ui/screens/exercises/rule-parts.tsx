@@ -56,7 +56,7 @@ export const Tag = ({ name, value }: { name: string; value: FactValue | undefine
   </code>
 );
 
-/** Each picture's question, and its two possible answers. */
+/** Returns the labels for each kind of exercise picture: the question put to the rule, and the “yes” and “no” replies. */
 const exchanges = (): Readonly<Record<ExercisePicture, readonly [string, string, string]>> => ({
   'two-logs': [t('Vote for me?'), t('Yes'), t('No')],
   ballot: [t('Vote for me?'), t('Yes'), t('No')],
@@ -73,7 +73,7 @@ const exchanges = (): Readonly<Record<ExercisePicture, readonly [string, string,
 
 interface ExchangeProps {
   readonly picture: ExercisePicture;
-  /** Null while there is no valid rule. */
+  /** The rule's result, or null while there is no valid rule. */
   readonly says: boolean | null;
   readonly children: ReactNode;
 }

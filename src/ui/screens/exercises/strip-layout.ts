@@ -1,4 +1,5 @@
-// Computes which step cards of a reproduction fit side by side. A card is shown completely or not at all.
+// Lays out the row of cards that shows each step of a run in which a student's rule failed. Only cards that fit
+// completely are shown.
 
 const GAP = 8;
 const NARROWEST = 172;
@@ -8,7 +9,7 @@ const WIDEST = 520;
 export const cardWidth = (letters: number): number =>
   Math.min(WIDEST, Math.max(NARROWEST, letters * 2.7 + 24));
 
-/** The first and last index of the visible cards. They include `at`, and begin as early in the run as that allows. */
+/** Returns the first and last index of the cards to show. The range includes card `at` and starts as early as possible. */
 export function cardsInSight(
   widths: readonly number[],
   space: number,

@@ -12,7 +12,7 @@ export type TimePicture = Extract<ExercisePicture, 'transactions' | 'lock' | 'ow
 interface Participant {
   readonly name: string;
   readonly note: string;
-  /** Maps each timestamp's fact to its marker's label. */
+  /** The label of each draggable marker, keyed by the name of its timestamp input. */
   readonly marks: Readonly<Record<string, string>>;
   readonly more?: readonly string[];
 }
@@ -44,7 +44,7 @@ function participants(): Readonly<Record<TimePicture, readonly [Participant, Par
 
 const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-/** A reproduction's timestamps may not fit on the line. They are then replaced by smaller ones in the same order. */
+/** Maps timestamps that are too large for the time line to small ones, preserving their order. */
 export function onTheLine(facts: Facts): Facts {
   const times = [...new Set(Object.values(facts).filter((value) => typeof value === 'number'))];
   if (times.every((time) => TIMES.includes(time))) return facts;

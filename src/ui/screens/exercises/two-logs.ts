@@ -8,7 +8,7 @@ export const LENGTH = 7;
 export interface Log {
   /** The column of the last entry. */
   readonly last: number;
-  /** A term for every column, even past the end, so that a log that is dragged shorter and back keeps its entries. */
+  /** The term in each column, including those past the end, so that shortening and regrowing the log restores its entries. */
   readonly terms: readonly number[];
 }
 
@@ -24,7 +24,7 @@ export interface Logs {
 export type LogPicture = Extract<ExercisePicture, 'two-logs' | 'append' | 'tail'>;
 export type LogSide = 'theirs' | 'mine';
 
-/** The facts that name the last index of each log. */
+/** The names of the rule inputs that hold each log's last index. */
 export const ENDS: Readonly<Record<LogPicture, Readonly<Record<LogSide, string>>>> = {
   'two-logs': { theirs: 'index', mine: 'myIndex' },
   append: { theirs: 'prevIndex', mine: 'myLastIndex' },
@@ -39,7 +39,7 @@ function indexesAround(low: number, high: number): number[] {
   return run(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);
 }
 
-/** A log with the term `before` up to `column`, and the term `from` after that. */
+/** Builds a log's terms: `before` in the columns left of `column`, and `from` in the rest. */
 const stepped = (before: number, column: number, from: number): number[] =>
   run(0, LENGTH).map((i) => (i < column ? before : from));
 

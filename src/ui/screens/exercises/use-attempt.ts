@@ -102,7 +102,7 @@ export function useExerciseAttempt(exercise: Exercise, linked: string | null): E
       setLast((now) => (now?.test.type === 'running' ? { text, test: { type: 'canceled' } } : now)),
     );
     show({ type: 'running', progress: null });
-    // A student may leave before the verdict, and the hand-in must still have the rule.
+    // Save the rule before testing it, so that it is part of the submitted homework even if the student leaves mid-test.
     noteWork(name, {
       tries: workOn(name).tries + 1,
       tested: { text, verdict: 'unfinished' },

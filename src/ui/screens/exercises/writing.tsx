@@ -106,7 +106,7 @@ function Offer({ attempt }: { attempt: ExerciseAttempt }) {
 
 type View = RefObject<EditorView | null>;
 
-/** Errors are delayed this long, or a screen reader would announce every half-typed name as a mistake. */
+/** Show errors only after this pause in typing, or a screen reader would announce every half-typed name as a mistake. */
 const TYPING_PAUSE_MS = 600;
 
 function Editor({ attempt, viewRef }: { attempt: ExerciseAttempt; viewRef: View }) {
@@ -159,7 +159,7 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
       type="button"
       className={look}
       aria-label={t('Insert {text}', { text })}
-      // The editor keeps the focus, so a phone's keyboard stays open.
+      // Keep focus in the editor, so that a phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => view.current && insertWord(view.current, text)}
     >
@@ -197,7 +197,7 @@ interface MainAction {
   readonly act: () => void;
 }
 
-/** The primary button is one element in every state, so that it keeps the focus. */
+/** Returns the primary button's label and handler. A single button serves every state, so that it never loses focus. */
 function mainAction(attempt: ExerciseAttempt, afterTask: NavLink | null): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };

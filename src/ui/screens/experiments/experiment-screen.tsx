@@ -30,7 +30,7 @@ import { useRuns } from './use-runs.ts';
 interface Props {
   readonly experiment: Experiment;
   readonly task?: ExperimentHomework | undefined;
-  /** Whether the user came to create an experiment, in which case the setup is initially open. */
+  /** Whether the user is creating a new experiment, in which case the “Change the setup” dialog starts open. */
   readonly isNew?: boolean;
 }
 
@@ -107,7 +107,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
     >
       {stage === 'guess' ? (
         <GuessArea trial={trial}>
-          {/* The script can be run from its dialog, which would let a student skip the guess. */}
+          {/* Hide these in homework, because a student could run the script from the dialog and skip the guess. */}
           {task === undefined && (
             <>
               <Button onClick={changeSetup}>{t('Change the setup')}</Button>

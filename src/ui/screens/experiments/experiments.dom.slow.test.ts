@@ -6,7 +6,7 @@ import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { headlineOf, lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
-/** The first two measures are arithmetic, so that the chart's numbers are known. */
+/** A test experiment whose first two metrics are plain arithmetic, so that the chart's numbers are predictable. */
 const SUMS = `
 format: loom-experiment/1
 id: sums

@@ -31,7 +31,7 @@ interface Props {
   readonly onGuess: (changes: ReadonlyMap<number, number>) => void;
 }
 
-/** Each key moves a handle up by this share of the axis. */
+/** How far each key moves a slider up, as a fraction of the axis. */
 const RISES: Readonly<Record<string, number>> = {
   ArrowUp: 0.02,
   ArrowDown: -0.02,
@@ -42,7 +42,7 @@ const RISES: Readonly<Record<string, number>> = {
 };
 const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** A guess is rough, so it snaps to the roundest number near this height. */
+/** Converts a y coordinate to a guessed value, snapping to the roundest number nearby. */
 function guessAt({ value, top, bottom }: Axes, y: number): number {
   const exact = value.valueAt(y);
   const [low, high] = value.ends;
@@ -110,7 +110,7 @@ export function GuessChart(props: Props): ReactNode {
       : t('about {value}', { value: measureWords(measure, guessed) });
   };
 
-  // A column keeps the height at which the stroke crossed it, so that the guess is the curve that was drawn.
+  // Sets each column to the height at which the drag crossed it, so that the guess follows the drawn curve.
   const draw = (pointer: ChartPoint, stroke: Stroke): void => {
     const { last, crossed } = stroke;
     const along = scaleLinear([last.x, pointer.x], [last.y, pointer.y]);

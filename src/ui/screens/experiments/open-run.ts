@@ -12,7 +12,7 @@ export async function openRun(plotted: PlotData, run: ExperimentRun): Promise<vo
   const repeated = experimentThreads().work('recording', { experiment: plotted.experiment, run });
   const recording = await repeatedRecording(repeated.then((each) => each.recording));
   if (recording === null) return;
-  // A script's last command triggers what it measures, so open there. A failed run opens at its end.
+  // Open the run at the script's last command, which triggers the measured event. A failed run opens at its end.
   const at = run.ok ? recording.commands.at(-1)?.at : undefined;
   await watchRun({
     recording,

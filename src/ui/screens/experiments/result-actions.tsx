@@ -30,7 +30,7 @@ function reveal(button: HTMLElement | null): void {
   button?.scrollIntoView({ block: 'nearest' });
 }
 
-/** A button that appears under an answer may be below the fold, so it is scrolled into view. */
+/** The button that leads to the next item. When it first appears it scrolls into view, as it may be below the fold. */
 const NextLink = ({
   way,
   isNew,

@@ -77,7 +77,7 @@ export function RunsArea({ trial, plotted, children }: Props): ReactNode {
   );
 }
 
-/** A source that is not a web address, such as a book, is only named. */
+/** Credits a theoretical curve's source, as a link if it is a URL and otherwise as plain text. */
 function Source({ theory: { name, source } }: { readonly theory: Theory }): ReactNode {
   if (source === null) return null;
   if (!/^https?:\/\//.test(source))

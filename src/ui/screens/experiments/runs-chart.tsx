@@ -21,7 +21,7 @@ interface Props {
   readonly onChoose: (run: ExperimentRun | null) => void;
 }
 
-/** A dot is tiny, so a finger may miss it by this much. */
+/** How far a tap or click may be from a dot and still select it. The dots are too small to hit exactly. */
 const REACH = 24;
 
 const RISES: Readonly<Record<string, number>> = {
@@ -34,7 +34,7 @@ const RISES: Readonly<Record<string, number>> = {
 };
 const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** Moving sideways to another point selects its median run. */
+/** Returns the dot that a key press moves to. Left and Right go to the median run of the neighboring data point. */
 function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): Dot | undefined {
   const byPoint = group(
     dots.toSorted((a, b) => b.y - a.y),
@@ -80,7 +80,8 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
         data-dots={chart.dots.length}
         cursor={pointed && 'pointer'}
         onKeyDown={press}
-        // Click coordinates are rounded to whole pixels, so a click could select a neighbor of the highlighted dot.
+        // Use pointerup, because click coordinates are rounded to whole pixels and could select a neighbor of the
+        // highlighted dot.
         onPointerUp={(event) =>
           onChoose(dotNear(chart, pointerPosition(event), REACH)?.run ?? null)
         }

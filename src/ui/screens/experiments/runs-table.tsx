@@ -15,7 +15,7 @@ import { runOrigin } from './run-words.ts';
 
 interface Field {
   readonly head: string;
-  /** A field that is empty in every row is left out. */
+  /** Returns the cell's text. A column that is empty in every row is hidden. */
   readonly cell: (point: PlottedPoint) => string;
 }
 

@@ -25,8 +25,8 @@ export interface TrialState extends ChartView {
   /** The runs, in order of completion. */
   readonly runs: readonly ExperimentRun[];
   /**
-   * Whether the pilot is done. Seed 1 runs invisibly during the guess, to size the axis, warm up the threads and prepare
-   * the first dots.
+   * Whether the pilot run has finished. It runs seed 1 in the background while the student guesses, to scale the axis and
+   * warm up the threads.
    */
   readonly hasPilot: boolean;
   /** Why the runs stopped, unless the user stopped them. */
@@ -60,13 +60,16 @@ const newTrial = (experiment: Experiment, guess: CurveGuess | null): TrialStore 
     ends: givenEnds(experiment.measures[0]),
   }));
 
-/** A task's guess can change while the screen is closed, as when another student takes over the browser. */
+/** Checks that a cached trial still matches the homework's saved guess, which changes if another student uses this browser. */
 function agrees({ stage, guess }: TrialState, task: ExperimentHomework | undefined): boolean {
   if (task === undefined) return true;
   return stage === 'guess' ? task.guess === null : task.guess?.join() === guess?.join();
 }
 
-/** A task that already has its guess begins with the runs. */
+/**
+ * Returns the trial for this history entry, creating it if needed. Homework that already has a guess skips the guessing
+ * stage.
+ */
 export function trialOf(
   visit: string,
   experiment: Experiment,
@@ -77,7 +80,7 @@ export function trialOf(
     saved !== undefined && agrees(saved.getState(), task)
       ? saved
       : newTrial(experiment, task?.guess ?? null);
-  // A trial also survives a change of language.
+  // Refresh the experiment's text, because the language may have changed since the trial was cached.
   trial.setState({ experiment: reworded(trial.getState().experiment) });
   trials.delete(visit);
   trials.set(visit, trial);

@@ -14,7 +14,7 @@ import { throttled } from '../../clock/timers.ts';
 /** The chart is redrawn less often as it grows, to leave the CPU to the runs. */
 const pauseMs = (runs: number): number => 250 + runs / 25;
 
-/** Adds the runs that the trial lacks, up to the seed `to`. */
+/** Computes the runs that are still missing, for seeds up to `to`. */
 async function addRuns(trial: TrialStore, to: number, signal: AbortSignal): Promise<void> {
   const before = trial.getState();
   const runs = [...before.runs];
@@ -46,7 +46,10 @@ function afterPilot({ experiment, runs, ends }: TrialState): Partial<TrialState>
   return { hasPilot: true, ends: ends ?? paddedEnds(experiment.measures[0], sample) };
 }
 
-/** Returns the state change for when the runs are done. The student may start the rest while the pilot is still running. */
+/**
+ * Computes the pending runs and returns the resulting state update. The student may finish guessing while the pilot (seed
+ * 1) is still running.
+ */
 async function runPending(trial: TrialStore, signal: AbortSignal): Promise<Partial<TrialState>> {
   const isGuessing = (): boolean => trial.getState().stage === 'guess';
   if (isGuessing()) await addRuns(trial, 1, signal);
@@ -55,7 +58,10 @@ async function runPending(trial: TrialStore, signal: AbortSignal): Promise<Parti
   return { stage: 'result' };
 }
 
-/** A failed pilot must not discard the guess. The real runs report the problem if it persists. */
+/**
+ * Returns the state update after an error. Errors in the pilot run are ignored so that the student can keep guessing; the
+ * real runs will report them.
+ */
 function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
   if (state.stage === 'guess') return afterPilot(state);
   return { stage: 'stopped', problem: errorText(error) };

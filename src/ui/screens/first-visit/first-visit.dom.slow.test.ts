@@ -23,7 +23,7 @@ test('the big button leads through the four acts, and then to the course', async
     await page.run(wait);
     expect(actOf(page)).toBe(act);
   }
-  // The followers apply the locks a moment after their leaders.
+  // Wait for the followers to apply the locks, which happens just after their leaders do.
   await page.run('wait 140ms');
   await page.click(/^Kill .*’s leader/);
   await page.lab.stop();

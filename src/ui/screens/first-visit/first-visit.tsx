@@ -39,7 +39,7 @@ export function FirstVisit(): ReactNode {
   const isPast = useIsPast();
   const playing = useSessionState().playing && !isPast;
   const broken = useBrokenInvariants();
-  // The button stays the same element when the tour's code loads, so that it loses neither a click nor the focus.
+  // Use a built-in first step until the tour's code loads. Both share one button element, so no click or focus is lost.
   const visit = useStageModel(
     (world, now) => code?.tourViewOf(world, now, broken, playing) ?? openingTour(world),
     [code, broken, playing],
@@ -66,7 +66,7 @@ export function FirstVisit(): ReactNode {
     );
   return (
     <FirstColumn head={what} text={then} isTouring={visit.act !== null}>
-      {/* The second click of a double click would land on the next step. */}
+      {/* Ignore the second click of a double click, which would trigger the next step. */}
       {next !== null && <NextButton words={next} onClick={({ detail }) => detail < 2 && press()} />}
       {code !== null && <code.TourLinks visit={visit} />}
     </FirstColumn>

@@ -64,11 +64,14 @@ export const NextButton = ({ words, onClick }: NextProps): ReactNode => (
 interface FooterProps {
   readonly links: readonly NavLink[];
   readonly acts: readonly string[];
-  /** The index of the current act, or −1 before the first. */
+  /** The index of the tour's current part (act), or −1 before the first. */
   readonly current: number;
 }
 
-/** The tour may load before the full style sheet, so its markup is here, where index.html has the styles for it. */
+/**
+ * Renders the tour's links and progress. It lives here because index.html inlines this file's styles, and the tour may
+ * load before the full style sheet.
+ */
 export const TourFooter = ({ links, acts, current }: FooterProps): ReactNode => (
   <>
     <div className="tour-links">

@@ -12,7 +12,10 @@ export interface FirstScreenIntro {
   readonly kill: Command | null;
 }
 
-/** For a cluster that has been changed, this only says which stores are down. */
+/**
+ * Returns the opening headline and the command that kills the leader. Once the cluster has been changed, it only says
+ * which stores are down.
+ */
 export function openingOf(world: World): FirstScreenIntro {
   const stores = storesOf(world);
   const down = stores.filter((store) => !isAlive(world, store));

@@ -1,5 +1,5 @@
-// Renders the guided tour on the first screen: its button, its links and its four acts. It loads just after the first
-// picture.
+// Provides the first screen's guided tour: its button, its links and its four parts (acts). It is loaded just after the
+// first render.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -62,7 +62,7 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
   }
 }
 
-/** Each act links to the course lesson that explains it. */
+/** The name of each part of the tour, and the course lesson that explains it. */
 const ABOUT: Readonly<Record<TourAct, { readonly name: () => string; readonly stop: string }>> = {
   elect: { name: () => t('Elect'), stop: 'lose-the-leader' },
   copy: { name: () => t('Copy'), stop: 'write-done' },
@@ -76,7 +76,7 @@ const isChanged = ({ history }: World): boolean =>
 export function TourLinks({ visit: { act, step } }: { readonly visit: TourView }): ReactNode {
   const live = useLive();
   const canReplay = useLiveModel(hasActions);
-  // In a shared run, the acts would show the sender's progress as if it were the newcomer's.
+  // Hide the tour's progress in a shared run, because it would be the sender's progress and not this user's.
   const isShared = useSharedHistory() === live.source.history;
   if (!useModel(isChanged)) return null;
   const links = [

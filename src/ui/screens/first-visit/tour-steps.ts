@@ -1,4 +1,5 @@
-// Runs the steps of the first screen's tour, and pauses time while the tour's transfer holds both of its locks.
+// Runs the steps of the first screen's guided tour. It pauses the simulation while the tour's money transfer holds both
+// of its locks.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
@@ -10,7 +11,7 @@ import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
-/** Only the tour's own transfer is paused, not one that a program sends. */
+/** The state of the pause during a transfer. Only the tour arms it, so transfers sent by programs are never paused. */
 let hold: 'off' | 'armed' | 'holding' = 'off';
 let isStepping = false;
 
@@ -38,7 +39,10 @@ export async function startTourOver(session: Session): Promise<void> {
   session.play();
 }
 
-/** Time resumes as soon as the user breaks something or leaves this screen. */
+/**
+ * Pauses the simulation when the tour's transfer holds its locks, and resumes when the user breaks something or leaves
+ * the screen.
+ */
 export function followTour(live: Live): () => void {
   const { session, source } = live;
   const resume = (): void => {
@@ -49,7 +53,7 @@ export function followTour(live: Live): () => void {
     if (hold === 'off') return;
     const { isLocked } = tourOf(source.live, false);
     if (hold === 'holding' && !isLocked) {
-      // The killed node's panel would cover the sentence or the next button.
+      // Close the killed node's panel, which would cover the narration or the tour's button.
       if (useViewer.getState().selection !== null) setViewer({ selection: null, panelOpen: false });
       resume();
     }

@@ -48,7 +48,7 @@ const stored = storedCollection<Assignment>('assignment', (text, name) => {
 interface Assignments {
   /** The newest revision of each assignment. */
   readonly all: readonly Assignment[];
-  /** Earlier revisions, which still grade the hand-ins that were made with them. */
+  /** Earlier revisions, kept for grading the submissions that were made with them. */
   readonly earlier: readonly Assignment[];
   /** Assignments that this version cannot read. They stay in storage. */
   readonly unreadable: readonly string[];
@@ -74,7 +74,7 @@ export const assignmentNamed = (id: string): Assignment | undefined =>
 export const storedRevision = (assignment: Assignment): Assignment | undefined =>
   stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value;
 
-/** A plan's assignment, with any changes that the teacher has made. */
+/** Returns the assignment for a workshop plan, preferring the teacher's edited copy. */
 export const usePlanned = (meeting: Meeting): Assignment =>
   useAssignments(({ all }) => all.find(({ id }) => id === meeting.id)) ?? assignmentOf(meeting);
 
@@ -102,11 +102,11 @@ export function removeAssignment(assignment: Assignment): void {
 export const saveAssignment = (assignment: Assignment): void =>
   download(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
-/** The assignment packaged into this page if it is a file for a class, or else null. */
+/** Returns the assignment embedded in this page if it is a copy of Loom saved for a class, and otherwise null. */
 export const carriedAssignment = (): AssignmentRead | null =>
   readOpeningAssignment(openingAddress() ?? '', LIBRARY);
 
-/** Checks the file's type before its size, because the type is the real reason to reject a package or a PDF. */
+/** Reads a file as text. The type is checked before the size, so that a zip or PDF is rejected for the right reason. */
 export async function readAssignmentFile(file: File): Promise<Read<{ readonly text: string }>> {
   const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
   if (!start.ok) return start;

@@ -18,7 +18,7 @@ import {
 const ADDRESS = '?teachers=assignments&storage=memory';
 const ONLY_QUIZ = assignmentWith([{ lesson: QUIZ }]);
 
-/** Names are slow to compute for the whole list of tasks, so these tests first shorten it. */
+/** Opens the page with the task list filtered, because computing accessible names for the whole list is slow. */
 async function openFiltered(
   options: ReturnType<typeof teacherOptions>,
   filter: string,

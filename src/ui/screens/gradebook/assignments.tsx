@@ -51,7 +51,7 @@ import { NewerPlan } from './newer-plan.tsx';
 import { TaskOrder } from './task-order.tsx';
 import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
-/** The id determines the seeds, so each assignment gets a new one, which stays the same when the title changes. */
+/** Creates an empty assignment. Its id is random and independent of the title, because the tasks' seeds are derived from it. */
 const blank = (): Assignment => ({
   id: `homework-${crypto.getRandomValues(new Uint32Array(1))[0]?.toString(36)}`,
   title: '',
@@ -136,14 +136,14 @@ export function Assignments() {
 }
 
 interface MenuProps {
-  /** A new assignment is not stored until it has a task. */
+  /** The selected assignment. Undefined for a new one, which is not stored until it has a task. */
   readonly chosen: Assignment | undefined;
   readonly choose: (to: Assignment) => void;
 }
 
 function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
   const { all, earlier } = useAssignments();
-  // An unedited earlier plan that was opened from a file is in neither list, so `chosen` is added too.
+  // Include `chosen`, because an older revision of a workshop plan that was opened from a file is in neither list.
   const byName = new Map(
     [...all, ...earlier, ...(chosen ? [chosen] : [])].map((each) => [storageNameOf(each), each]),
   );
@@ -234,7 +234,10 @@ function Predictions({
 /** Looks up the results of checking a task, or undefined if it has not been checked yet. */
 type Findings = (task: Task) => readonly SceneFinding[] | undefined;
 
-/** A check can take a minute, and a task's points and block do not change its result. */
+/**
+ * Compares two tasks while ignoring `points` and `block`, so that editing those does not repeat a check that can take a
+ * minute.
+ */
 const checksAlike = (one: Task, other: Task): boolean =>
   shallow({ ...one, points: 1, block: 1 }, { ...other, points: 1, block: 1 });
 
@@ -415,7 +418,7 @@ function Choices({ task, found, put }: ChoicesProps) {
 }
 
 function Points({ task, put }: Omit<ChoicesProps, 'found'>): ReactNode {
-  // The field may be empty while it is being edited, and the task then keeps its points.
+  // The raw text during editing. While it is empty or invalid, the task keeps its previous points.
   const [typed, setTyped] = useState<string | null>(null);
   const edit = (text: string): void => {
     setTyped(text);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
 
-/** A browser lists a folder in batches. Here, each batch has one entry. */
+/** A fake `FileSystemEntry`. Browsers list a folder in batches, so this one returns a single entry per batch. */
 const entry = (fullPath: string, inside?: object[]): object => ({
   fullPath,
   name: fullPath.split('/').at(-1),

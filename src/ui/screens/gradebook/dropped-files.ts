@@ -26,7 +26,7 @@ function withUniquePaths(sources: readonly DroppedSource[]): DroppedSource[] {
   });
 }
 
-/** The sources chosen in a file or folder input. */
+/** Converts the files from a file or folder input to sources, skipping hidden files. */
 export const sourcesOfFiles = (files: Iterable<File>): DroppedSource[] =>
   withUniquePaths(
     [...files]
@@ -34,7 +34,10 @@ export const sourcesOfFiles = (files: Iterable<File>): DroppedSource[] =>
       .filter(({ path }) => !path.split('/').some(isHidden)),
   );
 
-/** Must be called during the event, because the browser clears the transfer afterward. Returns nothing for a text-only drop. */
+/**
+ * Collects the dropped files and folders, and ignores dropped text. Call this during the event, because the browser
+ * clears the `DataTransfer` afterward.
+ */
 export async function sourcesOfDrop({ items }: DataTransfer): Promise<DroppedSource[]> {
   const found = [...items].map(async (item) => {
     const entry = item.webkitGetAsEntry();

@@ -68,7 +68,7 @@ function Content({ book, opened }: { book: Gradebook; opened: GradeDialog }) {
   if (isBusy) return <p>{t('Loom is checking the hand-ins.')}</p>;
   if (opened.kind === 'platform') return <PlatformForm book={book} />;
   if (opened.kind === 'class') return <ClassAnswers book={book} task={opened.task} />;
-  // More of the student's work may have been checked since the dialog opened.
+  // Look up the row again, because more of the student's work may have been graded since the dialog opened.
   const row = [...book.rows, ...book.waiting].find(
     ({ name, unknown }) => name === opened.row.name && unknown?.key === opened.row.unknown?.key,
   );
@@ -103,7 +103,7 @@ function UndoPick({ decision }: { decision: string | undefined }) {
   if (decision === undefined) return null;
   const undo = () => {
     decide(decision, null);
-    // Close the dialog, which would cover the hand-in that is now unassigned again.
+    // Close the dialog, so that the teacher can see the submission return to the unassigned list.
     showDialog(null);
   };
   return (
@@ -117,7 +117,7 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: GradeCell }
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, look } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
-  // For these kinds, the details shown below replace the short note.
+  // Experiments and puzzles show full details below, so they need no short note.
   const hasDetails = best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle';
   return (
     <>

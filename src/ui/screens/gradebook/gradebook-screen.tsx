@@ -180,7 +180,7 @@ const ReviewButton = ({ book }: { book: Book }): ReactNode => (
   </BigButton>
 );
 
-/** The list scrolls with the column, so more items would push the buttons below it out of view. */
+/** The number of items shown before “Show all”. More would push the buttons below the list out of view. */
 const VISIBLE_ITEMS_MAX = 4;
 
 function CheckResults({ book, count }: { book: Book; count: number }) {
@@ -269,7 +269,7 @@ function openReviewItem({ kind, number, rows: [row], cells: [cell] }: ReviewItem
     showDialog(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
 
-/** Limited because each entry has a dropdown of the whole class. */
+/** The maximum number of unmatched submissions to list, because each one renders a dropdown of the whole class. */
 const UNMATCHED_MAX = 20;
 
 function UnmatchedList({ book }: { book: Book }) {
@@ -300,7 +300,7 @@ function unmatchedReason({ name, unknown }: GradeRow, files: string): ReactNode 
     : sentence('“{name}” is the name of several students.', { name: <bdi>{name}</bdi> });
 }
 
-/** Any other students with the same name can be picked from the dropdown. */
+/** The maximum number of buttons for students who share a name. The rest can be picked from the dropdown. */
 const BUTTONS_MAX = 3;
 
 function UnmatchedItem({ book, row, number }: { book: Book; row: GradeRow; number: number }) {

@@ -1,5 +1,5 @@
-// Holds the gradebook's state. The roster and the teacher's decisions are saved in the browser; hand-ins last only until
-// the page is closed.
+// Holds the gradebook's state. The roster and the teacher's decisions are saved in the browser, but students' submissions
+// are kept only in memory.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -31,7 +31,7 @@ import { withoutAssignment, withoutChallenge } from './teachers-files.ts';
 
 interface GradebookState extends ClassCheckState {
   readonly assignment: Assignment | null;
-  /** The roster as pasted, or null if none was entered yet. If it is empty, the class is everyone who hands in. */
+  /** The roster as pasted, or null if none was entered. An empty roster means that everyone who submits is in the class. */
   readonly roster: string | null;
   readonly layout: RosterLayout;
   /** The heading of the column that the teacher chose for the grades, by assignment id. */
@@ -40,7 +40,7 @@ interface GradebookState extends ClassCheckState {
   readonly submissions: readonly Submission[];
   /** Checks the submissions against the most recently viewed assignment. */
   readonly check: ClassCheck | null;
-  /** The number of drops that are still being read. */
+  /** The number of dropped or pasted batches that are still being read. */
   readonly reading: number;
   readonly pastes: number;
 }
@@ -81,7 +81,7 @@ export const useGradebook = create<GradebookState>()(() => ({
   pastes: 0,
 }));
 
-/** Whether hand-ins are still being read or checked, in which case the table may be incomplete. */
+/** Whether submissions are still being read or graded, in which case the table may be incomplete. */
 export const useBusy = (): boolean =>
   useGradebook(({ progress, reading }) => progress !== null || reading > 0);
 
@@ -107,7 +107,7 @@ export const setRoster = (roster: string, layout: RosterLayout): void => store({
 export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
   store({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
 
-/** Assigns an unmatched hand-in to a student. Pass null to undo the decision. */
+/** Assigns an unmatched submission to a student. Pass null to undo the decision. */
 export function decide(key: string, student: string | null): void {
   const decisions = new Map(useGradebook.getState().decisions);
   if (student === null) decisions.delete(key);
@@ -135,7 +135,7 @@ export function adoptEmbeddedAssignment(): void {
 useAssignments.subscribe(({ all, earlier }, before) => {
   const id = useGradebook.getState().assignment?.id ?? '';
   chooseAssignment((assignmentNamed(id) ?? all.at(-1))?.id ?? '');
-  // Earlier revisions also grade hand-ins, so a change to one of them invalidates the grades.
+  // Regrade if an earlier revision has changed, because submissions made with it are graded against it.
   if (!shallow(earlier, before.earlier))
     checkAgainst(useGradebook.getState().check?.assignment ?? null);
 });
@@ -156,7 +156,7 @@ export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
   return assignment;
 }
 
-/** Checks all submissions from the start. */
+/** Discards the current results and regrades all submissions against `assignment`. */
 function checkAgainst(assignment: Assignment | null): void {
   const { check: before, submissions } = useGradebook.getState();
   before?.stop();
@@ -221,7 +221,7 @@ export function addPaste(text: string): Promise<void> {
   return addSources([{ path: `paste ${pastes}`, text }]);
 }
 
-/** Adds a hand-in that was opened by its link, and switches to the assignment that it names. */
+/** Adds a submission that was opened from a link, and switches to its assignment. */
 export function addLink(search: string, hash: string): Promise<void> {
   const read = readWorkBody(hash.slice(WORK_MARK.length));
   const meant = read.ok ? assignmentNamed(read.work.assignment ?? '') : undefined;

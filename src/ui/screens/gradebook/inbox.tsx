@@ -1,4 +1,4 @@
-// The gradebook's inbox, which accepts hand-ins as pasted or dropped links, and as dropped or chosen files and folders.
+// The gradebook's inbox, where a teacher adds students' submissions as links, files or folders.
 
 import { useEffect, useRef, useState, type ChangeEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -42,7 +42,8 @@ export function useDrops(): boolean {
     };
     const onPaste = (event: ClipboardEvent) => {
       const data = event.clipboardData;
-      // A spreadsheet also puts a picture of the copied cells on the clipboard.
+      // Treat a paste that includes HTML as text, because spreadsheets also put an image of the copied cells on the
+      // clipboard.
       take(
         event,
         data,
@@ -97,7 +98,7 @@ export function Inbox() {
   };
   return (
     <div className="inbox" data-over={isOver || undefined}>
-      {/* A touch screen's keyboard may paste without a paste event, so typed text has a button. */}
+      {/* Typed text gets a Check button, because an on-screen keyboard may paste without firing a paste event. */}
       <textarea
         className="input"
         aria-label={t('Links (context: addresses)')}

@@ -12,7 +12,7 @@ interface Props {
   readonly earlier: AnswerKey | null;
 }
 
-/** An answer key has no text, so the text comes from the questions that the lesson still asks. */
+/** Adds question text to an old answer key, which stores only ids, by looking it up in the current lesson. */
 const worded = (key: AnswerKey, questions: readonly WordedQuestion[]): WordedQuestion[] =>
   key.map(
     ({ id, right }) =>

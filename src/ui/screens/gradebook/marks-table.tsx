@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
   lesson: () => t('Lesson questions'),
 };
 
-/** More rows would make every update of the table slow. */
+/** The number of rows added by each “Show more students”. Rendering all rows would make every update slow. */
 const ROWS_AT_ONCE = 300;
 
 const SELF_REPORTED: Readonly<Partial<Record<Task['kind'], () => string>>> = {
@@ -122,7 +122,7 @@ function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   // Untranslated: This is a selector.
   const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
   if (down === undefined || right === undefined || from === null) return;
-  // Otherwise the page's keyboard shortcuts would also move the playhead.
+  // Stop the event here, or the page's keyboard shortcuts would also move the playhead.
   event.preventDefault();
   event.stopPropagation();
   const { rows } = event.currentTarget;

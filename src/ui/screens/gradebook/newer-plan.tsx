@@ -1,4 +1,4 @@
-// Offers the current plan to a teacher whose assignment is a copy of an earlier revision.
+// Offers to update a teacher's assignment if it was copied from an older revision of a built-in workshop plan.
 
 import type { ReactNode } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
@@ -16,7 +16,7 @@ export function NewerPlan({ assignment, onChoose }: Props): ReactNode {
   const planned = newerPlan(assignment);
   if (planned === null) return null;
   const choose = (): void => {
-    // The teacher may have edited the new revision too.
+    // Prefer the teacher's stored copy of the new revision, which may have edits.
     const newer = storedRevision(planned) ?? planned;
     storeAssignment(newer);
     onChoose?.(newer);

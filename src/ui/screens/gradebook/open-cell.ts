@@ -41,7 +41,7 @@ function handInOf({ work, by }: GradeEntry, task: Task): HandIn | null {
 export function replayCell({ task, best }: GradeCell): void {
   const handIn = best && handInOf(best.entry, task);
   if (handIn === null || !isRun(best?.diagnosis)) return;
-  // The student's seed is part of this scene, so its revision must be recomputed.
+  // Recompute the scene's revision, because this copy of the scene uses the student's own seed.
   const { scene } = best.diagnosis;
   showDialog(null);
   openHandIn(scene, { ...handIn, revision: revisionOf(scene) });

@@ -1,5 +1,5 @@
-// Caches the latest class review in session storage, so that a reload during class loses no slides. The hand-ins
-// themselves contain names and are never stored.
+// Caches the latest class review (slides that summarize the class's work) in session storage, so that it survives a
+// reload. The submissions contain names and are never stored.
 
 import { digestOf } from '../../../base/hash.ts';
 import { assignmentData, type Assignment } from '../../../grading/assignment.ts';
@@ -9,7 +9,7 @@ import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 const KEY = 'review';
 
-/** A cached review is valid only for this build and these tasks. */
+/** Returns a hash of the build and the assignment. A cached review is used only if its hash matches. */
 const stampOf = (assignment: Assignment): string =>
   digestOf([__BUILD_ID__, canonicalJson(assignmentData(assignment))]);
 

@@ -35,7 +35,10 @@ export function useRosterTable(): RosterTable | null {
   return useMemo(() => rosterTable(roster ?? '', layout), [roster, layout]);
 }
 
-/** An earlier release may have stored a roster whose columns the teacher has never confirmed. */
+/**
+ * Says which columns Loom guessed the names from, if the teacher never confirmed them (as in a roster saved by an earlier
+ * release).
+ */
 export function GuessedNames() {
   const table = useRosterTable();
   return table?.isGuess === true && <p className="desk-note">{columnWords(table)}</p>;
@@ -56,7 +59,7 @@ export function RosterForm() {
     .filter(isSummary)
     .map(({ name }) => rowNoteWords({ kind: 'summary', name }, String));
   const change = (next: string): void => {
-    // The chosen columns are valid only while the headings stay the same.
+    // Reset the chosen columns if the headings have changed.
     if (headingsOf(next) !== headingsOf(text)) setChosen({});
     setText(next);
   };

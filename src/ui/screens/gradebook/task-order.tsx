@@ -1,4 +1,5 @@
-// An assignment's tasks with the blocks and numbers that students see, and the controls that rearrange them.
+// Lists an assignment's tasks as students will see them, numbered and grouped into blocks, with controls to rearrange
+// them.
 
 import { useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
@@ -20,11 +21,12 @@ const blockName = ({ number }: TaskBlock): string => t('Block {number}', { numbe
 
 export function TaskOrder({ tasks, change }: Props): ReactNode {
   const blocks = blocksOf({ tasks });
-  // An open list grows with each checked task and pushes the checkboxes down, so it starts open only if there are several
-  // blocks.
+  // Start collapsed unless there are several blocks, because the open list pushes the checkboxes below it down as tasks
+  // are added.
   const [isOpen, setOpen] = useState(blocks.length > 1);
   const root = useRef<HTMLDetailsElement>(null);
-  // A task that moves to another block gets new controls, so keyboard focus must be restored.
+  // Applies the new order and restores keyboard focus, because a task's controls are remounted when it moves to another
+  // block.
   const rearrange = (next: readonly Task[]): void => {
     const name = document.activeElement?.getAttribute('name');
     flushSync(() => change(next));

@@ -11,8 +11,8 @@ import { placeOfTask, taskMinutes, totalMinutes } from '../../../lessons/tasks.t
 const kindName = ({ kind }: Task): string => placeLabel({ kind, stop: null });
 
 /**
- * If `place` is null, the note gives only the task's kind and omits its course stop number, which could be mistaken for
- * the task's number.
+ * Returns a task's label and duration. Pass null as `place` to omit its lesson number in the course, which could be
+ * mistaken for the task number.
  */
 export function taskNote(
   task: Task,

@@ -1,5 +1,5 @@
-// Picks out the teacher's own files from among the hand-ins. An assignment or challenge file is stored and used to grade
-// the rest.
+// Picks out the teacher's own assignment and challenge files from among students' submissions, and stores them for
+// grading the rest.
 
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { isSceneText } from '../../../grading/entry.ts';
@@ -16,7 +16,10 @@ import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
 import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assignments-store.ts';
 import type { DroppedSource } from './dropped-files.ts';
 
-/** Opens an assignment only if this browser has none yet, so that a student's file cannot replace the teacher's. */
+/**
+ * Imports an assignment file from `sources` and returns the rest. It does so only if none is stored yet, so that a
+ * student's file cannot replace the teacher's.
+ */
 export async function withoutAssignment(
   sources: readonly DroppedSource[],
 ): Promise<readonly DroppedSource[]> {
@@ -27,12 +30,13 @@ export async function withoutAssignment(
   for (const file of loose) {
     const read = await readAssignmentFile(file).catch(() => null);
     const text = read?.ok ? read.text : '';
-    // A class file that arrives with other files was handed in by a student by mistake.
+    // Skip a class file (Loom bundled with the assignment) that arrives among other files, since a student probably
+    // submitted it by mistake.
     if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
     const own = loose.filter((each) => each === file || text.includes(each.name));
     closeNotice();
     const opened = await openAssignmentFiles(own);
-    // A form export or an email may merely quote an assignment.
+    // Ignore the error for other file types, because a form export or an email may merely quote an assignment.
     if (!opened.ok && !/\.(ya?ml|json|html?)$/i.test(file.name)) continue;
     if (!opened.ok) showNotice({ tone: 'replication', text: opened.reason });
     else if (routeNow().screen === 'teachers')

@@ -1,4 +1,4 @@
-// Builds the gradebook from the hand-ins checked so far, for the gradebook screen and the class review.
+// Builds the gradebook from the submissions graded so far, for the gradebook screen and the class review slides.
 
 import { useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
@@ -12,7 +12,7 @@ export function useRoster(): readonly Student[] {
   return useMemo(() => readRoster(roster ?? '', layout), [roster, layout]);
 }
 
-/** Single challenges are listed without a roster or the teacher's picks, so `people` is null for them. */
+/** Pass null as `people` when grading single challenges, which use neither the roster nor the teacher's manual matches. */
 export function useBook(assignment: Assignment, people: readonly Student[] | null): Gradebook {
   const entries = useEntries(assignment);
   const decisions = useGradebook((state) => state.decisions);

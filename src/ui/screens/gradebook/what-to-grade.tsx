@@ -1,5 +1,5 @@
-// Lets the teacher choose what to grade (an assignment or single challenges), and links to hand-ins that belong to
-// another choice.
+// Lets the teacher choose what to grade (an assignment or single challenges), and points out submissions that belong to
+// one of the other options.
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';
@@ -11,7 +11,7 @@ import { replaceRoute } from '../../navigation/navigate.ts';
 import { carriedAssignment, useAssignments } from './assignments-store.ts';
 import { chooseAssignment } from './gradebook-store.ts';
 
-/** The choice for single challenges. Any other choice is an assignment id. */
+/** The dropdown's value for single challenges. All other values are assignment ids. */
 export const SINGLE = '';
 
 function choose(id: string): void {

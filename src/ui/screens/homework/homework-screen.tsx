@@ -1,4 +1,5 @@
-// The student's homework screen, with their name, their progress on each task, and one hand-in for all tasks.
+// The student's homework screen. It shows their name and their progress on each task, and lets them submit all of their
+// work at once.
 
 import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';

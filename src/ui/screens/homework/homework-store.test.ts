@@ -1,4 +1,4 @@
-// A student's work when the browser does not store it, and when a package goes into the back/forward cache.
+// Tests saving a student's work when browser storage fails, and when a SCORM package enters the back/forward cache.
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { assignmentBody } from '../../../grading/assignment-link.ts';

@@ -51,9 +51,9 @@ interface Homework {
   readonly body: string;
   /** The record of the student's work on this assignment, or null until the student has entered a name. */
   readonly sheet: ScoreSheet | null;
-  /** The task list scrolls back to this task. */
+  /** The most recently opened task, which the task list scrolls back to. */
   readonly lastOpened: Task | null;
-  /** Whether the browser keeps the sheet when this tab closes. */
+  /** Whether the worksheet is saved in the browser, and so survives closing this tab. */
   readonly isStored: boolean;
   /** The result of the last report to the learning platform, or null if this page is not a SCORM package. */
   readonly platform: 'heard' | 'refused' | 'missing' | 'finished' | null;
@@ -90,7 +90,10 @@ function knownSheet(assignment: Assignment, by: string): ScoreSheet | null {
   return sheet && fittedSheet(assignment, sheet);
 }
 
-/** A platform carries work over to a new revision, but runs too large for its storage stay on an earlier revision's worksheet. */
+/**
+ * Returns the student's local worksheet for the newest revision that has one. An older one still matters, because it
+ * holds runs that are too large for the LMS to store.
+ */
 function latestSheet(assignment: Assignment, by: string): ScoreSheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {
     const sheet = knownSheet({ ...assignment, revision }, by);
@@ -203,7 +206,7 @@ function joinPlatform(assignment: Assignment): void {
   reportToLms();
   addEventListener('pagehide', ({ persisted }) => {
     reportToLms();
-    // A page in the back/forward cache may return, and a finished session cannot be opened again.
+    // Keep the LMS session open if the page enters the back/forward cache, because a closed session cannot be reopened.
     if (!persisted) lms?.close();
   });
   // The platform may have ended the session while the page was cached. Report again, so that the student finds out

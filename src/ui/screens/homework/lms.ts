@@ -39,16 +39,16 @@ export function findApi(): ScormApi | null {
   return null;
 }
 
-/** Some platforms return a boolean instead of a string. */
+/** Checks the result of an API call. Some platforms return a boolean instead of the string that SCORM specifies. */
 const isTrue = (answer: unknown): boolean => String(answer) === 'true';
 
 export class Lms {
-  /** Platforms use the form `Lee, Ann`. */
+  /** The student's name as the platform reports it, such as `Lee, Ann`. */
   readonly student: string;
   readonly suspended: string;
   readonly #api: ScormApi;
   readonly #beganMs = wallClock.now();
-  /** Reviewing a finished assignment must not reopen it. */
+  /** Remembers that the assignment was finished, so that viewing it again does not reset its status to incomplete. */
   #wasFinished: boolean;
   #isOpen = true;
 
@@ -97,7 +97,7 @@ export class Lms {
       'cmi.core.score.raw': `${score}`,
       'cmi.core.lesson_status': pass === null && isDone ? 'completed' : graded,
       'cmi.core.session_time': timeSpan(wallClock.now() - this.#beganMs),
-      // A tab can close without warning, so every report but the last says that the student may come back.
+      // Report `suspend` until the student finishes, so that they can resume if the tab closes without warning.
       'cmi.core.exit': finishes ? '' : 'suspend',
     };
     const results = Object.entries(values).map(([name, value]) =>

@@ -12,7 +12,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { loadHomework, signInAs, useHomework } from './homework-store.ts';
 import { followHomework } from './open-task.ts';
 
-// The stores start to watch other tabs as soon as they are imported.
+// Stub `addEventListener`, because the state stores listen for other tabs as soon as they are imported.
 vi.hoisted(() => vi.stubGlobal('addEventListener', vi.fn()));
 
 const WEEK = assignmentWith([{ lesson: 'elect', points: 3 }, { lesson: 'case-lost-write' }], {
@@ -20,7 +20,7 @@ const WEEK = assignmentWith([{ lesson: 'elect', points: 3 }, { lesson: 'case-los
 });
 const marker = markerOf(WEEK);
 
-// Node has no web workers, so the test gives the answers itself, and the lessons are judged in this thread.
+// Node has no web workers, so mock the lesson player and grade lessons on this thread.
 vi.mock('../../actions/lesson/scene-player.ts', () => ({ playScene: vi.fn() }));
 vi.mock('../../../browser/page/judge-pool.ts', () => ({
   startJudges: () => ({ judges: marker, end: vi.fn() }),

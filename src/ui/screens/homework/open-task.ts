@@ -62,7 +62,7 @@ export async function followHomework(
   const { assignment, sheet, platform } = useHomework.getState();
   const tasks = assignment?.tasks ?? [];
   if (route.screen === 'assignment') {
-    // The page may have been closed before an answer was graded.
+    // Grade any saved answers now, in case the page was closed before they were graded.
     for (const task of tasks) if (task.kind === 'lesson') gradeAnswers(task);
     for (const task of tasks) if (task.kind === 'puzzle') void recheckPuzzle(task);
     return;
@@ -166,7 +166,8 @@ function gradeAnswers(task: LessonTask): void {
     const credited = creditedAnswers(now.assignment, task, key, now.work.answers);
     if (credited > now.reached) saveWork(task, now.work, [credited, key.length]);
   };
-  // If the worker fails, results shown on screen still count, and the next answer or visit retries.
+  // If the worker fails, clear the cache so that the next answer or visit retries. Answers already revealed on screen
+  // still count.
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
 }
 
@@ -176,7 +177,8 @@ function saveRule(task: RuleTask, name: string): void {
   const { sheet } = useHomework.getState();
   const saved = sheet?.work.tasks[keyOf(task)];
   const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
-  // The editor's store changes on every keystroke, and tests after the first correct one do not count as tries.
+  // Skip saving if the rule is unchanged. This runs on every keystroke, and tests after the first correct one must not
+  // add tries.
   const isKnown = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
   if (text !== undefined && !isKnown)
     saveWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
@@ -189,7 +191,10 @@ function watchRule(task: RuleTask, name: string): () => void {
   });
 }
 
-/** Only the first answer to a question counts, because the lesson then shows the right one. */
+/**
+ * Saves a lesson's answers as they are given. Only the first answer to a question counts, because the lesson then reveals
+ * the right one.
+ */
 function watchLesson(assignment: Assignment, task: LessonTask): () => void {
   const keys = answerKeysFor(task, LIBRARY);
   return useScene.subscribe(({ scene, steps, answers: given }, before) => {
@@ -224,7 +229,8 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
     const isWon = attempt.solvedAt !== null;
     if (attempt.actions === 0 && !isWon) return;
-    // All goals can hold briefly without solving the challenge, so solving it counts as one extra goal.
+    // Count the goals that are met. Solving the challenge adds one more below, because all goals can be met briefly
+    // without solving it.
     const met = attempt.goals.filter((at) => at !== null).length;
     const save = (exported: string): void => {
       const read = readRecording(exported);

@@ -10,7 +10,7 @@ import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
 import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { saveWork, useHomework } from './homework-store.ts';
 
-/** Caches the solved halves of each piece of work that this page has seen. */
+/** Caches which halves of a puzzle (breaking it, fixing it) each saved answer really solves. */
 const solvedHalves = new WeakMap<PuzzleWork, Promise<PuzzleAnswer | null>>();
 
 const progressOf = ({ order, fix }: PuzzleAnswer): TaskProgress => [
@@ -21,7 +21,7 @@ const progressOf = ({ order, fix }: PuzzleAnswer): TaskProgress => [
 const workOn = (task: PuzzleTask): TaskWork | undefined =>
   useHomework.getState().sheet?.work.tasks[keyOf(task)];
 
-/** Needs no recheck, because the puzzle screen reports only halves that it has run. */
+/** Saves an answer without rechecking it, because the puzzle screen has already run and verified it. */
 export function savePuzzleAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
   const work = { kind: 'puzzle', order, fix } as const;
   solvedHalves.set(work, Promise.resolve(work));

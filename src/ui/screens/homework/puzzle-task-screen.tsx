@@ -1,4 +1,4 @@
-// Shows a puzzle as a task of the open assignment. Each half is saved to the worksheet as soon as it is solved.
+// Shows a puzzle as a task of the open assignment. Each half (breaking it, fixing it) is saved as soon as it is solved.
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { keyOf } from '../../../grading/assignment.ts';
@@ -39,7 +39,7 @@ function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
   );
 }
 
-/** The saved halves count as solved until a recheck shows otherwise. */
+/** Returns the solved halves of the puzzle. The saved answer is trusted until a background recheck says otherwise. */
 function useSolvedHalves(task: PuzzleTask): PuzzleAnswer {
   const saved = useHomework(({ sheet }) => sheet?.work.tasks[keyOf(task)]);
   const [checked, setChecked] = useState<{ work: unknown; solved: PuzzleAnswer | null }>();

@@ -16,7 +16,7 @@ const WORKSHOP = assignmentWith(
 );
 const BLOCKS = blocksOf(WORKSHOP);
 
-/** Each argument says how many of two goals the next task has reached. */
+/** Builds a score sheet. The nth argument is the number of goals, out of two, reached in the nth task. */
 const sheetWith = (...reached: number[]): ScoreSheet => ({
   ...emptySheet(WORKSHOP, 'Ann'),
   standings: Object.fromEntries(reached.map((goals, i) => [keyOf(WORKSHOP.tasks[i]!), [goals, 2]])),

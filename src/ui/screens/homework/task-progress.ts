@@ -27,7 +27,7 @@ function answeredIn(task: Task, sheet: ScoreSheet): number {
 const isAnswered = (task: Task, sheet: ScoreSheet): boolean =>
   answeredIn(task, sheet) === sheet.standings[keyOf(task)]?.[1];
 
-/** Only first answers count, so a task whose questions are all answered is done, right or wrong. */
+/** Checks whether a task is solved or fully answered. Wrong answers count as done too, because they cannot be changed. */
 export const isDone = (task: Task, sheet: ScoreSheet): boolean =>
   isSolved(sheet.standings[keyOf(task)]) || isAnswered(task, sheet);
 
@@ -46,7 +46,7 @@ export function taskProgressWords(
   sheet: ScoreSheet | null,
 ): string {
   const progress = sheet?.standings[keyOf(task)];
-  // Reading a lesson leaves no record, so the student may well have started it.
+  // Avoid “Not started” for a lesson, because the student may have read it without answering anything.
   if (sheet === null || progress === undefined)
     return task.kind === 'lesson' ? t('Not answered yet') : t('Not started');
   const [reached, of] = progress;
@@ -74,7 +74,10 @@ export function taskProgressWords(
 export const isBlockDone = ({ tasks }: TaskBlock, sheet: ScoreSheet): boolean =>
   tasks.every(({ task }) => isDone(task, sheet));
 
-/** Returns the next unfinished task in the same block. The class meets between blocks, so this never crosses into the next. */
+/**
+ * Returns the next unfinished task in the same block. It never crosses into the next block, because the class regroups
+ * between blocks.
+ */
 export const taskAfter = (
   { tasks }: TaskBlock,
   number: number,

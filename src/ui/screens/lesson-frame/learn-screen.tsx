@@ -133,9 +133,9 @@ function ClusterScreen() {
 }
 
 interface FrameProps {
-  /** Whether the screen has little room, given whether the side panel shares the words' column. */
+  /** Decides whether to use the compact layout. `sharesColumn` is true if the side panel is in the same column as the text. */
   readonly isTight: (sharesColumn: boolean) => boolean;
-  /** The picture. */
+  /** The picture to display. */
   readonly children: ReactNode;
 }
 
@@ -235,7 +235,7 @@ function useOpenChallenge(): Challenge | null {
   return attempt === null ? null : (challenge ?? null);
 }
 
-/** The text column for a lesson, its challenge, or a run that was handed in. */
+/** Renders the text column for a lesson, its challenge, or a run that a student submitted. */
 export function SceneColumn() {
   const scene = useScene((state) => state.scene);
   const challenge = useOpenChallenge();
@@ -303,7 +303,8 @@ function PanelButtons() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
-  // A schedule runs on separate clusters, so the lesson's cluster has nothing to show.
+  // Hide the buttons while a transaction schedule is shown. It runs on separate clusters, so these panels would have
+  // nothing to show.
   if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
   return (
     <div className="learn-parts">

@@ -13,13 +13,16 @@ import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/sc
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SkipLink } from './lesson-end.tsx';
 
-/** Numbers steps as the URL does. Until it is answered, a question shares the number of the step that introduces it. */
+/** Returns the step number as the URL counts it. An unanswered question shares the number of the step that introduces it. */
 function stepNumber(state: SceneState): number {
   const hasAnswer = (state.steps.at(-1)?.answer ?? null) !== null;
   return Math.max(1, state.steps.length + Number(isQuestionOpen(state) && hasAnswer));
 }
 
-/** A step is listed as soon as its text is replaced, so that it can still be read while the next step plays. */
+/**
+ * Returns the earlier steps to list. A step is added as soon as the next one starts playing, so that its text can still
+ * be read.
+ */
 function earlierOf(state: SceneState): readonly StepDone[] {
   const { steps, phase, world } = state;
   const hasLeft = phase === 'running' && world === null && !isQuestionOpen(state);
@@ -87,7 +90,8 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
     const list = ref.current;
     const column = list?.parentElement;
     if (!follows || !list || !column) return undefined;
-    // The browser clamps the scroll position, so the list scrolls away only as far as the current step needs.
+    // Scroll past the list. The browser clamps the position, so the column scrolls only far enough to show the current
+    // step.
     const follow = (): void => column.scrollTo({ top: list.offsetHeight });
     const observer = new ResizeObserver(follow);
     for (const element of [column, ...column.children]) observer.observe(element);

@@ -1,4 +1,4 @@
-// The bar above a lesson.
+// Renders the top bar of a lesson, with its title and the link back.
 
 import { placeLabel, placeOf } from '../../../lessons/road.ts';
 import { HistoriesMenu } from '../../panels/histories/histories-menu.tsx';
@@ -15,7 +15,7 @@ export function LessonBar() {
   const { phone } = useScreenKind();
   const screen = useRoute((route) => route.screen);
   const table = useRoute((route) => (route.screen === 'run' ? route.table : undefined));
-  // The editor may play a changed copy of a built-in lesson.
+  // Ignore the lesson's place in the course while editing, because the editor may be playing a modified copy.
   const place = scene === null || screen === 'editor' ? null : placeOf(scene.id);
   const back =
     table === undefined

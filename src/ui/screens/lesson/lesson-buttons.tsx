@@ -25,7 +25,7 @@ function footerWords(state: SceneState): string {
 export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
   const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
   const nextButton = useRef<HTMLButtonElement>(null);
-  // Move the focus, because the option that had it is now disabled.
+  // Move focus to Next after a prediction, because the focused option has just been disabled.
   useEffect(() => void (predicted && nextButton.current?.focus()), [predicted]);
   if (scene === null) return null;
   const words = <p className="lesson-foot">{footerWords(state)}</p>;

@@ -1,5 +1,5 @@
-// A lesson's text column. It describes each step, asks the reader to predict outcomes, explains the answers, and offers
-// an alternative run (a world) in which another answer is right. The primary button is always the next thing to do.
+// Renders a lesson's text column, which describes each step, asks the reader to predict outcomes, explains the answers,
+// and offers an alternative run (a world) in which another answer is right. The primary button is always the next action.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { SceneQuestion, SceneOption, Scene, SceneStep } from '../../../scenes/scene-format.ts';

@@ -1,4 +1,4 @@
-// Shows the teacher's note from a class link until its question is answered.
+// Shows the note that a teacher attached to a lesson link, until the linked question is answered.
 
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,5 @@
-// Renders a sentence of a lesson. Words that name an entity in the picture get its mark, and technical terms elsewhere
-// get explanations.
+// Renders a sentence of a lesson. Words that refer to something in the picture are highlighted to match it, and other
+// technical terms get definitions.
 
 import type { Value } from '../../../base/expression.ts';
 import { markedText } from '../../../scenes/scene-words.ts';

@@ -1,12 +1,12 @@
-// Handles the forward and back keys of a presenter's remote. They take priority over other shortcuts while a lesson is
-// open.
+// Lets Page Up, Page Down and the arrow keys step through a lesson, so that a presentation clicker works. They override
+// other shortcuts while a lesson is open.
 
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { nextStep, previousStep } from '../../actions/lesson/scene-player.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 
-/** Advancing past a question forfeits it, so in an assignment a stray key press is ignored. */
+/** Goes to the next step, except at an open homework question, where a stray key press would forfeit the points. */
 function forward(): void {
   const { asking, predicted, touched } = useScene.getState();
   if (!asking || predicted || touched || routeNow().screen !== 'task') nextStep();
@@ -21,13 +21,16 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
 
 const KEY_HANDLING_WIDGETS = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
-/** Clicking a store or a square leaves the focus in the picture, but the remote's page keys must still work. */
+/**
+ * Checks whether the focused widget handles this key. The picture lets Page Up and Page Down through, so that a
+ * presentation clicker keeps working.
+ */
 // Untranslated: These are a key name prefix and a selector.
 const isHandledByWidget = (event: KeyboardEvent): boolean =>
   isInside(event, KEY_HANDLING_WIDGETS) &&
   !(event.key.startsWith('Page') && isInside(event, '.cluster-table, .squares'));
 
-/** Listens until the returned function is called. */
+/** Starts listening for the lesson's navigation keys, and returns a function that stops listening. */
 export const listenToPageKeys = (): (() => void) =>
   listenToKeys('lesson', (event) => {
     if (event.defaultPrevented || hasModifier(event) || event.shiftKey) return null;

@@ -1,4 +1,4 @@
-// The button that switches a lesson between its figure and the cluster, at the same moment.
+// The button that switches a lesson's picture between its explanatory diagram (figure) and the cluster view.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -16,7 +16,7 @@ export function PictureToggle(): ReactNode {
   if (scene === null || figureStepFor(scene, undefined) === undefined) return null;
   const toggle = (): void => {
     const isDefault = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
-    // Returning to the step's default picture clears the override, so later steps choose their own again.
+    // Clear the override when switching back to the step's default picture, so that later steps use their own defaults.
     setScene({ shows: isDefault ? null : isFigure ? 'cluster' : 'figure' });
     setViewer({ view: null });
   };

@@ -1,4 +1,4 @@
-// Renders the picture of a lesson or challenge, with its marks (highlights) and a slot for its verdict.
+// Renders the picture of a lesson or challenge, with its highlights and a slot for the verdict line below it.
 
 import type { ReactNode } from 'react';
 import { lazily } from '../../components/lazy-component.ts';
@@ -11,7 +11,7 @@ import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { WithVerdict } from './with-verdict.tsx';
 
 const ProgramStage = lazily(() => import('../../views/calls/program-stage.tsx'), 'ProgramStage');
-// Untranslated: This is the name of an export.
+// Untranslated: the string is the name of an export.
 const Stage = lazily(() => import('../../views/stage.tsx'), 'Stage');
 
 export const ProgramPicture = ({ parts }: { readonly parts: ReactNode }): ReactNode => (
@@ -28,7 +28,8 @@ export function ScenePicture({ phone }: { readonly phone: boolean }): ReactNode 
   const hasTimeline = useViewer(({ timelineOpen }) => timelineOpen);
   const hasEvents = useViewer(({ panelOpen }) => panelOpen);
   const closing = useEndedClosing();
-  // The timeline and events describe the closing lesson's own cluster, so the comparison is hidden while they are open.
+  // A chapter's last lesson ends with a comparison of two designs. Hide it while the timeline or event list is open, as
+  // those describe only the lesson's own cluster.
   if (closing !== null && !hasTimeline && !hasEvents)
     return (
       <Loading>

@@ -1,5 +1,5 @@
-// Extra controls for a true story (a lesson about a real bug): investigation tools once the harm is done and, at the end,
-// a rerun with the fix and links to the real reports.
+// Renders extra controls for a lesson about a real bug (a “true story”): investigation tools once the bug strikes and, at
+// the end, a rerun with the fix and links to the real reports.
 
 import { t } from '../../../language/translate.ts';
 import { STORIES } from '../../../lessons/stories/all.ts';

@@ -1,4 +1,4 @@
-// Offers the headline's suggested action in presentation mode, which has no side panel, as a toolbar button and on Enter.
+// Offers the narrator's suggested next action in presentation mode, as a toolbar button and on the Enter key.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { perform } from '../../actions/table/action.ts';
@@ -7,7 +7,7 @@ import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/ke
 import { useSuggestion } from '../../panels/story/next-step-buttons.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 
-/** A focused control handles Enter itself. */
+/** Checks for a plain Enter press that no focused control will handle. */
 const isFreeEnter = (event: KeyboardEvent): boolean =>
   event.key === 'Enter' &&
   !(event.repeat || event.defaultPrevented || hasModifier(event)) &&

@@ -81,13 +81,16 @@ export function Present() {
   );
 }
 
-/** Blurs a clicked element, or the remote's next key would draw a focus ring around it. Keyboard activation keeps the focus. */
+/** Blurs an element after a mouse click, or the next key from a presentation clicker would draw a focus ring around it. */
 function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
   const focused = currentTarget.querySelector<HTMLElement>(':focus:not(input, select)');
   if (detail > 0 && !focused?.closest('.present-rule')) focused?.blur();
 }
 
-/** The controls for a lesson or cluster presented alone. Workshop plan slides have their own, which persist across lessons. */
+/**
+ * The controls for presenting a single lesson or cluster. A workshop's slide show has its own controls, which persist
+ * across lessons.
+ */
 function StandaloneControls(): ReactNode {
   const live = useLive();
   const isFree = !useInScene();
@@ -103,8 +106,8 @@ function StandaloneControls(): ReactNode {
 }
 
 /**
- * Applies a fault's shortcut key to the selected node, as on the workbench. Also clears the selection, because Esc would
- * end the presentation.
+ * Applies a fault to the selected node when its shortcut is pressed. The selection is then cleared, because pressing Esc
+ * to clear it would end the presentation.
  */
 const applyToolsToSelection = (live: Live): (() => void) =>
   useViewer.subscribe(({ tool, selection }, before) => {
@@ -121,7 +124,8 @@ function ProjectedView({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
-  // A step's text describes the lesson's original run, so it is replaced once the user has dragged a handle.
+  // Replace the step's text once the user has dragged something in the picture, because it describes only the original
+  // run.
   const instead = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
   const own =
     instead === null ? slideTextOf(scene, chosen, live) : { head: null, lines: [instead] };
@@ -154,7 +158,7 @@ function ProjectedView({ size }: { size: Size }) {
   );
 }
 
-/** Only a lesson that is presented alone marks its end. In a plan or a deck, the next slide follows. */
+/** Renders the status line. “End of the lesson” appears only if `isAlone`, because in a slide show another slide follows. */
 function Footer({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   const state = useScene();
   const { scene, phase } = state;

@@ -37,7 +37,7 @@ export function PresentationControls({ turn, children }: Props): ReactNode {
   );
 }
 
-/** The toolbar appears briefly at a touch or when the mouse nears the bottom edge, and stays while it has the focus. */
+/** The toolbar appears briefly on touch or when the mouse nears the bottom edge, and stays visible while it has focus. */
 function Toolbar({ turn, children }: Props): ReactNode {
   const [shown, setShown] = useState(false);
   const cancel = useRef<Cancel>(null);

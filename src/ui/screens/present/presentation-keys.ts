@@ -30,7 +30,7 @@ const KEYS: Readonly<Record<string, KeyAction>> = {
   ArrowRight: forward,
   PageUp: back,
   ArrowLeft: back,
-  // A remote’s start button sends F5, which must not reload the page.
+  // A presentation clicker's start button sends F5, so go full screen instead of reloading.
   F5: fullScreen,
   Escape: stopPresenting,
   '.': toggleBlack,
@@ -54,7 +54,7 @@ function actionForKey(key: string): KeyAction | null {
   return KEYS[key] ?? null;
 }
 
-/** Listens until the returned function is called. */
+/** Starts listening for presentation keys, and returns a function that stops listening. */
 export const listenToSlideKeys = (turn: AdvanceSlide): (() => void) =>
   listenToKeys('talk', (event) => {
     const { key } = event;
@@ -64,7 +64,7 @@ export const listenToSlideKeys = (turn: AdvanceSlide): (() => void) =>
     if (key.startsWith('Arrow') && isInside(event, TAKES_ARROWS)) return null;
     // A dialog on a slide, such as the one with a link to copy, handles its own keys.
     if (routeKindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
-    // Let an open dialog or an active tool close first.
+    // Leave the key to the help dialog if it is open, and let Escape cancel an active tool first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
     const { black } = usePresentation.getState();

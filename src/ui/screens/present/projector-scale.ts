@@ -12,7 +12,10 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const BASE_FONT_SIZE = 14;
-/** There are only a few font sizes, so that the picture rarely rescales. The larger ones need a minimum card width. */
+/**
+ * The font sizes to try, largest first, with the card width that each needs. There are only a few, so that the picture
+ * rarely rescales.
+ */
 const SIZES = [
   { type: MIN_FONT_SIZE, card: 150 },
   { type: 23, card: 150 },
@@ -46,7 +49,7 @@ export function placeOnProjector(
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
-/** The curves take up some of the height, so the traffic view never gets the largest font. */
+/** The font sizes to try in the Traffic view. It never gets the largest one, because its charts take up some of the height. */
 const TRAFFIC_FONT_SIZES = [23, 20, 17];
 
 /** The largest scale at which the picture fits into a box on the slide. */
@@ -58,7 +61,7 @@ export const scaleIn = (
 ): number =>
   traffic ? trafficScale(traffic, overview, options, box) : scaleOf(overview, options, box);
 
-/** The scale must leave room for each row's rates and each card's role. */
+/** Returns the largest scale for the Traffic view that leaves room for each row's rates and each card's role. */
 function trafficScale(
   traffic: TrafficParts,
   overview: Overview,
@@ -75,14 +78,14 @@ function trafficScale(
   return TRAFFIC_FONT_SIZES.map((type) => type / BASE_FONT_SIZE).find(fits) ?? 1;
 }
 
-/** A projected slide cannot be scrolled, so a crowded picture gets a smaller font instead. */
+/** Returns the largest scale at which the cluster fits, because a projected slide cannot be scrolled. */
 function scaleOf(
   overview: Overview,
   { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
   wall: Size,
 ): number {
   const { rows } = overview;
-  // A split needs two open rows, and every account needs its own.
+  // The number of Region rows that must be expanded: two to show a split, and enough to show every account.
   const needed = Math.max(
     Math.min(2, rows.length),
     new Set(keys.map((key) => rowAt(rows, key))).size,
@@ -93,9 +96,9 @@ function scaleOf(
     const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
     const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
     const fits = plan.width <= room.width && plan.height <= room.height;
-    // The card needs room for its keys to show a Region filling up.
+    // In a lesson about Region sizes, the cards must be tall enough to show a Region filling up with keys.
     const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
-    // A leader's tile needs three lines for its value and a transaction's changes to it.
+    // The leader's card must be tall enough for three lines per key, to show its value and a transaction's changes.
     const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
     // A lesson about locks needs cards tall enough to show the lock details.
     if (overview.topic === 'locks' && plan.card.height < 96) continue;

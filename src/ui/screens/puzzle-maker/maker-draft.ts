@@ -16,7 +16,7 @@ export interface PuzzleTexts {
   readonly roles: readonly string[];
 }
 
-/** The fields that determine whether the puzzle is solvable. Hazards are written as in a puzzle file. */
+/** The form fields that affect whether the puzzle is solvable. Bad outcomes (hazards) use the puzzle file's notation. */
 export interface PuzzleRules {
   readonly breaksWith: string;
   readonly avoid: readonly string[];
@@ -36,7 +36,7 @@ export const hazardsIn = (schedule: Schedule): Hazard[] => [
   ]),
 ];
 
-/** Uses a digest for a title that is not all Latin letters, which would lose characters in an id. */
+/** Derives a puzzle id from its title. Falls back to a hash if the title does not make a short ASCII id. */
 function idOf(title: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const name = words.join('-');
@@ -46,7 +46,7 @@ function idOf(title: string): string {
 
 export function readDraft(plan: RunPlan, rules: PuzzleRules, texts: PuzzleTexts): PuzzleRead {
   const { breaksWith, avoid, ...allow } = rules;
-  // A goal may name a transaction that has since been removed from the schedule.
+  // Drop goals that refer to a transaction that has since been removed from the schedule.
   const offered = hazardsIn(plan.schedule).map(printHazard);
   return readPuzzle({
     format: PUZZLE_FORMAT,

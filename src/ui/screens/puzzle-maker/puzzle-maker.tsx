@@ -99,7 +99,10 @@ function statusOf({ of, progress, found, error }: Search): [words: string, tone?
   ];
 }
 
-/** The open assignment may already be handed out, so the teacher chooses which one gets the puzzle. */
+/**
+ * Opens the Assignments page. The puzzle is not added automatically, because students may already have the current
+ * assignment.
+ */
 function openAssignments(puzzle: Puzzle): void {
   navigate({ screen: 'teachers', page: 'assignments' });
   const title = puzzleTitle(puzzle);

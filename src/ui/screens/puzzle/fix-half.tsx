@@ -40,7 +40,7 @@ import { useFixTest, type FixTest } from './use-fix-test.ts';
 const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
   experimentThreads().work('schedulePicture', ask);
 
-/** `run` describes the `order` in the table, once the table has been drawn. */
+/** Returns the headline for the current fix. `run` is the description of the displayed `order`, once its table has been drawn. */
 function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | undefined): Wording {
   const about = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
@@ -53,7 +53,7 @@ function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | un
     return { what: t('This order is fine, but others are not.'), then: about };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
-  // A run's description covers only its worst outcome, which may not be the wait that this goal forbids.
+  // A run's description covers only its worst outcome, so a forbidden wait may need to be mentioned separately.
   const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
   return {
     what: t('This order beats your fix.'),

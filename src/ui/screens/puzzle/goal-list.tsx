@@ -1,4 +1,5 @@
-// Lists the goals of a puzzle's fix, and checks each one off once every order meets it.
+// Lists the goals that a student's fix to a puzzle must meet, and checks each one off once it holds for every
+// interleaving (order).
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -10,7 +11,7 @@ import type { FixTest } from './use-fix-test.ts';
 
 interface Props {
   readonly test: FixTest;
-  /** The order in the table. */
+  /** The order of steps that the table currently shows. */
   readonly order: string;
   readonly onOpen: (order: string) => void;
 }

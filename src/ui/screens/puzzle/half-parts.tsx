@@ -34,7 +34,10 @@ export function rolesOf(puzzle: Puzzle): string[] {
   return roles;
 }
 
-/** The second half shows a breaking order, so it stays locked until the student has found one. */
+/**
+ * Switches between “Break it” and “Fix it”. The latter would give away a breaking order, so it is locked until the
+ * student finds one.
+ */
 export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
   const isClosed = answer.order === null;
   const button = (half: PuzzleHalf, words: string, isSolved: boolean): ReactNode => {
@@ -109,7 +112,10 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
   );
 }
 
-/** Hidden in an assignment, because a task must stay on its own screen. */
+/**
+ * Renders links that open the run on the workbench. They are hidden in homework, where the student must stay on the
+ * task's screen.
+ */
 export function RunLinks({
   ask,
   op,

@@ -90,7 +90,7 @@ function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
   );
 }
 
-/** A phone has room for only one menu. */
+/** Renders the Puzzles and Share menus. They are merged on a phone, which has room for only one. */
 function PuzzleMenus({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
   const { phone } = useScreenKind();
   const { lessons } = useProgress();

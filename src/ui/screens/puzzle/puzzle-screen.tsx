@@ -1,4 +1,5 @@
-// The puzzle screen, where the student first breaks a schedule and then fixes it. (puzzles.md)
+// The puzzle screen, where the student first finds an order of transaction steps that causes an anomaly, and then fixes
+// the transactions. (puzzles.md)
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
@@ -13,7 +14,7 @@ import { usePuzzleAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
-  /** The halves that are solved. */
+  /** The student's solutions so far to the two halves: breaking the schedule and fixing it. */
   readonly answer: PuzzleAnswer;
   /** Called with the whole answer whenever a half is solved. */
   readonly onAnswer: (answer: PuzzleAnswer) => void;
@@ -45,7 +46,7 @@ function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNod
   const [puzzle] = useState(props.puzzle);
   const [attempt, change] = usePuzzleAttempt(puzzle, props.answer, owner);
   const shown = useRef(attempt.half);
-  // The button that switched halves is gone, so move the focus to the new half's button.
+  // Restore focus after switching between “Break it” and “Fix it”, because the switch is remounted.
   useEffect(() => {
     if (shown.current !== attempt.half)
       document.querySelector<HTMLElement>('.puzzle-halves [aria-pressed=true]')?.focus();

@@ -12,7 +12,7 @@ import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 export type ChangeAttempt = (change: Partial<PuzzleAttempt>) => void;
 
-/** Each `owner` has a separate attempt. */
+/** Returns the attempt and a function that updates it. Attempts are stored per `owner` (assignment and student). */
 export function usePuzzleAttempt(
   puzzle: Puzzle,
   answer: PuzzleAnswer,

@@ -1,4 +1,5 @@
-// Tests a puzzle's fix by running every order in workers. Changing the fix or leaving the screen cancels the work.
+// Tests a student's fix to a puzzle by running every interleaving (order) in workers. Changing the fix or leaving the
+// screen cancels the test.
 
 import { useEffect, useMemo, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';
@@ -45,7 +46,10 @@ const emptyResults = (fix: PuzzleFix): FixResults => ({
   error: null,
 });
 
-/** The student's own breaking order runs `first`, so that it is the one shown as long as it still breaks the fix. */
+/**
+ * `first` is the order with which the student broke the puzzle. It runs first, so that it remains the counterexample
+ * until the fix handles it.
+ */
 export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
   const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
   const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);

@@ -1,4 +1,4 @@
-// The same cuts and repairs, spelled with different commands, are the same fault for everything that reads them.
+// Tests that the same cuts and repairs count as the same fault everywhere, whichever commands express them.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
@@ -11,7 +11,7 @@ import { bandsOf } from './recovery-model.ts';
 const STORES = ['s1', 's2', 's3'];
 const NODES = [...STORES, 'c1', 'c2', 'pd1'];
 
-/** Each spelling is a list of console lines, which may be given in any order. */
+/** Each spelling is a list of console lines, which may run in any order. */
 type Spellings = string[][];
 
 function shuffled(rng: Rng, list: readonly string[]): string[] {
@@ -59,7 +59,7 @@ async function resultOf(changes: Spellings[], spell: (spellings: Spellings) => s
   for (const change of changes) {
     await runAll(lab, ['wait 20ms']);
     for (const line of spell(change))
-      // A dead node cannot be killed, nor a running one restarted.
+      // Ignore rejections of `kill` and `restart`, because the node may already be in that state.
       if (/^(?:kill|restart)/.test(line)) await lab.run(line);
       else await runAll(lab, [line]);
   }

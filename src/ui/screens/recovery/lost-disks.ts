@@ -5,10 +5,10 @@ import type { World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-/** For each destroyed store, the world just before it was destroyed. */
+/** For each destroyed store, the cluster's state just before it was destroyed. */
 type LostDisks = ReadonlyMap<NodeId, World>;
 
-/** Omits a store if the journal no longer reaches back to its destruction. */
+/** Finds the last state of each destroyed store. A store is omitted if the journal no longer goes back that far. */
 export function lostDisksOf(
   world: World,
   journal: readonly JournalRecord[],

@@ -1,4 +1,4 @@
-// The recovery screen's lanes, and what is true once the recovery has finished.
+// Tests the recovery screen's per-store lanes, and the outcome that it reports once the recovery has finished.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
@@ -103,7 +103,7 @@ test.each([
   expect(column(1, 2, 3)).toMatchObject({ outcome: 'These keys start empty', isHarmed: true });
 });
 
-/** The lanes after S3 has missed a write, with these lines on both sides of that write. */
+/** Returns the lanes after S3 has missed a write, with these console lines run before and after the write. */
 async function lanesAfter(before: string, after: string): Promise<string[]> {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] });
   const run = (lines: string) => runAll(lab, lines.split('; '));

@@ -56,7 +56,7 @@ export interface RecoveryModel {
   readonly restartable: readonly NodeId[];
   /** Lanes for the survivor that is furthest behind and for the failed stores. Empty if nothing is lost. */
   readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly NodeStateBand[] }[];
-  /** The lanes show only the interval in which the writes and the stores were lost. */
+  /** The time range that the lanes show, which covers the lost writes and the store failures. */
   readonly from: Micros;
   readonly to: Micros;
   readonly now: Micros;
@@ -65,7 +65,7 @@ export interface RecoveryModel {
 export const COLUMNS_SHOWN = 3;
 /** The maximum number of writes that the forecast lists in one place. */
 export const WRITES_NAMED = 3;
-/** The report of a past recovery has room for more. */
+/** The maximum number of writes to list in the report of a finished recovery. */
 const LOSSES_NAMED = 30;
 /** The margin at each end of the lanes, as a fraction of the interval. It is at least a millisecond. */
 const MARGIN_SHARE = 0.25;
@@ -125,7 +125,10 @@ export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): bool
   );
 }
 
-/** Explains what blocks a recovery: PD itself, lost stores left unnamed, or survivors that are stopped or cut off from PD. */
+/**
+ * Explains what blocks a recovery, if anything: PD is down, the command omits a destroyed store, or a survivor cannot
+ * reach PD.
+ */
 export function blockerWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
@@ -204,7 +207,7 @@ function columnOf(
 ): RecoveryColumn {
   const { region, survivor, lost, unconfirmed, hasMore, atRiskOn } = forecast;
   const { from, to } = endsOf(world, region);
-  // An outdated survivor may list members that have since deleted their replicas.
+  // Count the replicas that still exist. A stale survivor may list peers that have since deleted theirs.
   const alive = region.peers.filter(({ storeId }) => {
     const store = storeNode(storeId);
     return (
@@ -344,7 +347,7 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
       ];
 }
 
-/** A store's lane: its states between two instants. */
+/** Returns a store's states between two times, as the bands of its lane in the timeline. */
 export function bandsOf(
   { timeline }: World,
   node: NodeId,

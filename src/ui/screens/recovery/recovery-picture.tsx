@@ -1,4 +1,5 @@
-// The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
+// Draws the unsafe recovery screen: the surviving replicas that an admin would see, the lost writes that only the
+// simulator knows about, and why the survivor is behind.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -84,7 +85,7 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps): R
   );
 }
 
-/** The picture follows the cluster through the recovery, while its tags stay based on the forecast. */
+/** Draws the stores. The picture updates during the recovery, but its labels stay based on the original forecast. */
 function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactNode {
   const { source, session } = useLive();
   const [disks] = useState(() =>

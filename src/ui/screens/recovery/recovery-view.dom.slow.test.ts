@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
-/** As in the manual, S1 misses ann = 60, and then is the only survivor. */
+/** Opens the recovery forecast for the manual's example, in which S1 misses ann = 60 and is then the only survivor. */
 async function openForecast() {
   const page = await openPage('?seed=1&storage=memory');
   await page.run('put ann 100', 'wait 2s', 'isolate s1', 'wait 3s', 'put ann 60', 'wait 4s');

@@ -84,7 +84,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const command: Command = { type: 'pd', request };
   const recover = async (): Promise<void> => {
     const { pd, settings } = source.world;
-    // PD refuses to remove a store that it still considers connected.
+    // Wait for the disconnect timeout first, because PD refuses to remove a store that it still considers connected.
     if (
       request.stores.some(
         (id) => pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up',

@@ -1,4 +1,5 @@
-// The first slide of a class review. It tells the class how to hand in, accepts the files, and shows only their count.
+// The first slide of a class review. It tells students how to submit their work, accepts their files, and shows only how
+// many have arrived.
 
 import type { ReactNode } from 'react';
 import type { Review } from '../../../grading/review.ts';
@@ -12,7 +13,7 @@ import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly review: Review;
-  /** Whether the review was restored after a reload, without its hand-ins. */
+  /** Whether the review was restored from the cache after a reload, which discards the submitted files. */
   readonly isKept: boolean;
   /** Files are being dragged over the page. */
   readonly isOver: boolean;

@@ -48,7 +48,7 @@ interface FixProps {
   readonly words: string;
 }
 
-/** The key refits the font size when a search ends. */
+/** The React key makes the text refit when the search finishes and `words` changes. */
 const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
   <ShrinkToFit key={words}>
     <div className="review-words">

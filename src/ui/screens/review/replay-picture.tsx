@@ -27,7 +27,7 @@ interface Props {
   readonly scene: Scene;
   readonly frame: FilmFrame;
   readonly at: Micros;
-  /** The options and scale are chosen for the run's final state, so that neither changes during the replay. */
+  /** The run's final state. The picture's options and scale are based on it, so that they stay constant during the replay. */
   readonly last: World;
 }
 
@@ -41,7 +41,7 @@ function optionsOf(scene: Scene, world: World): PictureOptions {
   return {
     region: needsColumns(world) ? null : regionShown(world, null),
     topic,
-    // The clients' cards need the width for a transfer's steps or for their rates.
+    // Draw the clients if their cards have something to show: a transfer's steps, or request rates.
     cast: isBank || topic?.name === 'load' ? 'clients' : visibleNodesOf(world),
     detail: hasManyRegions(world) ? 'usual' : 'plain',
     keys,

@@ -19,7 +19,7 @@ export function replayTitle({ kind, people, task }: ReviewedRun): string {
   return people === 0 ? whose : t('{solution}, since nobody solved it', { solution: whose });
 }
 
-/** Describes each action with its sentence from the workbench's story, or else with its console line. */
+/** Describes each action with its sentence from the workbench's event list, or else with its console command. */
 export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {
   const perspectiveAt = () => ({ ...AS_USER, actor });
   return actions.map(({ own }, i) => {

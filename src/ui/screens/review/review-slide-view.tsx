@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
-  // Every slide accepts late hand-ins. Otherwise the page would open a dropped file and show its name.
+  // Accept dropped submissions on every slide. Otherwise the page would open the file and show its name to the class.
   const isOver = useDrops();
   useHiddenNotices();
   useGradebookOf(assignment);
@@ -37,13 +37,13 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
   }
 }
 
-/** The gradebook's notices name files and students, so the slide takes over the notice bar and hides it. */
+/** Hides notices while the slide is shown, because the gradebook's notices mention files and students by name. */
 function useHiddenNotices(): void {
   useOwnNoticeBar();
   useLayoutEffect(() => () => closeNotice(), []);
 }
 
-/** Selects this assignment in the gradebook once hand-ins arrive, so that their grades show after the review. */
+/** Selects this assignment in the gradebook once submissions arrive, so that their grades are there after the review. */
 function useGradebookOf(assignment: Assignment): void {
   const isBusy = useBusy();
   useEffect(() => {

@@ -13,7 +13,7 @@ export type FilmState = Film | 'loading' | 'unavailable' | 'failed';
 export function useFilm(scene: Scene, run: StudentRun | null): FilmState {
   const [request, setRequest] = useState({ scene, run });
   const [film, setFilm] = useState<FilmState>('loading');
-  // A late hand-in rebuilds the review, which must not restart a replay of the same run.
+  // Compare by value, so that the replay does not restart when a late submission rebuilds the review.
   if (!equalPlain(request, { scene, run })) {
     setRequest({ scene, run });
     setFilm('loading');

@@ -1,4 +1,4 @@
-// Builds the slides of an assignment's class review, and updates them as hand-ins arrive in the gradebook.
+// Builds the slides that review a class's work on an assignment, and updates them as submissions arrive in the gradebook.
 
 import { useEffect, useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
@@ -10,7 +10,7 @@ import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
 import { useBook, useRoster } from '../gradebook/use-book.ts';
 import { cacheReview, cachedReview } from '../gradebook/review-cache.ts';
 
-/** The id is URL-safe. A later hand-in can remove a slide, so a deck must handle an id that disappears. */
+/** The id is URL-safe. Callers must cope with an id that disappears, because a late submission can remove a slide. */
 export type ReviewSlide = { readonly id: string } & (
   | { readonly kind: 'hand-in'; readonly review: Review; readonly isKept: boolean }
   | { readonly kind: 'all-right' }
@@ -33,7 +33,7 @@ function slidesOf(review: Review, isKept: boolean): ReviewSlide[] {
   return slides;
 }
 
-/** The first slide always exists. Pass the same assignment on each render, because a new object is graded again. */
+/** Returns at least one slide. `assignment` must keep its identity between renders, or everything is regraded. */
 export function useReviewSlides(assignment: Assignment): readonly ReviewSlide[] {
   const book = useBook(assignment, useRoster());
   const questions = useGradebook((state) => state.questions);

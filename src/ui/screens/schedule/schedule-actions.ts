@@ -22,7 +22,10 @@ import { setViewer } from '../../state/selection/viewer-store.ts';
 const recordingOf = (ask: RunPictureArgs): Promise<string> =>
   experimentThreads().work('scheduleRecording', ask);
 
-/** With `about`, the workbench opens on that operation's Why explanation, or on the rule behind it. */
+/**
+ * Opens the schedule's run on the workbench. With `about`, it also opens that operation's “Why?” explanation or the rule
+ * behind it.
+ */
 export async function watchSchedule(
   ask: RunPictureArgs,
   about?: { readonly op: number; readonly shows: 'why' | 'rule' },

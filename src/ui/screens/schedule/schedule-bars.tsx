@@ -1,4 +1,5 @@
-// The controls above a schedule's table: the examples and the modes.
+// The controls above a transaction schedule's table: the menu of examples, and the buttons that choose the concurrency
+// control mode.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -45,7 +46,7 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
 interface ModeProps {
   readonly mode: Mode;
   readonly modes?: readonly Mode[];
-  /** The default changes the mode of the open schedule. */
+  /** Defaults to changing the mode of the open schedule. */
   readonly onChoose?: (mode: Mode) => void;
 }
 

@@ -1,4 +1,4 @@
-// Renders a schedule as the figure of an embed. Only schedule embeds load this module.
+// Renders a transaction schedule when Loom is embedded in another page. Other kinds of embed do not load this module.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { limitExperimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -16,7 +16,7 @@ import { LAST_STEP, VERDICT_STEP } from './slide-steps.ts';
 
 // Untranslated: this is a media query, as in schedule-wall.css.
 const WIDE = '(width >= 600px)';
-/** The minimum frame height for showing the squares (other runs) when the headline is above the table. */
+/** The minimum frame height for showing the grid of other runs when the headline is stacked above the table. */
 const HEIGHT_FOR_SQUARES = 720;
 
 /** The route that the embed opened with. Starting over needs it, because the reader's changes modify the URL. */

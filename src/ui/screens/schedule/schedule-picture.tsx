@@ -38,7 +38,7 @@ export interface ScheduleSnapshot {
 async function save(element: HTMLElement, name: string): Promise<void> {
   const { domToBlob } = await import('modern-screenshot');
   await document.fonts.ready;
-  // The table measures its container in one frame, and is drawn to fit in the next.
+  // Wait two frames: the table measures its container in the first, and is redrawn to fit in the second.
   await new Promise((resolve) => wallClock.nextFrame(() => wallClock.nextFrame(resolve)));
   const blob = await domToBlob(element, { scale: 2 });
   download(new Uint8Array(await blob.arrayBuffer()), `${name}.png`, 'image/png');

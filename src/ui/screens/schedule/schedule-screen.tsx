@@ -1,5 +1,5 @@
-// The schedule screen, with the verdict and text on the left. On the right is the table of steps, above a grid with one
-// square for each other run.
+// The screen for running a textbook transaction schedule. The verdict is on the left, and on the right are the table of
+// steps and a grid with the outcomes of other runs.
 
 import { useEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

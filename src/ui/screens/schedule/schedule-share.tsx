@@ -22,7 +22,8 @@ interface Props {
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
   const [isRequested, setRequested] = useState(false);
-  // A snapshot taken when the last square has run, so that later changes do not affect the image.
+  // The state to draw in the exported image. It is captured once every run in the grid has finished, so later edits do
+  // not affect it.
   const [snapshot, setSnapshot] = useState<ScheduleSnapshot | null>(null);
   const endPicture = useCallback(() => setSnapshot(null), []);
   const { shown } = run;

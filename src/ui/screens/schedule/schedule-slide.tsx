@@ -1,5 +1,5 @@
-// Presents a schedule on a projector or in an embed. It reveals the results one step at a time, then the verdict, and
-// finally the squares (other runs).
+// Presents a transaction schedule on a projector or in an embed. It reveals the results step by step, then the verdict,
+// and finally the grid of other runs (squares).
 
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -22,16 +22,16 @@ import { LAST_STEP, stepScheduleSlide, useSlideSteps } from './slide-steps.ts';
 
 /** The slide is laid out at this size or larger, and then scaled to its real size. */
 const MIN_LAYOUT_SIZE = { width: 1120, height: 620 };
-/** The minimum scale of an embed, whose reader can scroll instead. */
+/** An embed never shrinks below this scale, because its reader can scroll instead. */
 const EMBED_SCALE_MIN = 0.8;
 
 const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
   experimentThreads().work('scheduleFrames', plan);
 
-/** Keeps an embed's newest row in view, or its squares if the whole embed scrolls. Returns a cleanup function. */
+/** Scrolls an embed to the table's newest row or, at the last step, to the grid of other runs. Returns a cleanup function. */
 function followNewest(wall: HTMLElement, step: number): () => void {
   const table = wall.querySelector<HTMLElement>('.steps-view');
-  // `scrollIntoView` would scroll the surrounding article too.
+  // Scroll manually, because `scrollIntoView` would also scroll the host page.
   const observer = new ResizeObserver(() => {
     if (table === null || wall.querySelector('[data-dragging]') !== null) return;
     const main = wall.querySelector('.schedule-main:has([data-list])');
@@ -68,7 +68,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
   const picture =
     (isOver && run.shown?.ask.plan === drawn?.ask && run.shown?.answer) ||
     frames[Math.min(step, verdictAt)];
-  // A demo may put its captions here.
+  // A running demo can replace the headline with its own caption.
   const caption = useScene(({ headline }) => headline);
   const words = picture?.words ?? placeholderWords(open, drawn);
   const [ref, size] = useSize<HTMLDivElement>();

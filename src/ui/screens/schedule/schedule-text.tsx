@@ -47,7 +47,7 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   useEffect(() => {
     const note = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
     note();
-    // Every URL change clears the note, so write it again.
+    // Save the draft again after every navigation, because a URL change clears the history entry's note.
     return useNavigation.subscribe(note);
   }, [draft]);
   const take = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
@@ -69,7 +69,7 @@ function remarkOn(read: ScheduleParse, { example, plan }: OpenSchedule): string 
       hasSteps(plan) ? t('The picture still shows the last good schedule.') : null,
     ]);
   const implied = read.schedule.steps.slice(read.written).map(printStep);
-  // A schedule without an example's story shows the conflict test in the headline instead.
+  // Only built-in examples show the conflict serializability test here. Other schedules have it in the headline.
   return paragraph([
     example ? conflictWords(testConflicts(read.schedule)) : null,
     read.hasUnlocks

@@ -5,7 +5,7 @@ import type { DeckDirection } from '../../actions/lesson/deck-turns.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 
-/** No run has this many steps, so a URL with this step shows the squares in every mode. */
+/** A step number beyond any real run. It means “show the grid of other runs”, regardless of how many steps the run has. */
 export const LAST_STEP = 99;
 export const VERDICT_STEP = LAST_STEP - 1;
 
@@ -36,7 +36,10 @@ export const scheduleSlideProgress = (): { readonly done: number; readonly steps
   steps: Math.max(0, stops.length - 1),
 });
 
-/** The last of the run's `frames` shows the verdict. In a deck, the slide starts at step `first`. */
+/**
+ * Registers the slide's steps for navigation. The last of the `frames` shows the verdict, and a slide deck enters at step
+ * `first`.
+ */
 export function useSlideSteps(frames: number, isComing: boolean, first: number): void {
   useLayoutEffect(() => {
     const rows = Array.from({ length: frames - 1 }, (_, step) => step);

@@ -88,7 +88,7 @@ export function CustomLessons({ said, say, forget }: Props) {
   );
 }
 
-/** On a phone, the row that triggered the message may be a full screen away from it. */
+/** Scrolls the message into view, because on a phone it may be far from the row that triggered it. */
 const reveal = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'nearest' });
 
 function FeedbackRow({

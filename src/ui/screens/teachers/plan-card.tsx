@@ -33,7 +33,7 @@ export function PlanCard({
   const { said, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');
   const assignment = usePlanned(meeting);
-  // Only the plan's original tasks are known to be ready for a class. The Assignments page checks any others first.
+  // Disable saving if the teacher changed the tasks, because only the Assignments page checks that they work.
   const isChanged = !isAsPlanned(assignment);
   const adopt = (): void => {
     storeAssignment(assignment);

@@ -108,7 +108,8 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
       <small>{t('One slide')}</small>
     </p>
   );
-  // A welcome slot's advice is about the slide before the introduction, so there the introduction is listed last.
+  // Build the links to the intro slides. In a welcome slot they are listed last, because its advice is about the slide
+  // before them.
   const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>
@@ -154,7 +155,7 @@ function teachersNotes(task: Task): string {
   const { challenge, script } = task.scene;
   const texts: readonly LocalizedText[] =
     challenge?.hints ?? script.flatMap<LocalizedText>(({ ask }) => ask?.rule ?? []);
-  // A text with a placeholder makes sense only in a run.
+  // Skip texts with placeholders, which can only be filled in by running the lesson.
   const plain = texts.filter((text) => !inLanguage(text).includes('{{'));
   return paragraph(plain.map(sceneTextRenderer(task.scene)));
 }

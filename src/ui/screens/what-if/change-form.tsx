@@ -1,4 +1,5 @@
-// The What if form, in which the user picks a command and either leaves it out or moves it earlier or later.
+// The form in the “What if” view, where the user picks a past command and either leaves it out or moves it earlier or
+// later.
 
 import { memo, useMemo } from 'react';
 import type { CommandChange } from '../../../lab/verbs/verb.ts';

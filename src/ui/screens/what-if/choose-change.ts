@@ -1,4 +1,4 @@
-// Works out where the Earlier and Later buttons move a command.
+// Computes where the Earlier and Later buttons of the “What if” view move a recorded command.
 
 import type { CommandChange } from '../../../lab/verbs/verb.ts';
 import { forbiddenSpan, changedCommand, killStepOf } from '../../../lab/what-if/change.ts';

@@ -1,4 +1,4 @@
-// Tests what the tags in What if say about the other history.
+// Tests what the labels in the “What if” view say about the alternative history.
 
 import { expect, test } from 'vitest';
 import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';

@@ -1,5 +1,4 @@
-// Finds the differences between What if's two histories at one instant: in the nodes, the replicas, and each replica's
-// keys.
+// Finds how the two runs in the “What if” view differ at one instant: in their nodes, replicas and keys.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { keyPairs } from '../../../lab/what-if/key-values.ts';
@@ -55,7 +54,10 @@ export function historyDiffOf(world: World, beside: World): HistoryDiff {
   return { world, beside, keys, changed, regions: [...new Set(regions)] };
 }
 
-/** Describes the other history's state of each entity that differs, by box id. A key is described on its replica's card. */
+/**
+ * Returns a label for each element that differs in the other run, keyed by the element's id. A key's label goes on its
+ * replica's card.
+ */
 export function differencesOf(
   diff: HistoryDiff,
   cards: readonly CardModel[],
@@ -69,7 +71,8 @@ export function differencesOf(
   }
   for (const card of cards) {
     const { store } = card;
-    // The store's status tag is more useful than a list of everything it missed.
+    // Skip the replicas of a store whose status differs, because the status is more useful than a list of everything it
+    // missed.
     if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
     const keys = keyDifferences(diff, card);
@@ -81,7 +84,7 @@ export function differencesOf(
   return found;
 }
 
-/** The most important fact comes first. */
+/** Returns short descriptions of a node's state, most important first. */
 function nodeFacts(world: World, node: NodeId): string[] {
   const { kind, status } = world.nodes[node] ?? {};
   if (status === undefined) return [t('not there')];
@@ -107,7 +110,7 @@ function roleDifference(
   return isAlive(world, store) && roleOf(here) !== roleOf(there) ? roleLabel(roleOf(there)) : null;
 }
 
-/** Also describes keys that exist only in the other history, although they have no tile. */
+/** Describes each key on the card that differs, including keys that exist only in the other run and so are not drawn. */
 function keyDifferences({ world, beside, keys }: HistoryDiff, card: CardModel): Map<Bytes, string> {
   const drawn = card.parts.flatMap(({ tiles }) => tiles);
   const found = new Map<Bytes, string>();

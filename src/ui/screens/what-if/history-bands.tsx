@@ -1,5 +1,5 @@
-// What if's timeline: the shared past forks into one band per history, with the operations below each band and one
-// playhead for both.
+// Draws the timeline of the “What if” view. The shared past forks into one band per run, with client operations below
+// each band and one playhead for both.
 
 import { memo, useMemo } from 'react';
 import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
@@ -229,7 +229,7 @@ function Operations({
   layout: TimelineLayout;
   y: number;
 }) {
-  // Operations that start together share a line, so only the longest has room for a label after it.
+  // Sort by start and then by end, so that among operations that start together, the longest gets the room for a label.
   const endOf = ({ endedAt }: RequestedOp): number =>
     endedAt === null ? layout.right : layout.x(endedAt);
   const inOrder = operations.toSorted((a, b) => a.startedAt - b.startedAt || endOf(a) - endOf(b));

@@ -1,4 +1,4 @@
-// Draws one of the two runs that What if compares, at the selected time, and marks where it differs from the other.
+// Draws one of the two runs in the “What if” view at the selected time, and marks where it differs from the other.
 
 import { useMemo, type ReactNode } from 'react';
 import { isPartial } from '../../../lab/what-if/key-values.ts';

@@ -1,4 +1,5 @@
-// Computes the What if comparison in a worker, recomputes it for each change, and reports its progress.
+// Computes the two runs of the “What if” view in a worker, and reports progress. They are recomputed whenever the change
+// is edited.
 
 import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
@@ -37,7 +38,7 @@ export function useComparison(
     };
     const stopPolling = every(POLL_MS, () => {
       const asked = thread.current?.then(({ call }) => call.whatIfProgress());
-      // The comparison call itself reports a crashed worker.
+      // Ignore polling errors, because the `whatIf` call below reports a crashed worker.
       asked?.then((progress) => update({ progress })).catch(() => undefined);
     });
     const stop = (): void => {

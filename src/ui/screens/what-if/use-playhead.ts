@@ -1,5 +1,5 @@
-// The playhead for a replay with precomputed frames, as in What if and class reviews. It stays at the end until it is
-// moved or played.
+// The playhead for a replay with precomputed frames, as in the “What if” view and class reviews. It stays at the end
+// until it is moved or played.
 
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';

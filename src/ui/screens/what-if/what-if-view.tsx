@@ -1,5 +1,5 @@
-// The What if dialog: text on the left, the picture on the right, and both histories below. The cluster is paused while
-// the dialog is open.
+// The “What if” dialog, which reruns the cluster with one change and compares the result with the original run. The live
+// cluster is paused while it is open.
 
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
@@ -70,7 +70,7 @@ function extended(recording: Recording): Recording {
   return { ...recording, end: { at, after: null } };
 }
 
-/** Returns why What if cannot open, or null. The URL may name a command or a time that this run does not have. */
+/** Returns why the “What if” view cannot open, or null. The URL may name a command or time that this run does not have. */
 function openingProblem(recording: Recording, subject: Subject): string | null {
   const problem = changeProblem(recording, firstChange(subject));
   if (typeof subject !== 'number') return problem;

@@ -38,7 +38,7 @@ test('I asks about the last fault, and shows either history or plays both', asyn
     'Without the kill shown above',
   ]);
 
-  // The first press on the upper band only switches to it, and the second seeks.
+  // The first click on the upper timeline only selects that run, and the second seeks within it.
   await page.drag(page.css('.what-if-drawing svg'), [999, 60]);
   expect(pictures(page)).toEqual(['Your run 4.00 s']);
   await page.drag(page.css('.what-if-drawing svg'), [999, 60]);
@@ -62,7 +62,8 @@ test('the form moves a command or leaves it out, and the changed run can be kept
   await page.click('Earlier');
   expect(page.find(TIME)).toHaveProperty('value', '2.95');
 
-  // happy-dom checks a step with a floating-point remainder, so it would refuse 3.2 as a multiple of 0.001.
+  // Disable step validation, because happy-dom uses a floating-point remainder and would reject 3.2 as a multiple of
+  // 0.001.
   page.find(TIME).setAttribute('step', 'any');
   await page.fill(TIME, '3.2');
   await page.press('{Enter}');

@@ -41,10 +41,10 @@ function TrafficButton(): ReactNode {
   );
 }
 
-/** An unavailable action is not disabled. It explains why it cannot run when it is hovered or pressed. */
+/** Renders one action's button. It is never disabled; if the action is unavailable, hovering or pressing it explains why. */
 function OneAction({ type }: { readonly type: QuickAction }): ReactNode {
   const { session } = useLive();
-  // Computing an offer searches the cluster's keys, so do it only while the tooltip may be open.
+  // Track hover, because computing the tooltip searches the cluster's keys and is too costly to do all the time.
   const [isHovered, setHovered] = useState(false);
   const hint = useModel(
     (world) => {

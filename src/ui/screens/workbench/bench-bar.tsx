@@ -42,7 +42,7 @@ function Home() {
   );
 }
 
-/** The name of the screen that a watched run came from, and the label of the button that returns to it. */
+/** For a run that was opened from a chart, puzzle or schedule, returns that screen's name and the label of the back button. */
 function useOrigin(): readonly [name: string, back: string] {
   const from = useRoute((now) => now.screen === 'watch' && now.from.screen);
   if (from === 'puzzle') return [t('Puzzle'), t('Back to the puzzle')];
@@ -95,7 +95,7 @@ function DesktopBar() {
   );
 }
 
-/** A phone has room for only one exit button. */
+/** The phone bar's only exit button. Where it leads depends on how the workbench was opened. */
 function ExitButton() {
   const isInScene = useInScene();
   const [, backWords] = useOrigin();

@@ -54,7 +54,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   const live = useLive();
   const isInScene = useInScene();
   useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
-  // The table of steps has its own buttons, and needs no legend.
+  // The table of transaction steps has its own buttons, so it needs neither the legend nor the action row.
   const isSteps = useView() === 'steps';
   usePanelMemory();
   return (

@@ -64,7 +64,7 @@ export function usePanelMemory(): void {
     if (last?.view === view || (isAutomatic && (side !== 'now' || open.drawer.length > 0)))
       savePanels(view, open);
     else {
-      // A panel that was explicitly requested, such as Why in a URL, takes precedence over the saved one.
+      // A panel that was explicitly requested, such as the “Why?” panel in a URL, takes precedence over the saved one.
       const isRequested = last === null ? side !== 'now' : !SAVED_JOBS.includes(side);
       const stays = isRequested || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...savedPanels(view), ...(stays && { side }) });

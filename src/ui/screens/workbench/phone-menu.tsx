@@ -35,7 +35,7 @@ export function PhoneMenu() {
       root={{ onOpenChange: (isOpen) => isOpen && setPart('page') }}
       opener={<Button look="bare" icon="more" aria-label={t('Menu')} />}
     >
-      {/* The first entry is the same element in every part, so that it keeps the focus. */}
+      {/* Reuse one element for the first entry of every submenu, so that it keeps focus. */}
       {part === 'page' ? entry('cluster', 'disk', name) : entry('page', 'left', t('Back'))}
       {part === 'page' && entry('share', 'link', t('Share'))}
       <MenuLine />

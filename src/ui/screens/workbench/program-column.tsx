@@ -1,5 +1,5 @@
-// The side panel of the calls view: whether the user's program is connected, an explanation of one call, and a starter
-// program to copy.
+// The side panel of the Calls view, which shows an external program's requests. It has the connection status, an
+// explanation of one call, and a starter program to copy.
 
 import { useState } from 'react';
 import type { PlaygroundConnection } from '../../../browser/protocol/session-types.ts';
@@ -102,7 +102,10 @@ export function ProgramColumn() {
   );
 }
 
-/** In a shorter list, the slowest call is easy to spot without a button. */
+/**
+ * While a call is being described, “Show the slowest call” is offered only above this many calls. In a shorter list it is
+ * easy to spot.
+ */
 const FEW_CALLS = 12;
 
 function AboutCall({ log, words: { call, stamp } }: { log: CallLog; words: ProgramWords }) {

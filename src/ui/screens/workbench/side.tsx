@@ -58,7 +58,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const isLesson = isInScene && job === 'now' && !isTrace;
   const usual = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
   const invitesActions = job === 'messages' || (job === 'now' && usual !== undefined);
-  // The trace panel shows the same summary as Why, so it uses Why's layout.
+  // The trace panel shares the layout of the “Why?” panel, because both show the same summary.
   const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
     <aside className="bench-side" aria-label={t('Side panel')} data-job={isRule ? 'rule' : look}>

@@ -62,7 +62,7 @@ function useCountdown({ plan, slide, minutes }: Props): [Countdown, (change: Cha
   }, [plan, slide, minutes, update]);
   useEffect(() => {
     const { leftMs, isPaused } = countdown;
-    // Each tick falls on a whole second of the countdown, so that the digits never skip one.
+    // Schedule each tick on a whole second of the countdown, so that the display never skips a number.
     return wallClock.after(isPaused || leftMs <= 0 ? 1000 : leftMs % 1000 || 1000, () => update());
   }, [countdown, update]);
   return [countdown, update];

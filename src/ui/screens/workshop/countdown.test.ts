@@ -1,4 +1,4 @@
-// Tests that a countdown continues while it is not shown, but that a dry run leaves nothing behind.
+// Tests that a slide's countdown continues while it is hidden, but that a rehearsal leaves no state behind.
 
 import { expect, test } from 'vitest';
 import { manualClock } from '../../clock/manual-clock.ts';

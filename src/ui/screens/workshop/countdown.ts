@@ -12,7 +12,7 @@ export interface Countdown {
   /** The time remaining at `seenAt`, which is negative once time is up. */
   readonly leftMs: number;
   readonly isPaused: boolean;
-  /** Whether the presenter only paged past the slide. */
+  /** Whether the presenter left the slide within `GLANCE_MS`, and so only flipped past it. */
   readonly wasPassed: boolean;
 }
 
@@ -68,7 +68,7 @@ export function digitsOf({ leftMs }: Countdown): string {
 
 type BySlide = Readonly<Record<string, unknown>>;
 
-/** If the browser blocks storage, a plan's countdowns last until a reload. */
+/** An in-memory fallback for when the browser blocks storage. It lasts until a reload. */
 const unstored = new Map<string, BySlide>();
 
 const countdownsOf = (plan: string): BySlide =>

@@ -1,4 +1,4 @@
-// A hand-in that is dropped on a slide outside the review.
+// Tests dropping a student's submission on a slide other than the review.
 
 import { expect, test, vi } from 'vitest';
 import { emptySheet } from '../../../grading/score-sheet.ts';
@@ -7,7 +7,7 @@ import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { useGradebook } from '../gradebook/gradebook-store.ts';
 import { listenForHandIns } from './dropped-hand-ins.ts';
 
-// The stores start to watch other tabs as soon as they are imported.
+// Stub `addEventListener`, because the state stores listen for other tabs as soon as they are imported.
 vi.hoisted(() => vi.stubGlobal('addEventListener', vi.fn()));
 
 test('the gradebook gets the file, and the page does not open it', async () => {

@@ -1,5 +1,5 @@
-// Sends files that are dropped before or after the review to the gradebook. Otherwise the page would try to open such a
-// file, and show its name to the room.
+// Sends students' files to the gradebook when they are dropped on a workshop slide outside the class review. Otherwise
+// the page would open them and show their names on the projector.
 
 import type { Assignment } from '../../../grading/assignment.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';

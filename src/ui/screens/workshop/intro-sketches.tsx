@@ -59,7 +59,7 @@ export const StoresSketch = (): ReactNode => (
   </Frame>
 );
 
-/** The Regions have their leaders on different stores, as in the lessons on transactions. */
+/** Draws two Regions with their leaders on different stores, as in the lessons on transactions. */
 export const RegionsSketch = (): ReactNode => (
   <Frame>
     <Machine x={55} name={t('Client {name}', { name: 'c1' })} />

@@ -32,7 +32,8 @@ function plannedAssignment(name: string): Assignment | undefined {
 export function joinLinkOf(assignment: Assignment, base: string, opening?: string): JoinLink {
   const fragment = assignmentFragment(assignment);
   const plan = shortName(assignment);
-  // The title does not affect grades, and a short URL shows the plan's original title in each student's language.
+  // Ignore the title when checking whether the plan was edited. It does not affect grades, and a short URL shows the
+  // original title in each student's language.
   const planned = plannedAssignment(plan);
   const isPlanned =
     planned !== undefined &&

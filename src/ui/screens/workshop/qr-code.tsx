@@ -5,7 +5,7 @@ import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 
 export function QrCode({ text }: { readonly text: string }): ReactNode {
-  // A projected code cannot be damaged, so larger modules help more than error correction does.
+  // Use low error correction. A projected code cannot be damaged, and the larger modules are easier to scan.
   const rows = useMemo(() => encodeQR(text, 'raw', { ecc: 'low', border: 4 }), [text]);
   const squares = rows.flatMap((row, y) =>
     row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),

@@ -1,4 +1,4 @@
-// The slides and the invitation of every plan and revision, as planned and after edits.
+// Tests the slides and the invitation for every revision of every teaching plan, both as shipped and after edits.
 
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
@@ -39,7 +39,7 @@ test.each(MEETINGS)('each revision of $id begins with TiKV, and ends with a summ
     expect(summary).not.toEqual([]);
     for (const { points } of summary) {
       expect(points).not.toEqual([]);
-      // A placeholder has a value only in a run.
+      // Slides must not contain placeholders, which have values only while a lesson is playing.
       expect(points.join()).not.toContain('{{');
     }
   }
@@ -52,7 +52,7 @@ test('a summary has the stops and the closings of its meeting, but gives away no
       ({ points }) => points,
     );
   const scriptOf = (id: string): readonly SceneStep[] => LIBRARY.revisions(id).at(-1)!.script;
-  // This stop is homework in revision 2, and presented in revision 3.
+  // This lesson is homework in revision 2, but is presented in class in revision 3.
   const principle = scriptOf('txn-same-key').find(({ ask }) => ask !== null)?.ask?.rule;
   expect(pointsIn(2)).not.toContain(principle);
   expect(pointsIn(3)).toContain(principle);

@@ -1,4 +1,5 @@
-// Turns a meeting's schedule into slides. Their ids appear in addresses, so they name a slide's content, not its position.
+// Turns a workshop meeting's agenda into slides. Slide ids appear in URLs, so they are based on content and not on
+// position.
 
 import { must } from '../../../base/assert.ts';
 import type { Task } from '../../../grading/assignment.ts';
@@ -67,7 +68,7 @@ function discussionOf(slot: Slot): Slide[] {
   return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
 }
 
-/** These follow the welcome slide, which stays up while people arrive. */
+/** Returns the intro slides, which follow the welcome slide. */
 export const introSlidesOf = (schedule: readonly Slot[]): Slide[] => [
   { id: 'intro', kind: 'intro' },
   ...(schedule[0]?.hasPrimer ? [{ id: 'primer', kind: 'primer' } as const] : []),
@@ -80,8 +81,8 @@ export const summarySlideOf = (schedule: readonly Slot[]): Slide => ({
 });
 
 /**
- * Always starts with the welcome slide. A course week schedules no time for it, but students still need to know how to
- * open the assignment.
+ * Returns all of a meeting's slides. The welcome slide is included even if the agenda has no time for it, because it says
+ * how to open the assignment.
  */
 export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
   WELCOME,
@@ -95,18 +96,27 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
   END,
 ];
 
-/** An unknown id maps to the first slide, or to the first review slide if new hand-ins removed a review slide. */
+/**
+ * Returns the slide's index. An unknown id falls back to the first slide, or to the first review slide if it names a
+ * review slide that no longer exists.
+ */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
   const target = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
   return Math.max(0, ids.indexOf(target));
 }
 
-/** The outline counts the review once, so that its numbers stay the same when hand-ins arrive. */
+/**
+ * Returns the slides to list in the outline. The review counts as one, so that the numbering stays stable as submissions
+ * arrive.
+ */
 export const outlineOf = (slides: readonly Slide[]): Slide[] =>
   slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
 
-/** A chapter's opening lesson shows a flawed design, which the class must not mistake for TiKV's. */
+/**
+ * Returns a lesson's slide title. A chapter's opening lesson is labeled as the simple design, so that the class does not
+ * mistake its flaws for TiKV's.
+ */
 const lessonName = (scene: Scene): string =>
   placeOf(scene.id)?.kind === 'opening'
     ? t('The simple design · {title}', { title: sceneTitle(scene) })

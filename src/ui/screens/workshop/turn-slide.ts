@@ -1,4 +1,5 @@
-// Passes a press of the presenter's remote to the slide's lesson, or changes the slide if the lesson has no step to take.
+// Handles next and previous during a workshop presentation. It steps through the slide's lesson, and changes the slide
+// once the lesson has no steps left.
 
 import { isAtEnd, type DeckDirection } from '../../actions/lesson/deck-turns.ts';
 import { showSlide } from '../../actions/lesson/presentation-slides.ts';
@@ -15,13 +16,16 @@ import { indexOfSlide, type Slide } from './slides.ts';
 export const isLoading = ({ phase, steps }: SceneState): boolean =>
   phase === 'coming' && steps.length === 0;
 
-/** While a lesson loads, only a press that leaves it counts. Any other would skip a step that nobody has seen. */
+/**
+ * Checks whether moving in this direction leaves the lesson. Other key presses are ignored while it loads, as they would
+ * skip an unseen step.
+ */
 function leadsOut(scene: Scene, place: SceneAnchor, direction: DeckDirection): boolean {
   const edge = direction === 'next' ? scene.script.length : 1;
   return place.question === undefined && stepsAt(scene, place) === edge;
 }
 
-/** The route is read on each press, because several presses can arrive before React renders again. */
+/** Moves one step or slide. It reads the route afresh, because several key presses can arrive before React renders again. */
 export function turnSlide(slides: readonly Slide[], direction: DeckDirection): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;

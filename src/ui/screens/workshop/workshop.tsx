@@ -116,7 +116,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
 function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;
-  // A review slide is missing while the hand-ins are regraded, but it may come back.
+  // Redirect an unknown slide id, unless it is a review slide, which may come back once the submissions are regraded.
   const isWrong = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
   useLayoutEffect(() => {
     if (!isCurrent(visit)) return;

@@ -20,7 +20,7 @@ const PANELS_EVERY_MS = 80;
 const STAGE_UP_TO: Micros = 2_000_000;
 /** While the engine fast-forwards through a long wait, nobody can follow the picture, and every frame slows the engine. */
 const RUSH_EVERY_MS = 500;
-/** The same is true at top speed, but there the user is watching. */
+/** The redraw interval at top speed. It is shorter than when fast-forwarding, because the user is watching. */
 const TOP_SPEED_EVERY_MS = 200;
 
 /** Drawing continues for this long after the last change, so that every transition can finish. */
@@ -29,7 +29,7 @@ const REST_AFTER_MS = 1000;
 /** A shorter lull, such as a disk write between two messages, does not start idle mode. */
 const IDLE_AFTER_MS = 500;
 
-/** A command waits for the engine's current batch, so a longer batch would delay its result. */
+/** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
 const BATCH_MS = 160;
 
 const listeners = new Set<FrameListener>();
@@ -85,7 +85,10 @@ function pauseOf(session: Session, world: WorldSource): number {
   return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
-/** While fast-forwarding, redraws are too far apart for transitions. Infinite animations cannot be finished. */
+/**
+ * Skips CSS transitions to their end, because redraws are too far apart for them while fast-forwarding. `finish` throws
+ * on infinite animations.
+ */
 function finishAnimations(): void {
   for (const animation of document.getAnimations())
     if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
@@ -106,7 +109,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     if (isRequested || signal.aborted) return;
     cancelDelay?.();
     const wallMs = wallClock.now();
-    // A hidden tab gets no frames, but its timers would keep firing.
+    // Never idle on a timer in a hidden tab, where timers keep firing although animation frames stop.
     const delay =
       document.hidden || wallMs - movedAt < IDLE_AFTER_MS ? 0 : idleDelayMs(session, world);
     idling = delay > 0;
@@ -118,7 +121,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     else wallClock.nextFrame(frame);
   };
   const frame = (wallMs: number, delay = 0): void => {
-    // This comes first, so that a change during this frame requests another one.
+    // Clear the flag first, so that a change during this frame requests another one.
     isRequested = false;
     if (signal.aborted) return;
     const wasAnswered = framedAt > advancedAt;
@@ -134,7 +137,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const runBatch = (): void => {
     if (!mayBatch()) return wake();
     cancelBatch = wallClock.after(BATCH_MS, runBatch);
-    // If the engine was busy for one batch, it catches up in the next.
+    // Allow up to two batches' worth of time, so that the engine can catch up if it was busy during the last one.
     advance(wallClock.now(), 2 * BATCH_MS);
   };
   const advance = (wallMs: number, delay: number): void => {
@@ -193,7 +196,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   addEventListener('pageshow', onVisibility, { signal });
   addEventListener('resize', wakeFrameLoop, { signal });
   document.fonts.addEventListener('loadingdone', wakeFrameLoop, { signal });
-  // A frame reads only the session's state, its records and `lookBack`, and each of them reports every change.
+  // Wake the loop whenever the session's state, its records or `lookBack` change. A frame depends on nothing else.
   const stops = [
     addPlayer(isPlaying),
     session.subscribe(wake),

@@ -10,17 +10,18 @@ import type { WorldSource } from './world-source.ts';
 
 const SHORTEST_MS = 80;
 const LONGEST_MS = 300;
-/** Limits the sleep, so that a message sent during it still has most of its path ahead. */
+/** The most virtual time that may pass during a sleep, so that a message sent meanwhile is still visible for most of its path. */
 const MOST_UNSEEN: Micros = 10_000;
 
 /** The delay in real milliseconds, or 0 if every frame is needed. */
 export function idleDelayMs(session: Session, { live, looking }: WorldSource): number {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself()) return 0;
-  // At a higher speed, or on a playground's own clock, a message could come and go between two redraws.
+  // Do not sleep at higher speeds or when a playground server drives the clock, because a message could come and go
+  // unseen.
   if (speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
   if (hasTempo || session.rushes() || looking !== null || !live.flights.every(isRoutine)) return 0;
-  // The response to a heartbeat must start moving as soon as the heartbeat arrives.
+  // Wake up when the next heartbeat arrives, so that its response starts moving on time.
   const next = live.flights
     .filter(({ message }) => message.type === 'raft')
     .reduce((first, { arrivesAt }) => Math.min(first, arrivesAt ?? first), Infinity);
@@ -30,7 +31,7 @@ export function idleDelayMs(session: Session, { live, looking }: WorldSource): n
   return Math.max(SHORTEST_MS, Math.min(ms + 2, LONGEST_MS));
 }
 
-/** Whether a heavy load runs at a speed at which only its rates can be read. */
+/** Checks whether traffic is too heavy and too fast for the user to follow individual messages. */
 export function isTooFast(session: Session, { live }: WorldSource): boolean {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself() || hasTempo || playground !== null) return false;

@@ -38,7 +38,7 @@ export const useLive = (): Live => must(useContext(LiveContext), 'the session');
 
 export const useSession = (): Session => useLive().session;
 
-/** The world and the instant to draw. They are the live cluster's, except in a detached picture. */
+/** Returns the cluster state and time to draw: the live cluster's, or those of the enclosing `DetachedPicture`. */
 export function useShown(): Pick<WorldSource, 'world' | 'shownAt'> {
   const { source } = useLive();
   const detached = useDetached();
@@ -122,7 +122,7 @@ export function useIsPast(): boolean {
   return useSyncExternalStore(source.subscribe, () => source.looking !== null);
 }
 
-/** Set during a replay of the run's story. */
+/** Returns how much of the run the narrated replay covers, or undefined if no such replay is in progress. */
 export function useReplayedStory(): StoryExtent | undefined {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
@@ -132,7 +132,7 @@ export function useReplayedStory(): StoryExtent | undefined {
 export function useFrame(draw: FrameListener): void {
   const detached = useDetached();
   const latest = useRef(draw);
-  // A frame can come before a passive effect, and would then draw with the last render's layout.
+  // Use a layout effect, because a frame can run before a passive effect and would draw with a stale layout.
   useLayoutEffect(() => {
     latest.current = (now, wallMs) => draw(detached?.at ?? now, wallMs);
     wakeFrameLoop();
@@ -153,7 +153,7 @@ export function useFrame(draw: FrameListener): void {
   if (caught !== null) throw caught.error;
 }
 
-/** Draws once per animation frame, and immediately after React has rendered its target again, so it is never a frame late. */
+/** Calls `draw` in every animation frame and after every render, so that the drawing never lags a frame behind. */
 export function useFrameAndLayout(draw: (now: Micros) => void): void {
   const source = useShown();
   useFrame(draw);

@@ -20,7 +20,7 @@ export interface PastView {
   readonly replaying: boolean;
 }
 
-/** The newest of these lines, oldest first. In the past, only lines that existed by then are included. */
+/** Returns the last `most` lines, oldest first. While the past is shown, later lines are left out. */
 export function newestLines(
   lines: readonly ListLine[],
   looking: Pick<PastView, 'records'> | null,
@@ -30,7 +30,7 @@ export function newestLines(
   return lines.slice(Math.max(0, end - most), end);
 }
 
-/** A story is `shortened` if its first action is older than the records that the page keeps. */
+/** How much of a run the narrated replay covers. It is `shortened` if the records of the first action have been dropped. */
 export type StoryExtent = 'whole' | 'shortened';
 
 /** An interval of the past that plays at its own pace and stops at its end. */
@@ -38,7 +38,7 @@ interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
   readonly parts: readonly ReplayPart[];
-  /** The replay of a run's story ends in the present, even if the cluster has run on meanwhile. */
+  /** Set for the narrated replay of a whole run, which returns to the present when it ends, even if the cluster has run on. */
   readonly story?: StoryExtent;
   /** Called if the excerpt plays to its end. */
   readonly onEnd?: (() => void) | undefined;
@@ -78,7 +78,7 @@ export class LookBack {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Starts a new history, from this world or else from its first record. */
+  /** Starts over for a new run, either from the state `begin` or, if that is null, from the run's first record. */
   reset(begin: World | null): void {
     this.#past.reset(begin);
     this.backToNow();
@@ -170,7 +170,7 @@ export class LookBack {
     return (this.#wanted ?? this.looking)?.at ?? null;
   }
 
-  /** Set while a replay of the run's story is playing or paused. */
+  /** Set while the narrated replay of the whole run is playing or paused. */
   get story(): StoryExtent | undefined {
     return this.#excerpt?.story;
   }
@@ -240,7 +240,7 @@ export class LookBack {
 
   #show({ at, records }: Cut, replaying: boolean): void {
     const kept = this.#session.kept();
-    // Old records may have been dropped since the request.
+    // Clamp to the oldest retained record, because records may have been dropped since this position was requested.
     const begins = this.#past.begins(kept);
     if (begins === null) return this.backToNow();
     const count = Math.max(records ?? recordsUntil(kept, at), begins.records);

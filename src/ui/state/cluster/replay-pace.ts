@@ -1,5 +1,5 @@
-// Paces the replays in a run's story, What if, reviews, embeds, traces and Calls. Each feature only specifies how long
-// its parts take to watch.
+// Converts between real time and virtual time for the replays in a run's story, “What if”, reviews, embeds, traces and
+// the Calls view. Each caller only says how long each part should take to watch.
 
 import type { Micros } from '../../../tikv/ids.ts';
 

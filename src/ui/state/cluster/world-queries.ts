@@ -42,7 +42,7 @@ export function isIsolated(world: StableWorld, node: NodeId): boolean {
   );
 }
 
-/** A store whose disk was destroyed does not count. */
+/** Counts the stores, excluding any whose disk was destroyed. */
 export const storeCount = (world: World): number =>
   nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;
 

@@ -9,7 +9,7 @@ import { WorldSource } from './world-source.ts';
 
 vi.spyOn(performance, 'now').mockReturnValue(0);
 
-/** A source over a session without records, and its listeners to that session. */
+/** Creates a `WorldSource` on an empty fake session, and returns it with the listeners that it registered. */
 function emptySource() {
   const listeners: RecordListener[] = [];
   const session = {

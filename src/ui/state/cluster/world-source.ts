@@ -18,7 +18,7 @@ import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.t
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** The event sentences are a large download, so the first screen does not wait for them and an embed never loads them. */
+/** Load the event list's text lazily, because it is large. The first screen does not wait for it, and an embed never needs it. */
 const listing = deferredModule(
   () => import('../../../projections/explanations/events/event-list.ts'),
 );
@@ -27,12 +27,12 @@ const NO_LINES: readonly ListLine[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
-/** Counts histories across all of the page's sources, since each scene has its own source. */
+/** The counter behind `WorldSource.history`. It is shared, so that ids stay unique across sources (each lesson has its own). */
 let histories = 0;
 
 /** The number of frames over which one round of panel updates is spread. */
 const ROUND_FRAMES = 4;
-/** Once panels have taken this long in a frame, the others wait for the next one. */
+/** The time budget per frame for notifying panels. The remaining panels wait for the next frame. */
 const PANELS_MS = 1;
 
 /** Tracks a session's world across its histories. The `announce` methods notify the views, each at its own rate. */
@@ -98,7 +98,7 @@ export class WorldSource {
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
     this.history = ++histories;
     this.lookBack.rewind(begin);
-    // Stores and keys are the same in every history, but a numeric id may now refer to something else.
+    // Keep the selection only if it means the same thing in the new history. Numeric ids may now refer to something else.
     const isSame = ['node', 'link', 'key', 'dying'].includes(
       useViewer.getState().selection?.type ?? '',
     );
@@ -149,8 +149,8 @@ export class WorldSource {
   }
 
   /**
-   * Rebuilds the lines in the current language. Each needs the world before its record, so lines whose records were
-   * dropped keep their language.
+   * Rebuilds the event list in the current language by replaying the retained records. Older lines cannot be rebuilt, and
+   * keep their language.
    */
   #listAgain(): void {
     const { code } = listing.getState();
@@ -213,7 +213,8 @@ export class WorldSource {
     if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
     const now = this.version + this.liveVersion;
-    // Time may have stopped in the middle of a round, and no later frame would finish it.
+    // Also notify if a round of panel updates is unfinished, because time may have stopped and no later frame would
+    // finish it.
     if (this.#announced === now && this.#due.length === 0) return;
     this.#announced = now;
     this.#due = [];

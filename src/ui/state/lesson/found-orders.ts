@@ -1,5 +1,5 @@
-// Remembers the wrong orders that the student has found in lessons, so that later steps and lessons with the same
-// schedule show that order.
+// Remembers the transaction interleavings (orders) with which the student produced a wrong result, so that later steps
+// and lessons can show the same one.
 
 import { create } from 'zustand';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';

@@ -1,5 +1,5 @@
-// Exposes the open challenge's referee, which tracks its goals, to the page. It gets the same records as the views, so it
-// judges exactly what is shown. It also judges handed-in runs again.
+// Exposes the open challenge's referee, which tracks its goals, to the UI. The referee reads the same records as the
+// views, so it judges exactly what is shown. It also rechecks submitted runs.
 
 import { create } from 'zustand';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';

@@ -1,5 +1,4 @@
-// Rewords the event list for the open scene (a lesson or challenge), so that each command is attributed to whoever issued
-// it.
+// Rewords the event list for the open scene (a lesson or challenge), so that each command is attributed to its issuer.
 
 import { useMemo } from 'react';
 import { lineInPerspective } from '../../../projections/explanations/events/explain-event.ts';

@@ -1,4 +1,5 @@
-// Tests that a true story's tools neither reveal its rule too early nor attribute its script's actions to the user.
+// Tests that during a lesson about a real bug, the UI neither reveals the disabled rule too early nor attributes the
+// script's actions to the user.
 
 import { beforeAll, expect, test } from 'vitest';
 import { changeWords } from '../../../lab/what-if/change-words.ts';
@@ -48,7 +49,7 @@ beforeAll(async () => {
   open = { ...answered, steps: steps.slice(0, -2) };
 });
 
-/** What each tool says about the story's commands. */
+/** Collects what each panel says about the lesson's scripted commands. */
 function textsIn(state: SceneState) {
   const voice = (at: number) => perspectiveAt(state, at);
   const recording = played.lab.conductor.recording();
@@ -68,7 +69,7 @@ function textsIn(state: SceneState) {
   };
 }
 
-/** The tools that name the rule or say what breaking it does. */
+/** Lists the panels that give away the rule, by naming it or describing the effect of breaking it. */
 function toolsThatTell(state: SceneState): string[] {
   const clues = [RULE, withoutPeriod(brokenWords(RULE))];
   return Object.entries(textsIn(state))

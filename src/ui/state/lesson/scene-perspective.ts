@@ -24,15 +24,16 @@ function actorAt(
       : 'you';
   if (handIn !== null || ownAt.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
-  // A command from `window.lab` has no recorded time, but it is the user's if it came after the script's commands.
+  // Attribute any command after the script's end to the user. This covers commands from `window.lab`, which are not in
+  // `ownAt`.
   const isPlaying = phase === 'running' || phase === 'coming';
   const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
   return at > end || at === Infinity ? 'you' : 'lesson';
 }
 
 /**
- * Whether the student issued this command through a step's action. Several steps may share a time, so only the command
- * distinguishes them.
+ * Checks whether the student issued this command by pressing a lesson step's action button. Steps can start at the same
+ * time, so the command is compared too.
  */
 function isStudentAction(
   { scene, steps, acted }: SceneActors,
@@ -43,12 +44,14 @@ function isStudentAction(
   const beginsThen = (i: number): boolean =>
     Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;
   const then = scene.script.filter((_, i) => beginsThen(i));
-  // A challenge decides by time alone what belongs to the attempt, and its script never does.
+  // Without a command, match by time alone. Challenges are excluded, because their script never counts as part of the
+  // attempt.
   if (command === undefined)
     return scene.challenge === null && then.some(({ id }) => acted.includes(id));
   if (then.length === 0) return false;
   const line = printCommand(command);
-  // A step that is still playing has no lines yet.
+  // Find the step that issued the command. A step that is still playing has not recorded its commands yet, so it always
+  // matches.
   const step = then.find(
     ({ id }) => steps.find((done) => done.id === id)?.lines.includes(line) ?? true,
   );
@@ -59,7 +62,10 @@ function isStudentAction(
 const isOwnRule = ({ staged }: SceneActors, command?: Command): boolean =>
   staged?.actor === 'referee' && command?.type === 'write-rule';
 
-/** The rule stays secret whoever acts, because the user can restore it and break it again without knowing its name. */
+/**
+ * Returns who is credited with a command, and whether the disabled rule must stay unnamed. That holds whoever acts,
+ * because the user can toggle the rule without knowing its name.
+ */
 export const perspectiveAt = (state: SceneActors, at: Micros, command?: Command): Perspective => ({
   actor:
     isStudentAction(state, at, command) || isOwnRule(state, command) ? 'you' : actorAt(state, at),
@@ -71,5 +77,5 @@ export const perspectiveOfAct = (
   { at, act }: { readonly at: Micros; readonly act?: RecordedAct | null },
 ): Perspective => perspectiveAt(state, at, act?.type === 'command' ? act.given.command : undefined);
 
-/** The run as a whole counts as the user's only once they have acted. */
+/** Returns the perspective for the run as a whole, which counts as the user's only once they have acted in it. */
 export const perspectiveOfRun = (state: SceneActors): Perspective => perspectiveAt(state, Infinity);

@@ -1,4 +1,4 @@
-// A link to a step or a question that a lesson no longer has opens at the nearest one.
+// Tests that a link to a step or question that a lesson no longer has opens at the nearest one.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

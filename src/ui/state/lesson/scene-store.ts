@@ -30,7 +30,7 @@ export interface Staged {
 export interface RunNote {
   readonly title: string;
   readonly text: string;
-  /** The subject for Why, and the name of the outcome for Odds. */
+  /** The selection that the “Why?” button explains, and the outcome that the Odds screen measures. */
   readonly subject: Selection | null;
   readonly outcome: string | null;
   readonly close: () => void;
@@ -38,7 +38,7 @@ export interface RunNote {
 
 export interface WatchedRun {
   readonly name: string;
-  /** The timeline shows no more time than this, so that a short run fills it. */
+  /** The maximum time range of the timeline, so that a short run fills it. */
   readonly span: Micros;
   readonly note: RunNote | null;
   readonly leave: () => void;
@@ -48,7 +48,7 @@ export interface SceneState {
   /** Null if no scene is open, in which case the user's own cluster is drawn. */
   readonly scene: Scene | null;
   readonly live: Live | null;
-  /** A handed-in run of the scene's challenge, which is shown in place of the scene. */
+  /** A student's submitted run of the challenge, which is shown in place of the scene. */
   readonly handIn: HandIn | null;
   /** A single run from a chart, shown without a scene. `leave` returns to the chart. */
   readonly watched: WatchedRun | null;
@@ -72,7 +72,7 @@ export interface SceneState {
   readonly predicted: boolean;
   /** The ids of the steps whose action the student performed instead of leaving it to the lesson. */
   readonly acted: readonly string[];
-  /** In a presentation, the step count at which the text that introduces the question was read. */
+  /** In a presentation, the step count at which the presenter advanced past the text that introduces the question. */
   readonly heard: number | null;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
@@ -80,9 +80,9 @@ export interface SceneState {
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
   /** The kind of picture that the user chose for all steps, or null for each step's default. */
   readonly shows: 'figure' | 'cluster' | null;
-  /** The user's moves of the step's handles. */
+  /** The changes that the user has made by dragging handles in the step's figure. */
   readonly moves: readonly HandleMove[];
-  /** The moves whose run the figure currently draws instead of the scene's. They may lag behind `moves`. */
+  /** The moves that the figure currently shows. They can lag behind `moves` while the run is recomputed. */
   readonly drawnMoves: readonly HandleMove[];
   readonly tried: TryResult | null;
   /** Whether any move has met the “Try it” goal. It stays true while the user keeps experimenting. */
@@ -158,7 +158,7 @@ export function pictureShown(state: SceneState): Picture | null {
 export const isSwitched = (state: SceneState): boolean =>
   state.scene !== null && pictureShown(state) !== pictureOf(state.scene, stepShown(state));
 
-/** A question is on the screen, or its answer is still being played. */
+/** Checks whether a question is on screen, or the step that reveals its answer is still playing. */
 export const isQuestionOpen = ({
   scene,
   steps,
@@ -171,14 +171,14 @@ export const isQuestionOpen = ({
   (asking ||
     (phase === 'running' && world === null && (scene?.script[steps.length]?.ask ?? null) !== null));
 
-/** The step just before a question is playing, so a figure's verdict would give the answer away. */
+/** Checks whether the step before a question is playing. A figure's verdict would then give away the answer. */
 export const isPremisePlaying = ({ scene, steps, phase, touched, world }: SceneState): boolean =>
   !touched &&
   phase === 'running' &&
   world === null &&
   (scene?.script[steps.length + 1]?.ask ?? null) !== null;
 
-/** Whether a later step is the first to highlight this. A picture hides anything that would spoil that step. */
+/** Checks whether `ref` is first highlighted in a later step, so that a picture can avoid spoiling that step. */
 export const useIsAhead = (ref: string): boolean =>
   useScene(
     ({ scene, steps }) =>
@@ -202,11 +202,14 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
   steps.length === scene.script.length &&
   !touched;
 
-/** True stories and “The case of …” puzzles ask the reader which rule is switched off. */
+/**
+ * Checks whether the scene is a mystery (a real bug story or “The case of …”) in which the reader must work out which
+ * rule is switched off.
+ */
 const isCase = ({ id, cluster }: Scene): boolean =>
   id.startsWith('story-') || (id.startsWith('case-') && cluster.mutations.length > 0);
 
-/** Whether such a question is still unanswered. Until it is answered, nothing on the page may name the rule. */
+/** Checks whether the scene is a mystery that is still unanswered, in which case the page must not name the disabled rule. */
 export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
   scene !== null && isCase(scene) && steps.every(({ answer }) => answer === null);
 

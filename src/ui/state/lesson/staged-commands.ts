@@ -7,7 +7,7 @@ import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { setScene, useScene, type Staged } from './scene-store.ts';
 import { isRecord } from '../../../base/plain.ts';
 
-/** The oldest clusters are forgotten beyond this number. */
+/** The number of clusters to remember. The oldest are dropped first. */
 const CLUSTERS_MAX = 50;
 const ACTORS = ['storm', 'bank', 'referee'] as const;
 type StagingActor = (typeof ACTORS)[number];

@@ -1,5 +1,5 @@
-// The caption that a lesson shows while a step plays, when the previous step's text is outdated and the new step's is not
-// true yet.
+// Provides the caption shown while a lesson step plays, when the previous step's text is outdated and the new step's text
+// does not apply yet.
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -21,7 +21,8 @@ export function stepCaptionOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  // A fast-paced lesson leaves no time to read a sentence, and its clients already show what they do.
+  // Skip the description in fast-paced lessons, which leave no time to read it. Their clients' cards already show what
+  // they do.
   const isNarrated = hasCommands && !resolveView(scene?.picture ?? null).isBrisk;
   const issued = isNarrated ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const last = mainCommandsOf(issued).findLast(

@@ -1,4 +1,4 @@
-// The text of a lesson's “Try it” box: the task, or the user's finding while the figure shows a run that meets the goal.
+// Provides the text of a lesson's “Try it” box: the task, or a success message once the user's changes meet the goal.
 
 import { sceneTextRenderer } from '../../../scenes/scene-words.ts';
 import { tryShown, type SceneState } from './scene-store.ts';

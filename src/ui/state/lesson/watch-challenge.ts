@@ -30,7 +30,8 @@ export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
       begin([]);
       publishAttempt();
     },
-    // A challenge switches histories only while the page has all its records. The next batch publishes the attempt.
+    // Rebuild the referee from the retained records, which are always complete when a challenge switches histories. The
+    // next batch publishes the result.
     rewind: () => begin(session.kept()),
     records: (batch) => {
       judged.lab.take(batch);

@@ -30,7 +30,7 @@ export const storedExercises = storedCollection<CustomExercise>('exercise', (tex
   return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
 });
 
-/** The language may have changed since the exercise was read. */
+/** Returns the exercise with its text in the current language, which may have changed since it was parsed. */
 const reworded = (own: CustomExercise): CustomExercise => ({
   ...own,
   exercise: exerciseIn(own.file),
@@ -42,7 +42,10 @@ export const useCustomExercises = (): CustomExercise[] =>
 const entryNamed = (name: string): StoredEntry<CustomExercise> | undefined =>
   storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
 
-/** An assignment's exercises. They are not stored, or a teacher who tries the link would lose the version with the answer. */
+/**
+ * An assignment's exercises. They are kept only in memory, so that a teacher who tries the student link does not
+ * overwrite the copy with the answer.
+ */
 const assigned = new Map<string, CustomExercise>();
 
 /** Makes a task's exercise available, and returns the name under which it opens and the student's rule is stored. */

@@ -36,7 +36,7 @@ export const useCustomScenes = create<CustomScenes>()(current);
 
 storedScenes.use.subscribe(() => useCustomScenes.setState(current()));
 
-/** The keys that this tab wrote, so that an author who replays a lesson repeatedly is not notified of each replacement. */
+/** The storage keys that this tab wrote. Replacing one of them shows no notice, because an author does that on every test run. */
 const storedHere = new Set<string>();
 
 /** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
@@ -49,7 +49,8 @@ export const withCustomId = (scene: Scene): Scene =>
 export function storeScene(incoming: Scene): Scene {
   const ours = BUILT_IN.find(({ id }) => id === incoming.id);
   const builtIn = ours === undefined ? null : readScene(ours);
-  // A copy that an earlier release saved is still the built-in scene, although it has that release's edition.
+  // Ignore the engine version (edition) when comparing, so that a copy saved by an earlier release still counts as the
+  // built-in scene.
   const upgraded = { ...incoming, edition: NEWEST_EDITION };
   if (builtIn?.ok === true && isSame(builtIn.scene, upgraded)) return incoming;
   const scene = withCustomId(incoming);
@@ -74,7 +75,10 @@ export function storeScene(incoming: Scene): Scene {
   return scene;
 }
 
-/** Finds the author's version of a class copy, so that trying the class link does not overwrite the solutions. */
+/**
+ * Given the students' copy of a scene, finds the author's stored version, so that opening the student link does not
+ * overwrite the solutions.
+ */
 const originalOf = (incoming: Scene): Scene | undefined =>
   lacksSolution(incoming)
     ? useCustomScenes

@@ -10,7 +10,7 @@ export interface AssignedExercise {
   /** The name under which the student's work is stored. */
   readonly name: string;
   readonly rule: string;
-  /** The key of its task. */
+  /** The key of the assignment task that contains this exercise. */
   readonly task: string;
 }
 

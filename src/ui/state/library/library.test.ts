@@ -3,7 +3,7 @@ import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 import { pageGlobals } from '../../../testing/harness/fakes/page-globals.ts';
 import { EXERCISE } from '../../../testing/release/authored.ts';
 
-// The stores read the browser's storage as they load.
+// Install the fake globals first, because the state stores read localStorage when they are imported.
 for (const [name, value] of Object.entries(pageGlobals())) vi.stubGlobal(name, value);
 afterAll(() => vi.unstubAllGlobals());
 const { noticesNow } = await import('../../platform/notices.ts');

@@ -36,7 +36,7 @@ export interface LessonStatus {
   readonly done: boolean;
 }
 
-/** Ids contain no dots. */
+/** One piece of progress, encoded as a dot-separated string. This works because ids never contain dots. */
 type Fact =
   | `answered.${string}.${string}`
   | `${'begun' | 'done'}.${string}`
@@ -130,7 +130,7 @@ export const useProgress = create<CourseProgress>()(() => ({
   last: null,
 }));
 
-/** An unreadable summary is never overwritten. New facts are still stored under their own keys. */
+/** Holds the stored summary if it could not be parsed. Such a summary is never overwritten, but new facts are still saved. */
 export const useUnreadableProgress = create<{ readonly unreadable: UnreadableItem | null }>()(
   () => ({
     unreadable: null,
@@ -155,7 +155,7 @@ onLanguageChange(() => refresh());
 function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
   if (withFacts(known, [fact]) !== known) {
-    // Retry the facts that could not be stored along with each new one.
+    // Along with each new fact, retry any that failed to be stored earlier.
     const refused = factsThat(false);
     for (const name of [...refused, fact]) facts.put('', { name });
     if (factsThat(false).length === 0) askToPersist();
@@ -184,7 +184,7 @@ export function noteExperiment(id: string, isRight: boolean | null): void {
   if (isRight !== null) note(`missed.${id}.${isRight ? 0 : 1}`);
 }
 
-/** A puzzle counts as begun once it is broken, and as done once it is fixed. */
+/** Records progress on a puzzle. It counts as begun once the student has broken it, and as done once they have fixed it. */
 export const notePuzzle = (id: string, isFixed: boolean): void =>
   note(isFixed ? `done.${id}` : `begun.${id}`);
 

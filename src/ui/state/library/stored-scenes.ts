@@ -56,7 +56,7 @@ export function listScenes(): ListedScene[] {
   return [...byContent.values()];
 }
 
-/** Two tabs can store different lessons under one id. The older lesson is then listed under another id. */
+/** Gives the scene a new id if its id is taken, which happens when two tabs store different lessons under the same id. */
 function distinct(scene: Scene, taken: ReadonlySet<string>): Scene {
   let { id } = scene;
   for (let n = 1; taken.has(id); n++) id = `${scene.id.slice(0, 30)}-older-${n}`;
@@ -74,7 +74,7 @@ function parse(text: string): ItemRead<Parsed> {
   return { ok: false, name, reason: problemWords(read.problem, data) };
 }
 
-/** A list that cannot be parsed counts as one item. */
+/** Reads the lessons from the old single-list format. If the list cannot be parsed, it is returned as one item. */
 function listItems(): LocalItem[] {
   const text = readText('localStorage', LIST);
   if (text === null) return [];

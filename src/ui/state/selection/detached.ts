@@ -1,5 +1,5 @@
-// The context for a detached picture, which draws a given moment, such as one from another history. It neither shows nor
-// changes the live cluster's selection.
+// The React context for a detached picture, which draws a fixed cluster state (from another run, for example) and ignores
+// the live cluster's selection.
 
 import { createContext, useContext } from 'react';
 import type { StoreApi, UseBoundStore } from 'zustand';

@@ -33,7 +33,7 @@ export function entityOf(selection: Selection | null): Entity | null {
   }
 }
 
-/** An entity has the same id in every view. */
+/** Returns an id for the entity that is the same in every view. */
 export function entityId(entity: Entity): string {
   switch (entity.type) {
     case 'node':
@@ -56,7 +56,7 @@ export function entityId(entity: Entity): string {
 export const isSameEntity = (a: Entity | null | undefined, b: Entity | null | undefined): boolean =>
   a !== null && a !== undefined && b !== null && b !== undefined && entityId(a) === entityId(b);
 
-/** One entry per toolbar: the selection's, and that of a message in a list below it. */
+/** The toolbars on screen. There can be two: one for the selection, and one for a message in the list below it. */
 const bars = new Set<{ readonly entity: Entity }>();
 
 /** Records that an entity's toolbar is on screen, until the returned function is called. */
@@ -66,7 +66,10 @@ export function registerBar(entity: Entity): () => void {
   return () => void bars.delete(bar);
 }
 
-/** Shortcuts act only on this entity, so that they never affect a selection that the user has forgotten about. */
+/**
+ * Returns the entity of the newest toolbar. Shortcuts act only on it, so that they never affect a selection that is out
+ * of sight.
+ */
 export const barEntity = (): Entity | null => [...bars].at(-1)?.entity ?? null;
 
 export interface FormRequest {

@@ -1,4 +1,4 @@
-// The state that links a lesson's text to its picture: the hovered entity, and the color of each mark.
+// Links a lesson's text to its picture, by tracking which highlight (mark) is hovered and which color each one has.
 
 import { create } from 'zustand';
 import type { Hue } from '../../../projections/pictures/figures/kit/figure.ts';

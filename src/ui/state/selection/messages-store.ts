@@ -4,7 +4,7 @@ import { create } from 'zustand';
 
 export type Zoom = 'in' | 'out' | 'earlier' | 'later';
 
-/** `follow` toggles between following the playhead and staying still. `subject` opens the list of subjects. */
+/** `follow` toggles whether the view follows the playhead. `subject` opens the list of things to show messages for. */
 export type MessagesRequest = Zoom | 'follow' | 'subject';
 
 interface MessagesStore {

@@ -35,7 +35,7 @@ export const DEFAULT_PANELS: Panels = {
 
 export const usePanels = create<Panels>()(() => DEFAULT_PANELS);
 
-/** A selected event has no details panel, because the headline describes it. */
+/** Returns the selection if its details should cover the side panel. Events never do, because the headline describes them. */
 function covering({ selection, tool }: ViewerState, side: SideJob): Selection | null {
   if (selection === null || selection.type === 'event' || tool !== null) return null;
   return selection.isInList && (side === 'events' || side === 'messages') ? null : selection;
@@ -65,7 +65,7 @@ export function showSide(side: SideJob): void {
   uncover();
 }
 
-/** Returns the side panel to its default Now panel, if it is still showing this job. */
+/** Switches the side panel back to its default content, if it is still showing `job`. */
 export function closeSide(job: SideJob): void {
   if (usePanels.getState().side !== job) return;
   if (useViewer.getState().selection?.isInList) select(null);

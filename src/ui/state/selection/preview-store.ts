@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { LossCost } from '../../../projections/topics/status/cost-words.ts';
 import type { KeyEntity, Entity, Tool } from './viewer-store.ts';
 
-/** Every action in the action table has this shape. */
+/** The fields of an action that a preview needs. */
 export interface PreviewTarget {
   readonly id?: string;
   readonly hasPreview?: boolean;
@@ -18,7 +18,7 @@ interface PreviewState {
   readonly aim: PreviewTarget | null;
   /** Whether the picture outlines the entity and shows the cost. A toolbar or menu shows the cost itself. */
   readonly isMarked: boolean;
-  /** A touch screen has no hover, so the first tap only previews the action. */
+  /** Whether the first tap only previews the action, as on a touch screen, which has no hover. */
   readonly asksFirst: boolean;
 }
 
@@ -40,6 +40,6 @@ export const useSplitPreview = (): KeyEntity | null =>
 export const setPreview = (aim: PreviewTarget | null): void =>
   usePreview.setState({ aim, isMarked: true });
 
-/** Lets a view color whatever the action would stop, without an outline or text. */
+/** Previews an action without an outline or text. Views can still color whatever it would stop. */
 export const previewQuietly = (aim: PreviewTarget | null): void =>
   usePreview.setState({ aim, isMarked: false });

@@ -1,4 +1,5 @@
-// Tracks whether the menu for breaking a rule is open, and whether the search for a rule's harm is open.
+// Tracks whether two tools are open: the menu for switching off a protocol rule, and the search for a run that fails
+// without that rule.
 
 import { create } from 'zustand';
 

@@ -1,4 +1,5 @@
-// The store for the table of steps: the user's transaction options, and the step that they are composing.
+// The store for the view in which the user runs transactions step by step: each client's options, and the step being
+// composed.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';

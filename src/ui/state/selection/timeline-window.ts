@@ -15,7 +15,7 @@ export interface FocusInterval {
   readonly to: Micros;
 }
 
-/** The furthest position of the present, as a fraction of the width. */
+/** How far right the present can be on the timeline, as a fraction of its width. */
 const FULL = 0.88;
 /** The fraction of the width to the left of the compressed part. */
 export const UNSQUEEZED = 0.86;
@@ -28,7 +28,10 @@ export const defaultSpan = (width: number): Micros =>
 export const windowSpanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros =>
   squeezedFrom === undefined ? to - from : Math.round((squeezedFrom - from) / UNSQUEEZED);
 
-/** The window starts at zero and later advances in steps, so that marks stay still most of the time. */
+/**
+ * Returns the visible time range. It starts at zero and then advances in jumps, so that the timeline is still most of the
+ * time.
+ */
 export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   if (now <= span * FULL) return { from: 0, to: span };
   const step = span / 4;
@@ -65,7 +68,7 @@ export function focusWindow(
   return { from, squeezedFrom, to: squeezedFrom + Math.round(rest * 2 ** Math.max(1, doublings)) };
 }
 
-/** Moves a frozen window only if the viewed moment is outside it. */
+/** Returns the frozen range `held`, shifted only if `at` lies outside it. */
 export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
   if (at >= held.from && at <= held.to) return held;
   const span = windowSpanOf(held);
@@ -76,7 +79,7 @@ export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
 
 const SHORTEST: Micros = 2 * SECOND;
 
-/** Zooming ranges from two seconds to the whole run. */
+/** Halves or doubles the visible span, between a minimum of two seconds and a maximum of the whole run. */
 export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
   const whole = Math.max(16 * SECOND, now / FULL);
   return Math.min(Math.max(by > 0 ? span / 2 : span * 2, SHORTEST), whole);

@@ -26,7 +26,7 @@ export function zoomBy(by: 1 | -1, liveAt: Micros): void {
   const { span: chosen, shown, held } = useTimelineZoom.getState();
   const span = zoomed(chosen ?? shown, by, liveAt);
   if (held === null) return setTimelineZoom({ span });
-  // A frozen window also grows into the past. Otherwise zooming out would add only empty future time.
+  // When zooming out, extend the frozen range into the past too. Otherwise it would gain only empty future time.
   const from = by > 0 ? held.from : Math.min(held.from, timelineWindow(liveAt, span).from);
   return setTimelineZoom({ span, held: { from, to: from + span } });
 }

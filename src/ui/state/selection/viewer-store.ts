@@ -14,7 +14,7 @@ import { readText, readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
-/** `via` is the line of the event list through which the entity was selected. "Why?" is then about that event. */
+/** The selected entity. `via` is the event list line that it was selected from, which the “Why?” button then explains. */
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
   /** Whether it was selected in one of the side panel's lists, which then stays visible. */
@@ -34,14 +34,14 @@ type Selectable =
   | { readonly type: 'message'; readonly id: string }
   | { readonly type: 'entry'; readonly index: number }
   | KeyEntity
-  /** By its start timestamp. */
+  /** A transaction, identified by its start timestamp. */
   | { readonly type: 'transaction'; readonly startTs: number }
-  /** A client that may die at any step of a transfer. */
+  /** A client that the user can set to crash at any step of a transfer. */
   | { readonly type: 'dying'; readonly client: NodeId }
   | { readonly type: 'event'; readonly key: string }
   | { readonly type: 'operation'; readonly op: number }
   | { readonly type: 'region'; readonly region: RegionId }
-  /** It is one direction, unless `both` is set. */
+  /** A link in one direction, or in both if `both` is set. */
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean };
 
 /** A tool that the user picks first and then applies to a target. */
@@ -65,7 +65,7 @@ export type Tool =
 export type Entity =
   | { readonly type: 'region'; readonly region: RegionId }
   | { readonly type: 'transaction'; readonly startTs: number }
-  /** `region`: its replica of this Region is meant; else the Region in focus. */
+  /** `region` picks one of the node's replicas. It defaults to the Region in focus. */
   | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean }
   | { readonly type: 'message'; readonly id: string }
@@ -109,7 +109,7 @@ export interface ViewerState {
   /** If null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
   readonly inside: InsideRequest | null;
-  /** The “Rows on disk” view clears this once it has shown the read. */
+  /** A pending request for the “Rows on disk” view, which clears it once it has shown the read. */
   readonly read: ReadRequest | null;
   /** The name by which a demo requested the view. It applies until another view is chosen. */
   readonly demoView: DemoView | null;
@@ -130,7 +130,7 @@ export interface ViewerState {
   readonly opened: OpenPopup | null;
   /** Whether the timeline is open beside a lesson or the first screen. */
   readonly timelineOpen: boolean;
-  /** The panel beside a lesson or the first screen. The workbench has its panels in `panels.ts`. */
+  /** Whether the panel beside a lesson or the first screen is open. The workbench's panels are in `panels.ts`. */
   readonly panelOpen: boolean;
   /** The unsafe recovery awaiting confirmation, or null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;

@@ -1,4 +1,4 @@
-// The marks that an open Why explanation draws on the timeline and in the picture.
+// Holds the step markers that an open “Why?” explanation draws on the timeline and in the picture.
 
 import { create } from 'zustand';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -34,7 +34,7 @@ export interface ShownStep {
   } | null;
 }
 
-/** Null while Why is closed or the playhead is not at a step. */
+/** The step of the “Why?” explanation that the playhead is at, or null if there is none. */
 export const useShownStep = blankWhenDetached(
   create<{ readonly step: ShownStep | null }>()(() => ({ step: null })),
   { step: null },

@@ -22,7 +22,7 @@ export const loadTraffic = lazyModule(async () => {
 
 const hasTraffic = (world: World): boolean => world.traffic.lastLoad !== null;
 
-/** In a challenge, finding the bottleneck is the learner's task. */
+/** Returns the narrator to use. Challenges get no traffic narration, because it would give away the bottleneck. */
 const narratorFor = ({ scene }: SceneState): typeof narrate =>
   scene?.challenge ? narrate : useCode.getState().withTraffic;
 

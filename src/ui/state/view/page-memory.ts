@@ -83,7 +83,7 @@ export function persistView(session: Session): void {
   });
 }
 
-/** The URL names the view, but uses `keys` for both of these. */
+/** Two of the Keys tab's pictures. They are stored here because the URL calls both of them `keys`. */
 const STORED_VIEWS = ['map', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {

@@ -64,7 +64,7 @@ interface ViewFacts {
   readonly isDemo: boolean;
   readonly scene: Scene | null;
   readonly picture: Picture | null;
-  /** The workbench is open beside a lesson. */
+  /** Whether the workbench is open beside a lesson. */
   readonly tools: boolean;
   /** Whether the whole cluster must be shown, because it has several Regions or is under traffic. */
   readonly many: boolean;

@@ -135,7 +135,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
 });
 
 function NoRows({ log, isFiltered }: { readonly log: CallLog; readonly isFiltered: boolean }) {
-  // The log may have calls that the list has not drawn yet.
+  // Show “Loading” during a replay, or if the log has calls that the list has not drawn yet.
   const isLoading = useSessionState().phase.name === 'rerunning' || log.calls > 0;
   const words = isLoading ? t('Loading the calls…') : t('Waiting for a program…');
   return <p className="calls-empty">{isFiltered ? t('No call matches.') : words}</p>;
@@ -194,7 +194,7 @@ const answerOf = ({ answer, status }: CallSpan): ReactNode =>
     </span>
   );
 
-/** A note this many rows above a call may be its cause. */
+/** How many rows above a call to search for a note, such as a killed store, that may explain it. */
 const CAUSE_WITHIN = 4;
 
 /** Scrolls to a row and its likely cause. A row that the user clicked stays under the pointer. */
@@ -220,7 +220,7 @@ function useScrolling(chosen: string | null) {
     if (chosen === null) sticks.current = true;
     const rows = box.current;
     if (chosen === null || rows === null) return undefined;
-    // The observer fires immediately, and again when the bar for viewing the past shrinks the list.
+    // Scroll to the selected row now, and again if the list shrinks, as it does when the “viewing the past” bar appears.
     const observer = new ResizeObserver(() => reveal(rows.querySelector('[aria-selected="true"]')));
     observer.observe(rows);
     return () => observer.disconnect();

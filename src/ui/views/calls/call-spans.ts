@@ -82,7 +82,7 @@ function noteSpan(note: CallNote, world: World): CallSpan {
 }
 
 export const OTHERS = 'others';
-/** The number of other requests that are listed, keeping the newest. */
+/** How many of the newest requests to list under “Other requests”. */
 const OTHERS_SHOWN = 30;
 
 /** The row for requests that belong to no call. Its time is before the start of any axis, so it has no bar. */
@@ -142,7 +142,7 @@ function requestSpan(
 
 const traced = perLanguage(() => new WeakMap<ProgramRpc, readonly TraceSpan[]>());
 
-/** The list is drawn several times a second, so a request that has ended is traced only once. */
+/** Returns a request's traced steps. They are cached once it has ended, because the list redraws several times a second. */
 function stepsOf(exchange: ProgramRpc, { world, now, kept }: SpanSource): readonly TraceSpan[] {
   const steps =
     traced().get(exchange) ??
@@ -155,7 +155,10 @@ function stepsOf(exchange: ProgramRpc, { world, now, kept }: SpanSource): readon
 const SPARSEST = 3;
 const NEIGHBORS = 8;
 
-/** The time range around one call. A program may be idle for minutes between calls that take milliseconds. */
+/**
+ * Returns the time range to show around one call. The full range would not do, as a program may idle for minutes between
+ * calls that take milliseconds.
+ */
 export function domainAround(
   items: readonly CallItem[],
   focus: ApiCall | null,

@@ -68,7 +68,7 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSe
   };
 }
 
-/** Hides the response of a request from the list at moments before it arrived. */
+/** Overrides that make a request look unanswered, for showing a moment before its response arrived. */
 const UNANSWERED = { endedAt: null, answer: null, silence: null } as const;
 
 function programCard(world: World, exchange: ProgramRpc | undefined): ClientCard {
@@ -96,7 +96,7 @@ const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
   rollback: 'fault',
 };
 
-/** The arrow shows the request until the response is on its way back. */
+/** Returns the arrow to draw: the request until the response is on its way back, and then the response. */
 function arrowsOf(world: World, now: Micros, client: NodeId, exchange: ProgramRpc): Arrow[] {
   const { to, rpc, answer } = exchange;
   const endedAt = exchange.endedAt ?? Infinity;
@@ -129,7 +129,7 @@ function verdictOf(world: World, exchange: ProgramRpc | undefined, isOpen: boole
       });
 }
 
-/** The tag goes in the store's header, unless a fault is shown there. */
+/** Labels the leader's store with its Region and any recent election, unless the store's header already shows a fault. */
 function leaderTags(world: World, now: Micros, region: RegionId): Tags {
   const leader = leaderOf(world, region);
   const age = now - (termSpans(world, region).at(-1)?.leaderFrom ?? -Infinity);
@@ -147,7 +147,7 @@ export function ProgramPicture(): ReactNode {
   const { playing, playground } = useSessionState();
   const isPast = useIsPast();
   const isInScene = useInScene();
-  // At real speed a message is gone before the next frame.
+  // At real speed, hide messages and arrows, because they would be gone before the next frame.
   const isRealTime = playground?.link === 'following' && !playground.paused && playing && !isPast;
   const { verdict, arrows, ...options } = usePacedModel(
     isRealTime,

@@ -1,4 +1,5 @@
-// The main view for an external program: the moment being shown, the cluster at that moment, and the list of calls.
+// Renders the Calls view, which shows an external program's calls to the cluster as a list, below a picture of the
+// cluster at the selected time.
 
 import { useEffect, useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -44,7 +45,7 @@ export function CallsView() {
   );
 }
 
-/** The same view beside a lesson's text. `parts` are the buttons at the end of the first line. */
+/** The Calls view as shown in a lesson. `parts` holds the buttons for the end of its header. */
 export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
   const { phone } = useScreenKind();
   useClearInPresent();

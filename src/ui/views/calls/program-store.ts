@@ -57,7 +57,7 @@ function logOf({ session, source }: Live): CallLog {
   return held.log;
 }
 
-/** Starts the log on every screen, before the page drops the first records. */
+/** Starts recording calls on every screen, so that none are missed when old journal records are dropped. */
 export function CallKeeper(): null {
   logOf(useLive());
   return null;
@@ -65,7 +65,7 @@ export function CallKeeper(): null {
 
 /** The list changes at most this often, however busy the program is. */
 const REFRESH_MS = 250;
-/** Redrawing all rows costs more than replaying their calls, so a tab that is catching up redraws rarely. */
+/** The refresh interval while a tab is catching up. It is long because redrawing the rows costs more than replaying the calls. */
 const CATCHING_UP_MS = 4000;
 
 const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
@@ -99,7 +99,7 @@ export function useCallLog(): CallLog {
   const live = useLive();
   useSeen();
   useEffect(() => {
-    // The newest reader decides which cluster is watched, because a lesson has its own.
+    // Watch the cluster of the most recently mounted component, because a lesson has a cluster of its own.
     watch.stop();
     watch.stop = watchLog(live);
     watch.readers += 1;
@@ -111,7 +111,7 @@ export function useCallLog(): CallLog {
   return logOf(live);
 }
 
-/** Nobody can follow more calls per second than this. */
+/** A program counts as busy at this many calls per second, which is too many to follow. */
 const BUSY_CALLS = 20;
 
 export const isBusyAt = ({ items }: CallLog, now: Micros): boolean =>
@@ -136,13 +136,13 @@ export function notableCall(log: CallLog, now: Micros): ApiCall | null {
   return slowestOf(recent.filter(hasProblem), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
-/** A moment when the response is in flight, or when the request is if there is no response. */
+/** Returns the time to show for a request: when its response is in flight or, if it has none, when the request is. */
 function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
   const flight = microsOf(live.settings['network.latency']) / 2;
   return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
 }
 
-/** Selects a row and shows its moment, if the page still has it. */
+/** Selects a row and jumps to its time, if the records for that time are still retained. */
 export function selectCallRow({ session, source }: Live, chosen: CallSelection, at?: Micros): void {
   useCallSelection.setState({ chosen });
   const exchange = (chosen.request ?? mainRequest(chosen.call))?.exchange;
@@ -168,7 +168,10 @@ const REQUEST_MS = 2500;
 const WAIT_MS = 500;
 const REPLAY_MS_MAX = 20_000;
 
-/** A client may back off a thousand times longer than a request takes, so time slows down only for requests. */
+/**
+ * Replays a call in slow motion. The waits between requests are compressed, because a backoff can be a thousand times
+ * longer than a request.
+ */
 export function replaySlowly({ source }: Live, call: ApiCall): void {
   useCallSelection.setState({ chosen: { call, request: null, row: `${call.id}` } });
   const to = call.at + callDuration(call, source.liveAt());

@@ -1,4 +1,5 @@
-// Shows the total of the bank accounts, or two totals while a read would return something other than what is stored.
+// Shows the total of the bank example's accounts. While a read would return a different total than is stored, it shows
+// both.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -13,7 +14,7 @@ export const useIsAnswerPending = (): boolean =>
   useScene(({ scene, asking, phase }) => scene !== null && (asking || phase === 'running'));
 
 interface Props {
-  /** These keys are not encoded. */
+  /** The accounts, as user keys without encoding. */
   readonly keys: readonly Bytes[];
   /** Whether to show both totals even when they agree. */
   readonly hasBoth?: boolean;
@@ -30,11 +31,11 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   );
   const isSecret = useIsAnswerPending();
   const hidesRead = useIsAhead('mark:total') || isSecret;
-  // Without the second total, the first would look like lost money.
+  // If the totals differ and the read total is hidden, hide both. The stored total alone would look as if money was lost.
   if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
   const isMisled = seen !== null && verdict === 'same' && !hasBoth;
-  // The tiles already show the stored values, so their sum gives nothing away.
+  // Whether to show a single total. The stored sum is never a spoiler, because its values are already on screen.
   const isOne = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
   return (
     <dl className="totals">

@@ -22,7 +22,8 @@ export function BankFooter({ keys, height }: Props): ReactNode {
   const isInScene = useInScene();
   const isOpening = useOpening((state) => state.isOpening);
   const isAhead = useIsAhead('mark:total');
-  // A lesson with a verdict gives its own reasons, and so does the headline on the workbench.
+  // Hide the explanation if it would be a spoiler, or if a lesson's verdict or the workbench's headline already gives
+  // one.
   const isSilent = useIsAnswerPending() || isAhead || hasVerdict || !isInScene;
   return (
     <div className="bank-foot" style={{ height: px(height) }}>

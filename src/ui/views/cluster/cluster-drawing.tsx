@@ -131,7 +131,10 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   );
 });
 
-/** A tool applied to a key acts on its store. Without a tool, clicking a stripe (a collapsed row) opens it. */
+/**
+ * Handles a click in the picture. A fault tool used on a key acts on the key's store. Without a tool, clicking a
+ * collapsed row expands it.
+ */
 function click(
   on: Live | Detached,
   drawn: DrawnCluster,

@@ -23,7 +23,7 @@ export function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNo
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
-  // In a lesson or under traffic, a phone needs the title's space for the picture.
+  // On a phone, drop the title during a lesson or under traffic, to make room for the picture.
   if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
   return (
     <PictureHead

@@ -27,7 +27,7 @@ import { useTableKeys } from './use-table-keys.ts';
 /** Beyond this many Regions, the cards update at the panels' rate instead of every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
-/** With more rows than this, the one that a lesson discusses would be hard to find, so the others collapse. */
+/** With more rows than this, collapse all but those that the lesson discusses, so that they are easy to find. */
 const MOST_BESIDE_TAUGHT = 3;
 
 // Untranslated: this is a selector.
@@ -80,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isFocused =
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
-  // A stripe with room for its label says as much as a row of cards would.
+  // Prefer collapsed rows (stripes) if they have room for labels, because they then say as much as full cards.
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const spreadZones = extras?.spreadZones;
@@ -112,7 +112,8 @@ export const ClusterPicture = memo(function ClusterPicture(
   const shared = sharedSpace(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
-  // A beginner has not seen the setup writes, and would be confused by their green highlights.
+  // By default, do not highlight new values in the plain picture. Beginners never saw the initial writes, and would be
+  // confused.
   const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
   const options = {
     ...shared,

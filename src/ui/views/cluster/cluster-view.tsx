@@ -53,7 +53,8 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   );
   const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHeader />;
   const bankHead = !isInScene && <BankHeader keys={pinned} phone={phone} />;
-  // The whole cluster and a single Region use the same element, so that the cards glide between the two layouts.
+  // Use the same element for the whole cluster and for a single Region, so that the cards animate between the two
+  // layouts.
   return (
     <>
       {isBank && (isWhole || !hasMany) ? bankHead : usualHead}

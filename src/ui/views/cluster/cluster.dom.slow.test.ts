@@ -78,7 +78,7 @@ test('a drag moves a replica, leadership or money, unless Escape takes it back',
     ...ACCOUNTS,
   );
   const drag = async (from: string, onto: string, key?: string) => {
-    // A browser sends the rest of a drag to the picture, which captures the pointer.
+    // Send the rest of the drag to the picture, as a browser would, because the picture captures the pointer.
     const picture = page.css('.cluster-picture');
     page.document.elementsFromPoint = () => [page.css(onto)];
     await page.user.pointer([

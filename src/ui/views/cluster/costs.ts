@@ -18,7 +18,10 @@ export interface Costs {
 const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
   costs.filter(({ impact }) => impact === 'stops');
 
-/** A Region that keeps its majority still waits for an election if it loses its leader. */
+/**
+ * Summarizes the cost of losing a store: the Regions that would stop or, if none would, the leaders that would need an
+ * election.
+ */
 function summary(costs: readonly RegionCost[]): Remark {
   const stops = stopped(costs).length;
   const leads = costs.filter(({ isLeader }) => isLeader).length;
@@ -34,7 +37,7 @@ export function costsOf(world: World, tool: Tool | null, hovered: NodeId | null)
   const stores = storesOf(world).filter((store) => lossOf(world, tool, store) !== null);
   const lost = hovered === null ? [] : stopped(costOfLosing(world, hovered));
   const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
-  // With one Region, the cards already show the leader.
+  // With a single Region, warn only if it would stop, because the cards already show who the leader is.
   const remarks = stores
     .map((it) => [it, summary(costOfLosing(world, it))] as const)
     .filter(([, { tone }]) => tone === 'fault' || hasManyRegions(world));

@@ -13,7 +13,7 @@ export interface FittedOptions extends PictureOptions {
 
 export function FittedPicture({ scale = typeScale(), ...options }: FittedOptions): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
-  // A lesson's marks apply to every `.stage`, and they are about the live cluster.
+  // Use the `stage` class only for the live cluster, because a lesson's highlights apply to every element that has it.
   const isLive = useDetached() === null;
   return (
     <div className={isLive ? 'stage' : 'detached-stage'} ref={ref}>

@@ -1,4 +1,5 @@
-// Zooms the key axis where there are too many stripes to tell apart: with the wheel, with two fingers, or with buttons.
+// Lets the user zoom in on a key range when the cluster has too many Regions to tell apart, by mouse wheel, pinch or
+// buttons.
 
 import { select, zoom, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useMemo, type ReactNode, type RefObject } from 'react';
@@ -6,13 +7,13 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 
-/** This many rows are always easy to tell apart. */
+/** The number of rows visible at maximum zoom. */
 const FEWEST = 24;
 
 interface Props {
   readonly picture: RefObject<HTMLElement | null>;
   readonly count: number;
-  /** The indexes of the visible rows, from the first up to but not including the second. */
+  /** The range of visible row indexes. `to` is exclusive. */
   readonly range: readonly [from: number, to: number];
   /** Both numbers are fractions of all rows. */
   readonly onZoom: (zoom: { top: number; share: number }) => void;

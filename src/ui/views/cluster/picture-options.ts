@@ -23,13 +23,13 @@ export interface PictureOptions {
   readonly leastTiles?: number;
   /** If set, only the listed keys and Regions get tiles and open rows, even if more would fit. */
   readonly isExcerpt?: boolean;
-  /** The Regions whose rows open first, as far as they fit. */
+  /** The Regions whose rows should be expanded first, space permitting. */
   readonly regions?: readonly RegionId[];
   /** Cards that replace the cluster's clients. */
   readonly clients?: readonly ClientCard[];
   /** Emphasizes the leaders by widening their stores and making the followers' tiles small and pale. */
   readonly favorsLeaders?: boolean;
-  /** The picture's position and scale. When these change, its entities glide from where they were. */
+  /** The picture's position and scale. When these change, its contents animate from their old positions. */
   readonly placing?: PicturePlacement;
   /** Whether the corner above the row names is reserved for the picture's title. */
   readonly hasCorner?: boolean;

@@ -31,7 +31,7 @@ export function useClick(onClick: (event: MouseEvent) => void): DOMAttributes<El
       onClick({ ...event, target: press.entity });
     },
     onClick(event) {
-      // A click from the keyboard has no press.
+      // A click triggered by the keyboard (`detail` is 0) has no preceding pointer press.
       const press = event.detail === 0 ? null : pressAt(event);
       if (!press?.isHandled) onClick({ ...event, target: press?.entity ?? event.target });
     },

@@ -23,10 +23,13 @@ export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point 
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/** A tile fills most of its card, so dragging it moves the replica unless the drop is a money transfer. */
+/**
+ * Returns what a drag from this element may move. Key tiles cover most of a card, so dragging a key can also move its
+ * replica.
+ */
 function draggedAt(element: EventTarget): DraggedEntity[] {
   const [entity, found] = targetOf(element) ?? [];
-  // Only the workbench has the form that asks for the amount.
+  // Allow a money transfer between keys only on the workbench, which has the form that asks for the amount.
   const canPay = isOnBench(routeNow());
   if (entity?.type === 'key' && found?.parentElement)
     return [...(canPay ? [entity] : []), ...draggedAt(found.parentElement)];

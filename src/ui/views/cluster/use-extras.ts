@@ -9,5 +9,5 @@ export const useExtras = (): typeof Extras | null => useModule().code;
 
 export const extrasNow = (): typeof Extras | null => useModule.getState().code;
 
-/** An embed sets these at startup, and loads none of the other deferred modules. */
+/** Supplies the module directly. An embed calls this at startup, because it skips the usual deferred loading. */
 export const setExtras = (code: typeof Extras): void => useModule.setState({ code });

@@ -42,7 +42,10 @@ export interface GlideFrame {
 const FIXED: PicturePlacement = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
-/** A change of `setting`, such as a window resize, is not animated, because nothing has happened in the cluster. */
+/**
+ * Animates toward the layout `to`. It jumps instead if `setting` has changed, as on a window resize, because nothing
+ * happened in the cluster.
+ */
 export function useGlide(
   to: Layout,
   setting: string,

@@ -45,13 +45,13 @@ export function useLessonOptions(): Partial<PictureOptions> {
     if (state.scene === null || hasTools) return {};
     const picture = pictureShown(state);
     const { isPlain = false, hasSides } = resolveView(picture);
-    // A lesson that names no picture and has one Region is about Raft.
+    // Assume that a lesson is about Raft if it has one Region and does not specify a picture.
     const isAboutRaft = picture === null && !hasMany;
-    // A transfer's steps need the width, and the first lessons have not introduced PD yet.
+    // Hide PD in bank lessons, where a transfer's steps need the width, and in early lessons that have not introduced it.
     const hidesPd =
       !state.scene.script.some(({ highlight }) => highlight.includes('pd')) &&
       (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
-    // A presentation first says what has happened, and opens the question on the next press.
+    // In a presentation, the question counts as open only after the presenter has moved past its introduction.
     const asking = state.asking && (!isPresented || isQuestionShown(state));
     const tags = tagsOf(
       { ...state, asking },
@@ -59,7 +59,8 @@ export function useLessonOptions(): Partial<PictureOptions> {
       isPresented,
     );
     const arrows = isPlain ? refusalOf(live, state) : NONE;
-    // The author has checked only the step's own picture for spoilers.
+    // Hide explanatory notes around a question if the user has switched pictures, because only the step's own picture was
+    // checked for spoilers.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
       isBare,
@@ -73,7 +74,8 @@ export function useLessonOptions(): Partial<PictureOptions> {
       arrows,
       hasMessages: arrows.length === 0 && !isBare,
       isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
-      // The writes that fill many Regions are only the lesson's setup.
+      // Highlight new values only where they matter. With many Regions, for example, the writes merely prepare the
+      // cluster.
       marksNews:
         !isPlain &&
         !(isAboutRaft && state.scene.challenge) &&
@@ -91,7 +93,10 @@ export function useLessonOptions(): Partial<PictureOptions> {
 const pointsAtLog = ({ highlight }: SceneStep): boolean =>
   highlight.some((ref) => /^(log|entry):/.test(ref));
 
-/** If a step highlights something else, any replies and routine messages in flight at its end would only distract. */
+/**
+ * Decides whether to draw a message while the lesson is paused. Replies and routine messages would distract from what the
+ * step highlights.
+ */
 function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
   const { kind, heldAt } = flight;
   const marks = highlightShown(state);
@@ -101,13 +106,16 @@ function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
   return !kind.endsWith('answer') && kind !== 'pd';
 }
 
-/** While a question is open, its stores can be clicked. Afterward, the tags say which was chosen and which was right. */
+/**
+ * Returns the labels for stores that are answers to a question: the options while it is open, and then the chosen and the
+ * right one.
+ */
 function tagsOf(
   { scene, steps, asking, phase, answers, world }: SceneState,
   marked: string | null,
   isPresented: boolean,
 ): Tags {
-  // A presentation marks the choice in its list of answers, and on a projector the label would cover messages.
+  // Omit “your answer” in a presentation, where the list of options shows the choice and the label would cover messages.
   const yours = { look: 'chosen', words: isPresented ? null : t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
@@ -126,7 +134,10 @@ function tagsOf(
   };
 }
 
-/** If a rejected vote decided which store is the answer, it is drawn again while the user reads about it. */
+/**
+ * Returns arrows that redraw a rejected vote, if it decided which store is the right answer, while the user reads the
+ * explanation.
+ */
 function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;
   const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;

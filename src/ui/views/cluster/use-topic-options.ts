@@ -29,7 +29,7 @@ import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { useIsAnswerPending } from './account-totals.tsx';
 
-/** A lesson has no topic while the workbench's tools are open beside it. */
+/** Returns the picture options for the current topic. A lesson's topic is ignored while the workbench is open beside it. */
 export function useTopicOptions(): Partial<PictureOptions> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
@@ -42,7 +42,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const asked = isEarly && whole === SIZES ? SIZES_WITHOUT_MAPS : whole;
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
-  // A user who opens a Region wants to see its keys.
+  // Drop a topic that hides keys once the user opens a Region, because they opened it to see its keys.
   const topic =
     isOpened && (hasMany || asked?.name === 'load') && asked?.hasNoTiles ? undefined : asked;
   const marksMajority = !useIsAnswerPending() && topic?.name === 'zones';
@@ -50,7 +50,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     (world) => (marksMajority ? nearestMajority(world) : []),
     [marksMajority],
   );
-  // On a phone, the queues need the space of PD's line.
+  // On a phone, omit PD in the load topic to make room for the queues.
   const isTight = useScreenKind().phone && topic?.name === 'load';
   return useMemo(() => {
     if (topic === undefined) return {};
@@ -67,7 +67,8 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // While a Region fills, every key would be green. Other topics reserve green for a record or a majority.
+      // Do not highlight new values in green. Every key of a filling Region would be green, and other topics use the
+      // color for something else.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
       // Unless a step names a kind of message, only replication, votes and late prewrites are relevant to its text.

@@ -19,7 +19,10 @@ const loadParts = lazyModule(async () =>
   useParts.setState({ code: await import('./traffic/traffic-parts.ts') }),
 );
 
-/** An opened Region, the bank, a program and a lesson's other topics keep their tiles under any load. */
+/**
+ * Returns the traffic components if the picture should show rates instead of keys, or else null. An opened Region, the
+ * bank, an external program and lesson topics other than `load` always keep their keys.
+ */
 export function useTraffic(options: PictureOptions): TrafficParts | null {
   const { region, topic, clients, favorsLeaders, keepsTiles } = options;
   const isFree = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;

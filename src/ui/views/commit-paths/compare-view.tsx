@@ -23,7 +23,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
   const { comparison, played } = useCompare();
   if (comparison === null) return null;
   const { ways } = comparison;
-  // All three share an axis of this length, so that their bars can be compared.
+  // The length of the time axis that the three protocols share, so that their bars are comparable.
   const longest = Math.max(...ways.map(({ trace }) => lengthOf(trace)));
   return (
     <>

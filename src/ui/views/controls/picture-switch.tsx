@@ -1,4 +1,4 @@
-// A switch between a view's alternative pictures, shown in the row above it.
+// A switch between a view's alternative pictures, shown in the row above the picture.
 
 import type { Action } from '../../actions/table/action.ts';
 import { Hint } from '../../components/hint.tsx';

@@ -9,7 +9,10 @@ export interface PreviewedLoss {
   readonly store: NodeId;
 }
 
-/** Works the same for the active tool, a toolbar button, a menu item and a palette row. */
+/**
+ * Returns the store that the previewed action would take down, whether that action is a tool, a button, a menu item or a
+ * palette entry.
+ */
 export function usePreviewedLoss(): PreviewedLoss | null {
   const aim = usePreview((state) => state.aim);
   return useMemo(() => {

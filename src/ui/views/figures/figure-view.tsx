@@ -1,5 +1,5 @@
-// Renders a figure, in the main view or in presentation mode: its drawing, its draggable controls, its summary line,
-// and its text version for screen readers.
+// Renders a figure (a lesson's explanatory diagram), in the main view or in presentation mode: its drawing, its draggable
+// controls, its summary line, and its text version for screen readers.
 
 import {
   useEffect,

@@ -6,7 +6,7 @@ import { openPage } from '../../../testing/dom/open-page.ts';
 
 const verdict = (page: DomPage): string => page.text(page.css('.figure figcaption'));
 
-/** Lists the labels that the drawing lacks. The figure's text for screen readers does not count. */
+/** Lists the labels that are missing from the drawing, ignoring the figure's screen reader text. */
 function missing(page: DomPage, ...labels: string[]): string[] {
   const drawn = page.texts('.picture-scroll > :not(.unseen)').join(' ');
   return labels.filter((label) => !drawn.includes(label));

@@ -1,5 +1,4 @@
-// Renders a figure as text for a printed handout. The sentences need the whole run, so the handout has already computed
-// them.
+// Renders a figure as text for a printed handout. The sentences were computed in advance, while the lesson was run.
 
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';

@@ -30,7 +30,7 @@ function recordsOf({ session, source }: Live): (world: World) => readonly Journa
   };
 }
 
-/** The run that results from moving a handle, while that is the run to draw. */
+/** Returns the trial run that results from the user's dragging a handle, if it should be drawn instead of the live cluster. */
 export function useTriedRun(): FigureRun | undefined {
   const isPast = useIsPast();
   return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
@@ -45,7 +45,7 @@ export function useFacts(figure: FigureDef, ask: FigureOptions): unknown {
   );
   const run = useTriedRun();
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
-  // While the scene replays from its start, the figure keeps its last facts.
+  // Keep the previous data while the lesson replays from its start.
   const isLoading = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
   const facts = tried ?? own;
   const [last, setLast] = useState({ figure, facts });

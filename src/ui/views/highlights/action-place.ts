@@ -1,5 +1,5 @@
-// Finds the target of a step's action, and a spot for the action's button. It measures the DOM, so it works with every
-// picture.
+// Finds the element that a lesson step asks the student to act on, and a free spot beside it for the action's button. It
+// measures the DOM, so it works with every picture.
 // Untranslated file: these are selectors.
 
 import { pairs, range } from 'd3';
@@ -136,7 +136,7 @@ const boxesIn = (stage: Element, selector: string): Box[] =>
  * text, a control or a line.
  */
 export function positionBeside(subject: Box, size: Size, stage: Element): Point | null {
-  // In a presentation, a button at the end of a short line would read as part of the sentence.
+  // Avoid text and controls. A presentation's whole caption counts, or the button could look like part of a sentence.
   const avoided = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
   // A shape that contains the target is background, so the button may cover it.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !isWithin(subject, box));

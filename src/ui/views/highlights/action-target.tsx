@@ -35,7 +35,7 @@ export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactN
   const isPresented = useRoute(({ present }) => present === true);
   const hasChosen = usePresentation(({ chosen }) => chosen !== null) && isPresented && state.asking;
   const action = actionAwaited({ ...state, predicted: state.predicted || hasChosen });
-  // After a handle moves, the picture shows a different run from the one that the action belongs to.
+  // Hide the button once the user has dragged a handle, because the picture then shows a different run.
   if (action === null || isPast || state.moves.length > 0 || state.pointed.length > 0) return null;
   return <Target {...action} isAlone={isAlone} />;
 }
@@ -95,7 +95,7 @@ function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean
   return { ring: ring && { ...ring, ...local(ring) }, button: spot && local(spot) };
 }
 
-/** Swallows the second click of a double click, which would open the target or restart the store that the first click killed. */
+/** Performs the action and swallows the second click of a double click, which could restart the store that was just killed. */
 function act(): void {
   const stop = new AbortController();
   const swallow = (event: MouseEvent): void => void (event.detail > 1 && event.stopPropagation());
@@ -107,7 +107,10 @@ function act(): void {
   doAction();
 }
 
-/** Whether clicking the target already has another meaning: on the workbench, or for an active tool, open question or handle. */
+/**
+ * Checks whether a click on the target already means something else, as it does on the workbench or for an active tool,
+ * an open question or a handle.
+ */
 function isTaken(on: string): boolean {
   const state = useScene.getState();
   const { tools, present } = routeNow();

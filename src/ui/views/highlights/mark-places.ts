@@ -1,5 +1,6 @@
-// Where each highlight is in the pictures other than figures, as CSS selectors. The mark, the light under the pointer and the
-// page test all read this one table. Only names of a known form become part of a selector.
+// Maps the names that lessons highlight, such as `store:s1`, to CSS selectors for the pictures (figures draw their own
+// highlights). Highlighting, hovering and the page tests all use this table. Only names of a known form become part of a
+// selector.
 // Untranslated file: these are selectors.
 
 /** The selectors for the Keys pictures. Other pictures name their entities in `data-names`, and figures draw their own marks. */

@@ -1,5 +1,5 @@
-// What a scene points at in the picture, as CSS: the drawing is the same, and some of it stands out. A thing and the words
-// that name it light up together.
+// Highlights what a lesson step refers to in the picture, by injecting CSS rules. Hovering over an entity or over its
+// name in the text lights up both.
 // Untranslated file: its strings are CSS.
 
 import { useEffect } from 'react';
@@ -21,7 +21,7 @@ function styleOf(ref: string, look: string): string {
   return selector === null ? '' : `${selector} { ${look} }`;
 }
 
-/** The chip that names the innermost entity containing this element. */
+/** Returns the name of the innermost entity around this element that is also highlighted in the text (as a chip). */
 function chipFor(target: Element): string | null {
   const chips = [...document.querySelectorAll<HTMLElement>('.mark-chip')].flatMap(({ dataset }) => {
     const ref = dataset['ref'] ?? '';
@@ -32,7 +32,7 @@ function chipFor(target: Element): string | null {
     const chip = chips.find(({ selector }) => entity.matches(selector));
     if (chip !== undefined) return chip.ref;
   }
-  // A store's header and cards are drawn on top of its frame, but are not its children.
+  // Check for a store separately, because its header and cards are drawn over its frame but are not its DOM children.
   const [on] = targetOf(target.closest('[data-cell], [data-node]')) ?? [];
   return chips.find(({ ref }) => on?.type === 'node' && ref === `store:${on.node}`)?.ref ?? null;
 }
@@ -50,7 +50,7 @@ function followPointer(): () => void {
   addEventListener('pointerover', onOver);
   return () => {
     removeEventListener('pointerover', onOver);
-    // A chip that is removed under the pointer never gets a pointer-leave event.
+    // Clear the hover state, because a chip that is removed under the pointer gets no pointer-leave event.
     useMarks.setState({ lit: null });
   };
 }
@@ -71,7 +71,7 @@ export function SceneMarks({ isAlone = false }) {
 function Highlights() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
-  // A demo's caption has no chips to draw attention to the entity, so the entity glows.
+  // Use the stronger, glowing style in a demo, whose caption has no highlighted words to draw the eye.
   const look = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
   useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
   if (highlight.length === 0) return null;

@@ -1,4 +1,5 @@
-// The lines from a log entry to its rows. They are measured in the page, because both ends scroll.
+// Draws the lines from a Raft log entry to the rows that it wrote, and scrolls them into view. Positions are measured in
+// the DOM, because both ends scroll.
 // Untranslated file: its strings are selectors and SVG paths.
 
 /** A line runs down this far to the left of its rows, so that it crosses none of them. */
@@ -40,7 +41,7 @@ export function drawLinks(root: HTMLElement | null): void {
   label.style.left = `${Math.max(0, Math.min(root.offsetWidth - words.width, middle - words.width / 2))}px`;
 }
 
-/** Scrolls only the log and the lists, and never the page. */
+/** Scrolls the linked entry and rows into view within their own lists, without scrolling the page. */
 export function revealLinked(root: HTMLElement | null, followsNewest: boolean): void {
   const log = root?.querySelector('.inside-log');
   if (!root || !log) return;

@@ -46,7 +46,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
     : Math.max(...rows.map(({ entry }) => entry ?? 0));
   const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : usual));
   const linked = rows.filter((row) => row.entry === entry?.index);
-  // A row that is only in the log is drawn for the linked entry alone, so that a long backlog does not bury the real rows.
+  // Show unapplied rows only for the linked entry, so that a long backlog does not bury the stored rows.
   const drawn = families.map((family) => ({
     ...family,
     rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows].toSorted(

@@ -24,7 +24,10 @@ interface ReplicaChoice {
   readonly isLessons: boolean;
 }
 
-/** A lesson step names the replica through its highlights. Otherwise the URL does, or else the action that opened the view. */
+/**
+ * Returns the replica to show. It comes from the lesson step's highlights, or else the URL, or else the action that
+ * opened the view.
+ */
 export function useReplica(): ReplicaChoice {
   const highlight = useScene(highlightShown).join(' ');
   const isOfStep = useScene(pictureShown) === 'inside';
@@ -44,7 +47,7 @@ export function useReplica(): ReplicaChoice {
     },
     [address, request, highlight, isLessons, switched],
   );
-  // Save the choice, so that the view stays on a leader that dies.
+  // Save the chosen store, so that the view does not jump to another one when the leader dies.
   useEffect(() => {
     const { store, region } = asked;
     if (isLessons) return;
@@ -59,7 +62,10 @@ export function useReplica(): ReplicaChoice {
   return { asked, choose, isLessons };
 }
 
-/** The pause between two reads is twice as long as the last one took, within these limits, to spare the conductor's worker. */
+/**
+ * Limits for the pause between disk reads, which is twice as long as the last read took, so that the simulation's worker
+ * is not overloaded.
+ */
 const PAUSE_MS = { least: 30, most: 1000 };
 
 /** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */

@@ -280,7 +280,7 @@ function CachedRegionBox({ entry, model }: { entry: CacheEntry; model: ClientMap
       className="routes-region"
       region={id}
       keys={name}
-      // When a lesson highlights this Region, it should mark the actual Region and not this cached copy.
+      // Remove `data-band`, so that a lesson's highlight marks the actual Region and not this cached copy.
       data-band={undefined}
       data-state={state}
       data-tone={state === 'same' ? undefined : 'lock'}

@@ -1,4 +1,4 @@
-// The picture of a client's map, against real clusters.
+// Tests the view of a client's Region cache against real clusters.
 
 import { describe, expect, test } from 'vitest';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';

@@ -1,4 +1,5 @@
-// Shows a picture of keys in its frame, on the stage or in Present, and tells it what the lesson allows.
+// Wraps the pictures of the Keys view in a shared frame, and passes them the lesson's state, such as whether a question
+// is open.
 
 import type { ComponentType } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The verdicts of the pictures of keys, at the steps of their lessons.
+// Tests the summary line of each key view, at each step of its lessons.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -17,7 +17,7 @@ import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
 const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => text).join('');
 
-/** The verdict after each step of a lesson, by the step's id. */
+/** Returns the summary line after each step of a lesson, by step id. */
 async function verdictsOf(source: SceneSource, verdict: (world: World) => FigureVerdict) {
   const scene = sceneOf(source);
   const said: Record<string, string> = {};
@@ -42,7 +42,7 @@ test('the map counts the Regions and the stores that a scan asks', async () => {
   expect(await verdictsOf(oneMap, scanVerdict)).toMatchObject({
     writes: 'The map holds 11 keys.',
     border: 'The map holds 12 keys, in 3 Regions.',
-    // The lesson's own conditions read these two stores from the journal.
+    // The lesson's own conditions confirm these two stores from the journal.
     stores: 'To read 4 keys, this scan asks 2 Regions on 2 stores: S2 and S1.',
   });
 });

@@ -80,7 +80,7 @@ test('the read line follows the pointer and the console, in the tab Keys', async
   const read = () => page.texts('.picture-handle, .keys-plate').join(': ');
   expect(page.texts('.view-tab[aria-current]')).toEqual(['Keys']);
   expect(read()).toBe('Read at 7: 65');
-  // The newest version has no end, and its bar must still be wide enough for its value.
+  // The newest version has no end time, but its bar must still be wide enough to show its value.
   expect(page.texts('.keys-bar')).toContain('85');
 
   await page.drag(page.css('.picture-handle'), [500, 0], [400, 0]);

@@ -66,7 +66,7 @@ export interface MapSpacing {
   /** The padding above and below a Region's rows, and the gap between two Regions. */
   readonly pad: number;
   readonly gap: number;
-  /** The minimum height of a Region, which its labels need. */
+  /** The height that a Region needs to fit its labels. */
   readonly least: number;
 }
 
@@ -111,7 +111,7 @@ export interface IteratorWalk {
   readonly next: MapRow | null;
 }
 
-/** An iterator stays in its key space, as a client's scan does. */
+/** Returns the rows that the iterator visits. Like a client's scan, it stays within one key space (raw or transactional). */
 export function walkOf({ rows }: MapLayout, cursor: Cursor): IteratorWalk | null {
   const place = countWhile(rows, (row) => isBefore(row, cursor));
   const start = rows[place];

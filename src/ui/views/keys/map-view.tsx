@@ -44,7 +44,7 @@ const SAMPLE = ['joe 30', 'ann 100', 'tom 80', 'eve 55', 'bob 70'].map((pair) =>
 
 type Measures = ReturnType<typeof measuresOf>;
 
-/** Rows shrink until the map fits. A map that is still too long scrolls. */
+/** Computes the picture's measurements. Rows shrink to fit the height, and the map scrolls if it is still too long. */
 function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMap) {
   const size = width >= 860 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
@@ -218,7 +218,8 @@ interface BandProps {
 
 function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandProps): ReactNode {
   const { id, from, to, stores, leader } = region;
-  // A lesson's first question is about a range's bounds, which the range's name and dots would both give away.
+  // Hide the range's name and end markers until the lesson's first question is answered, because they would give away its
+  // bounds.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||

@@ -1,4 +1,4 @@
-// What the pictures of keys share: their props, a list that draws only what is in sight, and a field for a key.
+// The parts shared by the Keys view's pictures: their props, a virtualized list, and an input field for a key.
 
 import {
   useLayoutEffect,

@@ -43,7 +43,8 @@ function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[]
     scan: typed ?? live.scan,
     written: live.written,
   };
-  // A typed scan runs on a copy, so that the lesson's own cluster stays as its script left it.
+  // If the user typed a scan range, run it on a copy of the range-partitioned cluster too, so that the lesson's cluster
+  // is untouched.
   return [
     { ...trial, by: 'hash' },
     ...(typed === null ? [] : [{ ...trial, by: 'range' } as const]),
@@ -203,7 +204,7 @@ function Side(props: SideProps) {
   );
 }
 
-/** One arrow from the scan to each Region that has served it. */
+/** Draws an arrow from the scan to each Region that served it. */
 function Requests({ placement: { regions } }: { placement: KeyPlacement }) {
   const asked = regions.flatMap(({ asked: is }, i) =>
     is ? (100 * (i + 0.5)) / regions.length : [],

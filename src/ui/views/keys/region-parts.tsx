@@ -74,7 +74,7 @@ export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNo
       look={look}
       name={nodeName(store)}
       data-names={names}
-      // The keys 1 to 9 select a store, so the replicas, of which there may be hundreds, need no tab stops.
+      // Replicas get no tab stop, because there may be hundreds. Keyboard users can select a store with the keys 1 to 9.
       {...(tools && {
         ...press,
         tabIndex: -1,

@@ -24,8 +24,8 @@ export interface VersionRow {
   readonly id: string;
   readonly key: Bytes;
   /**
-   * A `marker` is a record that reads skip, `sought` is a key that a read sought but that is not stored, and `more`
-   * stands in for omitted rows.
+   * A `marker` is a record that reads skip, `sought` is a key that a read looked for but that is not stored, and `more`
+   * represents omitted rows.
    */
   readonly kind: 'value' | 'deleted' | 'marker' | 'lock' | 'sought' | 'more';
   /** The text after the key, such as ` @7`. */
@@ -51,7 +51,7 @@ export interface RowsOnDiskModel {
   readonly gap: string | null;
 }
 
-/** A timestamp that is too old to have a position comes before all that have one. */
+/** Returns a timestamp's position in the sequence that PD has issued, or 0 if it is too old to be tracked. */
 export const positionOf = (world: World, ts: PlainTs): number =>
   tsPosition(world.transactions, ts) ?? 0;
 
@@ -68,7 +68,7 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
 const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
-/** The caller sets the row's position among the timestamps. */
+/** Creates a row with a placeholder timestamp range, which the caller fills in. */
 function newRow(kind: VersionRow['kind'], key: Bytes, ts: PlainTs, value: string): VersionRow {
   const id = rowId(kind, ts, key);
   return { id, key, kind, value, suffix: '', from: 0, to: null, removed: false };

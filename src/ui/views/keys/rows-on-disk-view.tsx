@@ -130,7 +130,7 @@ export function RowsOnDiskView(props: PictureProps) {
   const { from, to } = axis.range;
   const handle: HandlePlacement<number> | null = reading && {
     held: {
-      // A client's read may lie outside the axis.
+      // Extend the range to include the current read, because a client's read may lie outside the axis.
       values: range(Math.min(from, position), Math.max(to, position) + 1),
       value: position,
       label: (value) => t('Read at {at}', { at: value }),

@@ -48,7 +48,10 @@ export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
   );
 }
 
-/** Returns the user's Seek until a client makes a newer one. While a question is still to come, only a client's Seek is drawn. */
+/**
+ * Returns the Seek to draw, and its setter. The user's Seek wins until a client makes a newer one. Before a lesson's
+ * question, no default Seek is drawn.
+ */
 export function useSeek<T>(
   { question, step }: PictureProps,
   client: (T & { readonly op: number }) | null,
@@ -63,7 +66,7 @@ interface ArrowsProps {
   readonly at: RowMeasures;
   /** The top of the row that was sought, or null if the Seek was rejected. */
   readonly sought: number | null;
-  /** An arc joins the tops of two rows. A step that is still to come is dashed. */
+  /** The iterator's steps, each drawn as an arc between two rows. `isAhead` marks the one that has not happened yet. */
   readonly steps: readonly { from: number; to: number; isAhead?: boolean }[];
 }
 

@@ -20,7 +20,7 @@ export interface TimeAxis {
 export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
   Math.min(right, Math.max(left, x(at)));
 
-/** Where a version's bar ends. The newest version has no end, so its bar reaches the edge. */
+/** Returns where a version's bar ends. The newest version has no end, so its bar reaches the edge. */
 export const barEnd = (axis: TimeAxis, to: number | null): number =>
   to === null ? axis.right : clampedX(axis, to);
 
@@ -28,7 +28,7 @@ export const barEnd = (axis: TimeAxis, to: number | null): number =>
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
   const closest = tickStep(0, Math.max(1, room / pitch), 1);
-  // D3 may round the step down, and the numbers would then touch.
+  // Use the next larger step if D3 rounded down, or the labels would touch.
   const by = closest * pitch < room ? tickStep(0, 2 * closest, 1) : closest;
   const first = Math.max(by, Math.ceil(range.from / by) * by);
   return steps(first, Math.floor(range.to) + 1, by);

@@ -49,7 +49,7 @@ interface ReadLineProps extends HandlePlacement<number> {
   readonly height: number;
 }
 
-/** The line below the read's handle can be dragged like the handle itself. */
+/** Draws the vertical line at the read's timestamp. It can be dragged like the handle above it. */
 export function ReadLine({ axis, held, spot, height }: ReadLineProps): ReactNode {
   const { values, value, move } = held;
   const start = spot(value ?? 0);
@@ -88,7 +88,7 @@ interface ReadLabelData {
   readonly word: string;
 }
 
-/** A tile draws its value larger than its name. */
+/** Measures a value's text. `KeyTile` draws values 15% larger than the base font. */
 const valueWidth = ({ type }: TimeAxis, word: string): number => textWidth(word, type * 1.15, true);
 
 const readLabelWidth = (axis: TimeAxis, { word }: ReadLabelData): number =>

@@ -22,7 +22,7 @@ interface Props {
 /** The height of a two-line row. */
 const ROW = 42;
 
-/** A flat row has one line, so its card and cells are wider. It is not used if too few cells would fit. */
+/** Returns the widths of cards and cells. In a short but wide panel, rows use a single line (flat) and need more width. */
 function widthsIn({ width, height }: Size, rows: number) {
   const scale = typeScale();
   const isNarrow = width < 470 * scale;

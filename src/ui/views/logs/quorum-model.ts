@@ -22,7 +22,7 @@ export function quorumModel(world: World, region: RegionId, entry: number) {
   return {
     /** One set of voters, or the old and the new one. */
     sets,
-    /** With two sets, the text for what both allow. */
+    /** In a joint configuration, describes the index that both majorities have reached. */
     both: sets.length > 1 ? bothWords(leader, least) : null,
     head:
       entry <= leader.commit
@@ -66,7 +66,7 @@ const matchedBy = (leader: Replica, peer: number): number =>
 function setOf(world: World, leader: Replica, { side, voters, needed }: Majority) {
   const replicas = replicasOf(world, leader.region);
   const sorted = voters
-    // Untranslated: a peer without a known store gets an id in its place.
+    // Untranslated: a peer with no known store is shown by its id instead.
     .map((peer) => {
       const replica = replicas.find((each) => each.peer === peer);
       const store =

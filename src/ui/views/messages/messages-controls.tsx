@@ -113,7 +113,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const zoom = messagesZoom();
   const field = (end: keyof Interval, label: string) => (
     <input
-      // Update the value on every render, unless the user is typing. The range is frozen while they do.
+      // Update the value on every render, unless the user is typing in the field.
       ref={(input) => {
         if (input !== null && input !== document.activeElement) input.value = clock(span[end]);
       }}
@@ -130,7 +130,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
       return showStatus('range', t('Type a time in seconds, such as 3.25.'), true);
     const at = Number(text) * 1e6;
     const [from, to] = end === 'from' ? [at, span.to] : [span.from, at];
-    // An end that is moved past the other one pushes it along.
+    // If one end is moved past the other, shift the whole range and keep its length.
     const length = span.to - span.from;
     const moved = end === 'from' ? { from, to: from + length } : { from: to - length, to };
     setRange(live, from < to ? { from, to } : moved);

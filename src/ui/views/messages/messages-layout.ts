@@ -66,7 +66,7 @@ export function layOutMessages(
     const to = laneY.get(item.to)!;
     const ended = item.end !== null && item.end.at <= span.to ? item.end : null;
     const last = ended?.lost === true ? to - Math.sign(to - from) * SHORT_OF_LANE : to;
-    // A held message has no time of arrival, so it is drawn halfway.
+    // A message that is held back has no arrival time, so draw it halfway to its receiver.
     const due = item.end?.at ?? item.due ?? 2 * span.to - item.at;
     const yAt = (at: number): number =>
       from + (last - from) * Math.min(1, Math.max(0, (at - item.at) / Math.max(1, due - item.at)));
@@ -90,7 +90,7 @@ export const WORDY_FOLD = 16;
 const FOLD_WORDS_REACH = 88;
 const LONGEST_LABEL = 28;
 
-/** The lane headers and marks already show the term, so a vote needs only one word. */
+/** Returns an item's short label. Votes get a single word, because the term is shown elsewhere. */
 function shortLabel(item: DiagramItem): string {
   if (item.type === 'message' && item.kind.includes('vote'))
     return item.kind.endsWith('answer')
@@ -136,10 +136,7 @@ function needsLabel(item: DiagramItem, labels: readonly ItemLabel[]): boolean {
   );
 }
 
-/**
- * Labels never overlap each other, a lane or a fold's label. The selected item is placed first, and an item with no free
- * position gets no label.
- */
+/** Places the labels so that they cover no lane or other label. The selected item goes first, and items without room get none. */
 export function labelsOf(
   layout: MessagesLayout,
   figures: readonly PlacedItem[],

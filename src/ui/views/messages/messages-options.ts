@@ -23,7 +23,7 @@ export interface MessagesOptions {
   readonly focus: DiagramFocus;
   /** The visible time range, or null to follow the playhead. */
   readonly range: Interval | null;
-  /** Whether the range only freezes the picture for a selection, and is cleared with it. */
+  /** Whether the range was set only to freeze the view during a selection, and so is cleared along with it. */
   readonly isHeld: boolean;
   /** The number of items that fit side by side. */
   readonly room: number;
@@ -35,7 +35,10 @@ const FRESH = { focus: ALL, range: null, isHeld: false } as const;
 
 const useStore = create<MessagesOptions>(() => ({ ...FRESH, history: 0, room: 36 }));
 
-/** Why takes over the selection, so the picture also stays frozen while Why is open. */
+/**
+ * Unfreezes the view once nothing is selected. It stays frozen while the “Why?” panel is open, which takes over the
+ * selection.
+ */
 function release(): void {
   const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
   if (about === null && useStore.getState().isHeld)

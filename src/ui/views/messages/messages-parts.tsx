@@ -56,7 +56,7 @@ export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Dia
   );
 }
 
-/** The lane is not drawn inside folds, which keeps their labels readable. */
+/** Draws a node's lane. The line is interrupted in collapsed intervals (folds), to keep their labels readable. */
 export function LaneLine({ lane, layout }: { lane: DiagramLane; layout: MessagesLayout }) {
   const { axis, left, laneY } = layout;
   const y = laneY.get(lane.node) ?? 0;

@@ -27,7 +27,7 @@ interface PictureProps {
   readonly onZoom: (factor: number) => void;
 }
 
-/** A shorter drag is a click. */
+/** A drag shorter than this many pixels counts as a click. */
 const SHORTEST_DRAG = 10;
 
 const ZOOMS: Readonly<Record<string, number>> = { '+': 0.5, '=': 0.5, '-': 2 };

@@ -41,7 +41,7 @@ import { useMessagesView } from '../../state/selection/messages-store.ts';
 
 /** The width that one message or mark needs on average. */
 const ITEM_WIDTH = 26;
-/** In a larger cluster, stores that are not involved get no lane. */
+/** Up to this many stores always get a lane. In a larger cluster, only those involved do. */
 const ALWAYS_SHOWN = 5;
 
 const legend = () =>

@@ -46,7 +46,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
     const { target, currentTarget, button, pointerType } = event;
     if (!(target instanceof Element) || !currentTarget.contains(target)) return;
     if (button !== 0 || target.closest('.step-fold')) return;
-    // Outside the grip, a touch scrolls, and the browser then cancels the press.
+    // Leave touches alone, so that they scroll unless they start on the grip. The browser then cancels the press.
     if (pointerType !== 'touch') event.preventDefault();
     drag.press(event, shown, id, () => setOpen(true));
   };
@@ -61,7 +61,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
           aria-label={rowText(look.row)}
           title={t('The up and down arrows move this step.')}
           onKeyDown={onKeyDown}
-          // Otherwise the menu would open on the press, which may turn into a drag.
+          // Keep the menu from opening on pointer down, because the press may turn into a drag.
           onPointerDown={(event) => event.preventDefault()}
           onClick={({ detail }) => detail === 0 && setOpen(true)}
         >

@@ -20,7 +20,7 @@ import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { openByArrow } from './square-keys.ts';
 import type { OrderSquares } from './use-squares.ts';
 
-/** Smaller squares would have no room for their symbols. */
+/** The minimum size of a grid cell (square) that still fits its symbol. Below it, the row is drawn as a bar. */
 const SQUARE_MIN = 14;
 /** The width that the mode names and the counts take up in a wide row. */
 const BESIDE_SQUARES = 380;

@@ -70,7 +70,7 @@ function numbersFor(schedule: Schedule): {
   return { txns, next: txns.length < TRANSACTIONS_MAX ? all[txns.length] : undefined };
 }
 
-/** Null if the columns do not fit. */
+/** Returns the scale at which to draw the table in columns, or null if they do not fit. */
 function scaleFor(
   table: ScheduleTable,
   { width, height }: Size,
@@ -158,7 +158,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   const addsTxn = adder && next !== undefined && (
     <AddButton adder={adder} txn={next} label={`+ ${nameOfTxn(next)}`} />
   );
-  // A fault's rows name clients and stores, so the headers then show which is which.
+  // If the table shows a fault, add the client and store names to the headers, because the fault's rows refer to them.
   const namesNodes = hasFault(table);
   const isInColumn = txns.includes(adding?.txn ?? -1);
   return {
@@ -181,7 +181,8 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
       );
     },
     clientHead: (client, style) => {
-      // The second column of a lone transaction is for adding steps, or for the reader after a crash.
+      // With only one transaction, the second column is used for adding steps, or for the client that reads after a
+      // crash.
       const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
       const name = isUsed
         ? nameOfTxn(txnAt(client))

@@ -1,5 +1,5 @@
-// The picture for a lesson step that has a schedule: its table, with the turn buttons or the grid of other runs that the
-// step asks for. (writing-lessons.md#schedules)
+// Renders a lesson step's transaction schedule: its table, plus either buttons for choosing which transaction runs next
+// or a grid of other runs. (writing-lessons.md#schedules)
 
 import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -28,9 +28,9 @@ import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
 import { wordsWithoutRun } from './words-without-run.ts';
 
-/** Twenty orders need this width to be drawn as squares instead of a bar. */
+/** The width needed to draw twenty interleavings as separate grid cells instead of a bar. */
 const WIDTH_MIN = 740;
-/** In a narrower picture, a crash's square takes two lines. */
+/** Below this width, each cell in the crash grid takes two lines. */
 const WIDE = 900;
 
 export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactNode {
@@ -105,7 +105,8 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
       <TableWithRoles schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
         what={wordsOf(shown).what}
-        // The caption keeps its height, so that the buttons above it stay under the pointer.
+        // Leave out the run's explanation, so that the caption keeps its height and the buttons above it stay under the
+        // pointer.
         then={shown?.error ?? null}
         {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
         isWrong={outcome === 'wrong'}
@@ -117,7 +118,7 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
 }
 
-/** The plan in the order that the student found, or in the order of the square that they have picked since. */
+/** Returns the plan to show, and its setter. It uses the order that the student found, until they pick another in the grid. */
 function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
   const found = useFoundOrder(asked.text);
   const first = useMemo(
@@ -146,7 +147,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const { what, then } = wordsOf(shown);
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
-  // The step's text explains its own run, so a reason is shown here only for a different run.
+  // Whether this is the step's own run. The lesson's text already explains that one, so the caption adds no reason.
   const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
   const outcome = shown?.answer?.outcome;
   const commits =

@@ -1,4 +1,4 @@
-// Moves through a grid of squares with the arrow keys.
+// Arrow key navigation for the grids of run outcomes (squares) under a transaction schedule.
 
 import type { KeyboardEvent } from 'react';
 

@@ -54,7 +54,10 @@ export function chooseKey(adder: Adder, key: Bytes): void {
   else add(adder, { txn, does, key });
 }
 
-/** `+10` is short for `x+10`. As in the Transactions tab, it reads the key first if the transaction has not. */
+/**
+ * Adds a write step. A relative value such as `+10` means `x+10`, and first adds a read of the key if the transaction has
+ * none.
+ */
 function addWrite(
   adder: Adder,
   step: ScheduleStep & { does: 'write' | 'insert' },

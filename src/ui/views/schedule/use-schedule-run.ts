@@ -56,7 +56,7 @@ export function useScheduleRun(
   const showsCrashes = crashes !== undefined;
   const txn =
     txnsOf(plan.schedule).find((each) => each === crashes) ?? busiestWriter(plan.schedule);
-  // A crash and the collapsed rows refer to one run, so they are reset with it.
+  // The selected crash and the collapsed rows belong to one plan, so they are reset when it changes.
   const [changed, change] = useState<RunPictureArgs>({ plan });
   const isCurrent =
     changed.plan === plan &&

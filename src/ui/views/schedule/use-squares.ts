@@ -1,5 +1,5 @@
-// Runs every order or every crash of a schedule while their squares are shown. An edit or leaving the screen cancels the
-// work.
+// Hooks that run a schedule in every order, or with every possible crash, to fill the grid of outcomes (squares). Editing
+// it or leaving the screen cancels the work.
 
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
@@ -21,7 +21,10 @@ import { MODES, type Mode } from '../../../sim/mark.ts';
 type Rows = Partial<Record<Mode, readonly (OrderOutcome | undefined)[]>>;
 
 interface OrderResults {
-  /** A key for the transactions' programs. Reordering steps changes neither it nor the squares. */
+  /**
+   * A cache key for the transactions' programs. It ignores the current order of their steps, because the grid is the same
+   * whichever order is selected.
+   */
   readonly programs: string;
   readonly rows: Rows;
   readonly asked: readonly Mode[];
@@ -35,7 +38,7 @@ const emptyResults = (programs: string): OrderResults => ({
   error: null,
 });
 
-/** A global store, so that the squares survive a visit to one run in the workbench. */
+/** The results are kept in a global store, so that they survive opening one run on the workbench. */
 const useOrderResults = create<OrderResults>()(() => emptyResults(''));
 
 export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {
@@ -69,7 +72,10 @@ async function runMissing(
   }
 }
 
-/** While `isEnabled` is false, the workers are left free for other work. */
+/**
+ * Runs the schedule in every order and returns the outcomes so far. Nothing runs while `isEnabled` is false, which leaves
+ * the workers free for other work.
+ */
 export function useOrderSquares(
   plan: RunPlan,
   isEnabled: boolean,

@@ -11,7 +11,7 @@ import { useNewest, type NewestResult } from './use-newest.ts';
 export interface Turns {
   /** The choices so far. */
   readonly given: string;
-  /** For a moment after a choice, this still belongs to the previous one. */
+  /** The latest computed picture. Just after a choice, it still shows the previous state. */
   readonly shown: NewestResult<TurnRequest, TurnPicture> | null;
   /** The `turns` prop for a `ScheduleTableView`, or undefined until there is a picture. */
   readonly choice: TurnChoice | undefined;
@@ -31,7 +31,7 @@ export function useTurns(plan: RunPlan, first = ''): Turns {
   const shown = answered?.ask.plan === plan ? answered : null;
   const programs = shown?.answer?.programs;
   const give = (who: number): void => {
-    // Quick clicks can get ahead of the picture, but not beyond the end of a program.
+    // Count the clicks that the picture does not show yet, so that fast clicking cannot run past the end of a program.
     const ahead = given.slice(shown?.ask.given.length).split(`${who}`).length - 1;
     if (ahead < (programs?.[who]?.steps.length ?? 0)) choose({ plan, given: `${given}${who}` });
   };

@@ -1,4 +1,4 @@
-// Supplies the parts of the table of transaction steps that act on the live cluster.
+// Supplies the interactive rows, headers and buttons for the table of transaction steps when it shows the live cluster.
 
 import { useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

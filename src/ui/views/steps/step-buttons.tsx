@@ -42,7 +42,8 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
     const isNewPrompt = draft !== null && draft !== prompted.current;
     prompted.current = draft;
     if (!isNewPrompt && !(hasFocus.current && isLost)) return;
-    // A phone's keyboard would cover the table, although the proposed value usually does.
+    // On a phone, focus a button instead of the input, because the keyboard would cover the table and the suggested value
+    // is usually fine.
     // Untranslated: these are selectors.
     const first = box.current?.querySelector<HTMLElement>(
       isPhoneNow() ? 'button' : 'input, button',

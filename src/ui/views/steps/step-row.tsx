@@ -92,6 +92,6 @@ const namesOf = ({ client, txn }: StepsRow, isNewest = false): string[] => [
   ...(isNewest ? ['mark:newest'] : []),
 ];
 
-/** A step's first row keeps its element when the step expands, so that the focus stays on its arrow. */
+/** Returns a row's React key. It stays the same when a step expands, so that the expand arrow keeps focus. */
 export const keyOfRow = ({ id, fold, step }: StepsRow): string =>
   fold === undefined ? id : `fold/${step}`;

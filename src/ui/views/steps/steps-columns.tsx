@@ -119,7 +119,10 @@ const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: StepLine }):
   </g>
 );
 
-/** Clicking the stack can choose its key. Keyboard users have a button in the prompt. */
+/**
+ * Draws a key's versions and locks. While a step needs a key, clicking picks this one; keyboard users have a button in
+ * the prompt.
+ */
 function Stack({
   stack,
   layout,

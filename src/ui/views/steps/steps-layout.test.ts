@@ -6,7 +6,7 @@ import { stepLinesOf, stepsLayout, type ColumnSpan } from './steps-layout.ts';
 
 const rightOf = ({ left, width }: ColumnSpan): number => left + width;
 
-/** Each step is written as `c1 read ann`. */
+/** Runs these transaction steps, each written like `c1 read ann`, and lays out their table. */
 async function drawn(...steps: string[]) {
   const lab = await labOf(7);
   await runAll(lab, ['wait 3s', ...steps.map((step) => step.replace(' ', ': try step '))]);

@@ -152,7 +152,7 @@ function lineOf(
   const tip = { x: anchor.x, y, way: -way };
   const x = edge + way * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
-  // A version is visible down to the next one, unless a lock covers its lower end.
+  // Find how far down the version that was read is visible: to the next version, or to a lock that covers it.
   const end = Math.min(versions[read + 1]?.from ?? Infinity, place + 1);
   const top = versions[read]?.from ?? Infinity;
   const seenTo = locks.reduceRight(
@@ -164,7 +164,7 @@ function lineOf(
   );
   if (read < 0 || seenTo > place)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
-  // The arrow leaves the version there, and runs down beside the later versions.
+  // Start the arrow at the version's last visible point, and run it down beside the later versions.
   const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
   const beside = edge - (way * KEY_GAP) / 2;
   const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;

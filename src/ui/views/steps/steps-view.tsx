@@ -45,7 +45,7 @@ export function StepsView(props: ViewProps): ReactNode {
   useHeadline(
     useModel(
       (world, now) => {
-        // An empty table's headline is about its buttons.
+        // Skip the headline for an empty table without buttons, because it would tell the user to press them.
         const hasHeadline = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
         return (hasHeadline && stepsHeadline(world, narration(world, now, broken))) || {};
       },
@@ -62,7 +62,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
   const scroller = useRef<HTMLDivElement>(null);
   const newest = useModel((world) => world.transactions.log.at(-1)?.n, []);
-  // Expanding a row does not change this key, so it does not scroll.
+  // Scroll to the bottom only when this value changes, so that expanding a row does not scroll.
   const scrollKey = [newest, rows.at(-1)?.step, height].join();
   const followed = useRef('');
   useLayoutEffect(() => {
@@ -138,7 +138,7 @@ function Adders({
   const [proposed, propose] = useState<string | null>(null);
   const [hasAsked, setHasAsked] = useState(false);
   const node = ALL_CLIENTS.find((client) => !table.clients.includes(client));
-  // Clients join in order, and c2 has its column before it has joined.
+  // Add any earlier clients first, because they must join in order and c2 has a column even before it has joined.
   const join = (last: NodeId): Promise<void> =>
     actAll(
       session,

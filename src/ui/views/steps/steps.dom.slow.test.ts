@@ -1,4 +1,5 @@
-// The Transactions tab, and its buttons in the panels. The first screen's link to it is in first-visit.dom.slow.test.ts.
+// Tests the Transactions tab, and its buttons in the panels. The first screen's link to it is tested in
+// first-visit.dom.slow.test.ts.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -8,7 +9,7 @@ import { attributes, openView } from '../../../testing/dom/view-pages.ts';
 
 const ADDRESS = '?seed=1&bench=transactions';
 
-// Searching the whole page for a name is slow, so every search here has a scope.
+// These helpers all search within a scope, because searching the whole page by accessible name is slow.
 const foot = (page: DomPage, client: string) => page.css(`[aria-label="Next step of ${client}"]`);
 const rows = (page: DomPage) => page.texts('.step-row:not([data-type=start]) .step-label');
 const stacks = (page: DomPage) => attributes(page, '.key-stack', 'aria-label').join('; ');

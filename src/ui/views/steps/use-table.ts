@@ -21,7 +21,7 @@ import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 export const hidesVerdict = (scene: SceneState): boolean =>
   isQuestionOpen(scene) || isPremisePlaying(scene) || isAtPremise(scene);
 
-/** A presentation or an embed pauses between a step and the question about it. */
+/** Checks whether the next step is a question that the current one introduces. Presentations and embeds pause there. */
 const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
   !touched && Boolean(scene?.script[steps.length]?.ask) && !scene?.script[steps.length - 1]?.ask;
 

@@ -1,5 +1,5 @@
-// The Trace view, which breaks an operation or a transaction into spans on one time axis, with the faults injected
-// meanwhile.
+// The Trace view. It shows an operation or transaction as a waterfall of spans, and marks any faults injected while it
+// ran.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -22,9 +22,9 @@ import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
 const ROW = 34;
-/** Even on a phone, a single call starts expanded. */
+/** Assume at least this many rows, so that the trace of a single call starts expanded even on a phone. */
 const ROWS_MIN = 8;
-/** On a projector, the font is this much smaller than a figure's, so that names and bars fit side by side. */
+/** Scales the view down on a projector, relative to other diagrams, so that span names and bars fit side by side. */
 const PROJECTOR_SCALE = 0.75;
 
 export function TraceView({ width, height, scale, isPresented }: ViewProps) {
@@ -93,7 +93,7 @@ const Crumbs = ({ title }: { readonly title: string }) => (
   </span>
 );
 
-/** Background work may lengthen the axis by this fraction. */
+/** The time axis may extend past the response by this fraction of the trace's duration, to show background work. */
 const BACKGROUND = 0.25;
 
 const lengthOf = ({ from, to }: Pick<TraceSpan, 'from' | 'to'>): number => to - from;
@@ -112,7 +112,7 @@ function Spans({ trace, traceKey: key, room }: SpansProps) {
   const box = useRef<HTMLDivElement>(null);
   const isAsked = useRoute(tracedIn) !== undefined;
   useEffect(() => {
-    // Take the focus, because the control that opened the trace is gone, unless it was the panel's own button.
+    // Focus the trace, because the control that opened it has unmounted. Skip this if the focus is in the trace panel.
     if (isAsked && document.activeElement?.closest('.trace-panel') === null)
       box.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
   }, [isAsked]);

@@ -29,13 +29,13 @@ export interface TraceResult {
 
 /** Background work begins within this time after the response. */
 const AFTERMATH: Micros = 1_000_000;
-/** While time runs, computing the trace takes at most one part in this many of the page's time. */
+/** During playback, tracing may use at most 1 / COOLDOWN_FACTOR of the main thread's time. */
 const COOLDOWN_FACTOR = 10;
 
 const hasOpenEnd = (spans: readonly TraceSpan[]): boolean =>
   spans.some(({ isOpen, children }) => isOpen || hasOpenEnd(children));
 
-/** A cache shared by the view and the panel. */
+/** The most recently computed trace, cached because both the view and the side panel need it. */
 let last: {
   readonly measured: TraceResult;
   readonly language: unknown;
@@ -82,11 +82,11 @@ function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): 
   return last.measured;
 }
 
-/** A step's highlight also applies while that step runs, and at the question after it. */
+/** Returns what the lesson highlights: the running step's highlight, or else that of the last completed step. */
 const highlightOf = (scene: SceneState): readonly string[] =>
   (scene.phase === 'running' ? stepShown(scene) : scene.steps.at(-1))?.highlight ?? NONE;
 
-/** Reads the present even while the playhead is in the past, because selecting a step moves the playhead there. */
+/** Traces the live state even when the timeline is rewound, because selecting a span rewinds the timeline to it. */
 export function useTrace(): TraceResult {
   const live = useLive();
   const requested = useRoute(tracedIn);

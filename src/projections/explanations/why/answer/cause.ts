@@ -1,6 +1,6 @@
-// A tree of causes, whose roots answer a why question. The journal alone is not enough, because a record names only its
-// trigger: following the triggers of an expired timer leads back to the node's boot. A cause says why the timer
-// expired. Each branch ends at a person's action or at a random event.
+// Defines the tree of causes behind a “Why?” answer. The journal alone is not enough, because a record names only its
+// trigger: following the triggers of an expired timer leads back to the node's boot, not to the reason that it expired.
+// Each branch of the tree ends at a user's action or a random event.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { RecordedAct } from '../../../state/acts.ts';
@@ -23,7 +23,7 @@ export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd
 
 export type CauseKind =
   | 'answer'
-  // The kind for causes that no code needs to find by kind.
+  // A generic kind, for causes that no code needs to tell apart.
   | 'fact'
   | 'action'
   | (typeof CHANCE_KINDS)[number]
@@ -71,8 +71,8 @@ export type CauseKind =
 type Detail = string | number;
 
 /**
- * One node in the tree that answers a why question: a sentence, its journal record, and its own causes. Only a root may
- * lack a record, because the present state alone can answer a question.
+ * One node in the tree behind a “Why?” answer: a sentence, its journal record, and its own causes. Only a root may lack a
+ * record, because the present state alone can answer a question.
  */
 export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly kind: CauseKind;
@@ -89,7 +89,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly heading?: string;
   readonly act?: RecordedAct;
   readonly claims?: readonly WhyClaim[];
-  /** The sentence as a clause. The summary uses it to say what the root cause led to. */
+  /** The sentence rephrased as a clause, which the summary uses to say what the root cause led to. */
   readonly effect?: string;
   readonly election?: ElectionLink;
   /** True if the summary already says this, in which case the sentence is not repeated right below it. */
@@ -146,7 +146,7 @@ export const answer = (
   because: Cause['because'] = NONE,
 ): AnswerRoot => cause('answer', record, sentence, because);
 
-/** An answer that states what is known, and says that the records give no reason for it. */
+/** Builds an answer that states what is known, and admits that the journal gives no reason for it. */
 export function unexplained(query: Query, known: string | null): AnswerRoot {
   const isKept = hasFullHistory(query);
   const limit = isKept
@@ -158,7 +158,7 @@ export function unexplained(query: Query, known: string | null): AnswerRoot {
 /** Whether the records reach back to the start of the cluster. */
 export const hasFullHistory = ({ records }: Query): boolean => records.wholeFrom === 0;
 
-/** Rules whose verdicts are described by just a count of stores, which stays true when the rule is switched off. */
+/** Rules whose verdict text is just a count of stores, and so stays accurate even when the rule is disabled. */
 const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-index-quorum'];
 
 /**
@@ -173,7 +173,7 @@ export function verdictAnswer(
 ): AnswerRoot {
   if (verdict === null) return answer(record, asSentence(statement));
   const decision = decisionOf(query, record, verdict);
-  // The rule was switched off. Its finding is left out, because it would suggest that the rule had been satisfied.
+  // Omit the finding if the rule was disabled, because it would wrongly suggest that the rule was satisfied.
   if (decision.override?.type === 'switch' && !COUNTING_RULES.includes(verdict.rule))
     return { ...answer(record, asSentence(statement)), decision };
   const root = answer(
@@ -195,7 +195,8 @@ export function findingWords(world: World, { event }: JournalRecord, verdict: Ve
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
-  // Only the record shows whether a check used the transaction's start_ts or a lock statement's for_update_ts.
+  // Tell the wording whether the check used start_ts or a lock statement's for_update_ts, which only the event type
+  // shows.
   const isLocking = event.type === 'txn/lock-rejected' || event.type === 'txn/keys-locked';
   return verdictWords({ ...verdict, facts: { ...Object.fromEntries(facts), isLocking } });
 }

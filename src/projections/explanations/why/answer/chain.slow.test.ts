@@ -155,7 +155,7 @@ test('every event of a busy run has a bounded answer that cites no later action'
     expect(reasons.length + chain.length).toBeGreaterThan(0);
     expect(chain.length).toBeLessThanOrEqual(CHAIN_STEPS_MAX);
     expect(chain.map(({ sentence }) => sentence).join()).not.toMatch(/undefined|null|NaN/);
-    // An event of an operation is explained by the whole operation, which may go on after it.
+    // Exempt an operation's events, because their explanation covers the whole operation, including later steps.
     const isOfOperation =
       'op' in event || chain.some(({ sentence }) => /You (asked c|started a load)/.test(sentence));
     if (!isOfOperation)

@@ -1,4 +1,4 @@
-// Flattens a tree of causes into the steps that are shown under a Why answer.
+// Flattens a tree of causes into the indented list of steps that is shown under a “Why?” answer.
 
 import type { RecordId } from '../../../../sim/record-id.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -100,7 +100,7 @@ export function treeOf(causes: readonly Cause[]): PlacedCause[] {
     }
   };
   grow(causes, [], -1);
-  // The loop also visits what `grow` adds to the queue.
+  // This is a breadth-first traversal: the loop also visits the entries that `grow` appends.
   for (const [i, { cause, path }] of queue.entries()) grow(cause.because(), [...path, cause], i);
   const below = (parent: number): PlacedCause[] =>
     queue.flatMap((each, i) => (each.parent === parent ? [each, ...below(i)] : []));

@@ -1,5 +1,5 @@
-// Defines claims: the assertions of a Why answer, as data. An oracle checks them against the journal, so any sentence
-// that names a writer, holder, role, server, winner, duration or order of events must come with a claim.
+// Defines claims: the assertions of a “Why?” answer, as structured data that tests verify against the journal. Any
+// sentence that names a writer, lock holder, role, server, winner, duration or order of events must come with a claim.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
@@ -15,14 +15,14 @@ export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
 type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
-/** The largest group among some requests. `id` is a Region's id, or the journal position of a load's command. */
+/** The largest group within a set of requests. `id` is a Region ID, or the journal position of a workload's command. */
 export interface RequestShare {
   readonly id: number;
   readonly count: number;
 }
 
 export type WhyClaim =
-  /** Just before record `n`, this many requests were in its store's queue. */
+  /** Just before record `n`, the store that wrote it had `count` requests in its queue. */
   | {
       readonly type: 'queued';
       readonly n: number;
@@ -30,9 +30,9 @@ export type WhyClaim =
       readonly region: RequestShare | null;
       readonly load: RequestShare | null;
     }
-  /** The store's processor spent this much of the stretch copying entries. */
+  /** The store's CPU spent `time` of this interval replicating entries. */
   | ({ readonly type: 'copied'; readonly store: NodeId; readonly time: Micros } & Interval)
-  /** This many writes of the same key reached the store before the call in record `sent`, and had no answer at `at`. */
+  /** At time `at`, `count` earlier writes to the same key were still pending ahead of the call in record `sent`. */
   | {
       readonly type: 'latched';
       readonly sent: number;
@@ -40,7 +40,10 @@ export type WhyClaim =
       readonly count: number;
       readonly load: RequestShare | null;
     }
-  /** The store's processor spent these shares of the stretch, and no Region cost it more than this one. */
+  /**
+   * The store's CPU spent these fractions of the interval serving and replicating, and `region` was its most expensive
+   * Region.
+   */
   | ({
       readonly type: 'busy';
       readonly store: NodeId;
@@ -49,7 +52,7 @@ export type WhyClaim =
       readonly region: RegionId | null;
     } & Interval)
   | ({ readonly type: 'was' } & PastState)
-  /** The store led the Region at some point of this instant. */
+  /** The store was the Region's leader at some point during the instant `at`. */
   | ({ readonly type: 'led'; readonly at: Micros } & ReplicaRef)
   /** The membership change in record `n` left the store with this role, or with no replica. */
   | {
@@ -58,49 +61,55 @@ export type WhyClaim =
       readonly n: number;
       readonly role: Peer['role'] | null;
     }
-  /** The store read for this operation in this way. If the operation has succeeded, its client used that answer. */
+  /** The store served this operation's read by the method `way`. If the operation succeeded, its client used that response. */
   | {
       readonly type: 'served';
       readonly op: number;
       readonly store: NodeId;
       readonly way: ReadMethod | null;
     }
-  /** A call of this client to the store had gone unanswered, and so had every health check since. */
+  /** The client avoided the store, because one of its calls and every health check since had gone unanswered. */
   | {
       readonly type: 'avoided';
       readonly client: NodeId;
       readonly store: NodeId;
       readonly at: Micros;
     }
-  /** The store won this term with these others' votes. `unwon` are the terms since the last winner's in which somebody stood in vain. */
+  /**
+   * The store won `term` with the votes of the other stores in `voters`. `unwon` lists the terms since the previous
+   * leader in which an election failed.
+   */
   | ({
       readonly type: 'won';
       readonly term: number;
       readonly voters: readonly NodeId[];
       readonly unwon: readonly number[];
     } & ReplicaRef)
-  /** These stores asked for votes in this term, and nobody won it. */
+  /** These stores requested votes in this term, and none of them won. */
   | {
       readonly type: 'unwon';
       readonly region: RegionId;
       readonly term: number;
       readonly stores: readonly NodeId[];
     }
-  /** The timestamp in record `chosen` stands for a moment that is later `by` this much than its read asked for, because of this node. */
+  /** Because of `node`, the read timestamp in record `chosen` is later than the read asked for, by the amount `by`. */
   | {
       readonly type: 'shifted';
       readonly chosen: number;
       readonly node: NodeId;
       readonly by: Micros;
     }
-  /** Garbage collection has removed this many versions of the key. With `hasNewest`, its last one is among them. */
+  /** GC has removed `count` versions of the key. If `hasNewest` is set, they include its latest version. */
   | {
       readonly type: 'collected';
       readonly key: Bytes;
       readonly count: number;
       readonly hasNewest: boolean;
     }
-  /** At `at`, the replica had this safe-ts, and record `n` shows what held it. If it `isLate`, it lagged more than a healthy one. */
+  /**
+   * At time `at`, the replica had this safe-ts, and record `n` shows what held it back. `isLate` means that it lagged
+   * more than a healthy replica would.
+   */
   | {
       readonly type: 'safe-ts';
       readonly store: NodeId;
@@ -112,9 +121,9 @@ export type WhyClaim =
       readonly n: number | null;
     }
   /**
-   * This entry was the last to change the key, and left it with `value`. `op` is the operation behind the entry, and
-   * `startTs` its transaction, if the answer names them. A write of the same value counts, but a deleted range only
-   * if the key had a value. If another client resolved the lock, `op` is that client's.
+   * This entry was the last to change the key, and set it to `value`. `op` and `startTs` are the entry's operation and
+   * transaction, if the answer names them. Rewriting the same value counts as a change; a range deletion counts only if
+   * the key had a value. If another client resolved the lock, `op` is that client's operation.
    */
   | {
       readonly type: 'wrote';
@@ -126,9 +135,9 @@ export type WhyClaim =
       readonly op: number | null;
       readonly startTs: number | null;
     }
-  /** Nothing has ever written the key. */
+  /** The key has never been written. */
   | { readonly type: 'unwritten'; readonly space: 'raw' | 'txn'; readonly key: Bytes }
-  /** At `at`, this transaction had a lock on the key, which `op` had asked for. A null `startTs` means no lock. */
+  /** At time `at`, transaction `startTs` held a lock on the key, requested by `op`. A null `startTs` means no lock. */
   | {
       readonly type: 'holds';
       readonly key: Bytes;
@@ -137,8 +146,8 @@ export type WhyClaim =
       readonly at: Micros;
     }
   /**
-   * The operation failed because of what had come onto the key since its transaction began: another transaction's lock, another
-   * transaction's commit, or a `record` of anybody's commit or rollback.
+   * The operation failed because the key had changed since its transaction began. `by` says how: another transaction's
+   * lock or commit, or any commit or rollback `record`.
    */
   | {
       readonly type: 'preceded';
@@ -146,9 +155,9 @@ export type WhyClaim =
       readonly key: Bytes;
       readonly by: 'lock' | 'commit' | 'record';
     }
-  /** The operation began at `from`. At `to` it ended or lost its client, or was still open. */
+  /** The operation began at `from`. At `to`, it ended, lost its client or was still pending. */
   | { readonly type: 'took'; readonly op: number; readonly from: Micros; readonly to: Micros }
-  /** The operation spent this stretch in one wait. For `queue`, `behind` is the operation that was running. */
+  /** The operation spent this interval in a single wait. For a `queue` wait, `behind` is the operation that was running. */
   | {
       readonly type: 'waited';
       readonly op: number;
@@ -159,9 +168,9 @@ export type WhyClaim =
       readonly key: Bytes | null;
       readonly behind: number | null;
     }
-  /** The operation's answer did, or did not, wait for a log entry to reach a majority. */
+  /** `isSo` says whether the operation's response had to wait for a log entry to reach a majority. */
   | { readonly type: 'replicated'; readonly op: number; readonly isSo: boolean }
-  /** Nothing went wrong with the operation: no call of it failed, and no fault or lock held it up. */
+  /** The operation ran normally: none of its calls failed, and no fault or lock delayed it. */
   | { readonly type: 'calm'; readonly op: number }
   /** The store has led the Region since `since`, in this term. */
   | {
@@ -171,7 +180,7 @@ export type WhyClaim =
       readonly term: number;
       readonly since: Micros | null;
     }
-  /** The Region had no leader in this stretch. With `isWorking`, it may have had one, which committed nothing. */
+  /** The Region had no leader during this interval. If `isWorking` is set, it may have had one that committed nothing. */
   | {
       readonly type: 'leaderless';
       readonly region: RegionId;
@@ -186,10 +195,7 @@ export type WhyClaim =
       readonly status: 'down' | 'paused' | 'destroyed';
       readonly since: Micros;
     }
-  /**
-   * At `at`, `store` was the first leader whose commit index, by its own decision, reached this entry. If both are null, no
-   * replica has committed the entry yet.
-   */
+  /** `store` was the first leader to commit this entry, at time `at`. Both are null if the entry is not committed yet. */
   | {
       readonly type: 'committed';
       readonly region: RegionId;
@@ -197,7 +203,7 @@ export type WhyClaim =
       readonly store: NodeId | null;
       readonly at: Micros | null;
     }
-  /** At `at`, the store answered or ignored this peer's request for a vote or pre-vote, and it has had no such request since. */
+  /** At time `at`, the store answered or ignored this candidate's vote or pre-vote request, the latest one that it received. */
   | {
       readonly type: 'voted';
       readonly region: RegionId;
@@ -207,14 +213,14 @@ export type WhyClaim =
       readonly isGranted: boolean;
       readonly at: Micros;
     }
-  /** The command at this place in the journal is a reason for something that was under way in this stretch. */
+  /** The command at this journal position is a cause of something that was in progress during this interval. */
   | {
       readonly type: 'caused';
       readonly command: number;
       readonly from: Micros;
       readonly to: Micros;
     }
-  /** PD knows this store as the Region's leader, from a heartbeat that it took at `since`. */
+  /** PD considers this store the Region's leader, based on a heartbeat that it accepted at `since`. */
   | {
       readonly type: 'pd-routes';
       readonly region: RegionId;
@@ -227,11 +233,11 @@ export type WhyClaim =
    * or a `pd/operator-created` for another Region. The two operators of a merge do not count as changes for each other.
    */
   | { readonly type: 'pd-idle'; readonly region: RegionId }
-  /** Within 15 s, PD creates an operator for some Region, unless one of those changes comes first. */
+  /** PD will create an operator for some Region within 15 s, unless a change as defined for `pd-idle` comes first. */
   | { readonly type: 'pd-due'; readonly region: RegionId }
-  /** This member runs, and was the last to become PD's leader without stepping down since. Null means that there is none. */
+  /** This member is running, was the last to become PD's leader, and has not stepped down. Null means that PD has no leader. */
   | { readonly type: 'pd-leads'; readonly member: NodeId | null }
-  /** The answer admits that the records give no reason, or are no longer kept. */
+  /** The answer says that the records show no reason, or that they have been discarded. */
   | { readonly type: 'cannot-tell'; readonly isKept: boolean };
 
 export const wasClaim = (state: PastState): WhyClaim => ({ type: 'was', ...state });

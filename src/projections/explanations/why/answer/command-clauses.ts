@@ -1,5 +1,5 @@
-// Describes a user's command or a PD operator for Why. The worker writes these in the second person, and the page
-// rewrites them from a lesson's perspective.
+// Describes a user's command or a PD operator for a “Why?” answer. The worker words these in the second person (“You
+// killed S1”), and the page rewords them if a lesson issued the command.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -11,7 +11,7 @@ import { asSentence } from '../../../topics/wording/line.ts';
 import { AS_USER, type Perspective } from '../../../topics/wording/perspective.ts';
 import { issuerOf } from '../../../topics/commands/issued-command.ts';
 
-/** The event list's line, without a final period. */
+/** Describes a command or operator as the event list does, without a final period. */
 export function actWords(act: RecordedAct, perspective: Perspective = AS_USER): string {
   if (act.type === 'operator') {
     const { regionId, steps, reason } = act.plan;
@@ -35,7 +35,7 @@ export function actWords(act: RecordedAct, perspective: Perspective = AS_USER): 
   );
 }
 
-/** A step's sentence from the given perspective. */
+/** Returns a step's sentence, reworded to name the right actor, such as “you” or “the lesson”. */
 export const stepInPerspective = (
   { act, sentence }: { readonly act?: RecordedAct; readonly sentence: string },
   perspective: Perspective,
@@ -55,7 +55,7 @@ export function withRole(clause: string, { standing }: IssuedCommand): string {
   return standing?.type === 'pd-leader' ? t('{action}, PD’s leader', { action: clause }) : clause;
 }
 
-/** Describes what “What if you had not?” will do. It never names a rule, which a story may be keeping secret. */
+/** Describes the replay that the “What if you had not?” button runs. It never names a rule, which a lesson may keep secret. */
 export function replayWords(issued: IssuedCommand): string {
   const { command } = issued;
   if (command.type === 'mutate') return t('Replay this with the rule in force');

@@ -1,4 +1,4 @@
-// Chooses the rule that Why shows right below its summary. The other rules appear in the details.
+// Chooses the rule that a “Why?” answer shows right below its summary. The other rules appear in the details.
 
 import type { AnswerRoot } from './cause.ts';
 import { treeOf } from './chain.ts';

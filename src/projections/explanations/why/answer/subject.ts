@@ -1,4 +1,4 @@
-// The subjects that the `why` command can be asked about.
+// The subjects that the `why` command and the “Why?” buttons can ask about.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { RecordId } from '../../../../sim/record-id.ts';
@@ -9,20 +9,20 @@ export type WhySubject =
   | { readonly type: 'vote'; readonly store: NodeId; readonly region: RegionId }
   | { readonly type: 'safe-ts'; readonly store: NodeId; readonly region: RegionId }
   | { readonly type: 'entry'; readonly index: number; readonly region: RegionId }
-  /** Why it has this leader, or none. */
+  /** Asks why the Region has its current leader, or none. */
   | { readonly type: 'region'; readonly region: RegionId }
-  /** What PD believes of a Region, and why it does or does not move it. */
+  /** Asks what PD knows about a Region, and why it is or is not moving it. */
   | { readonly type: 'route'; readonly region: RegionId }
-  /** Why a PD group has this leader, or none, and what one of its members is. */
+  /** Asks about one PD member's role, and why PD has its current leader or none. */
   | { readonly type: 'member'; readonly member: NodeId }
-  /** What limits the loads. */
+  /** Asks what limits the workloads' throughput. */
   | { readonly type: 'traffic' }
   | { readonly type: 'client'; readonly client: NodeId }
   | { readonly type: 'operation'; readonly op: number }
-  /** Without `space`, the transactional key is meant if there is one. */
+  /** Asks about a key. If `space` is omitted, a transactional key takes precedence over a raw one. */
   | { readonly type: 'key'; readonly key: Bytes; readonly space?: 'raw' | undefined }
   | { readonly type: 'transaction'; readonly name: string }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'message'; readonly sent: RecordId }
-  /** A record, by its place in the journal. */
+  /** Asks about the journal record at position `n`. */
   | { readonly type: 'event'; readonly n: number };

@@ -10,7 +10,7 @@ import type { ClusterLab } from '../../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 
-/** S1 leads, and operation 1 has written ann. */
+/** Runs the lines on a cluster in which S1 leads and operation 1 has written ann. */
 async function after(
   lines: readonly string[],
   cluster: Partial<ClusterConfig> = {},

@@ -1,5 +1,5 @@
-// Defines the summary, which is the short answer to a Why question: one sentence, a trace of where the time went, and at
-// most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
+// Defines the summary, which is the short answer to a “Why?” question: one sentence, a trace of where the time went, and
+// at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -27,7 +27,7 @@ export interface RecordedCommand {
 
 /** The root cause that the summary names. If it is a command, “What if you had not?” replays the run without it. */
 export type RootCause =
-  /** If the command is one of several kills at one instant, `killed` has all their nodes. */
+  /** If several nodes were killed at the same instant, `killed` lists all of them. */
   | ({ readonly kind: 'command'; readonly killed?: readonly NodeId[] } & RecordedCommand)
   /** A rule that a student wrote gave a different answer from TiKV's rule. */
   | ({
@@ -36,7 +36,7 @@ export type RootCause =
       readonly said: boolean;
       readonly decision: Decision;
     } & RecordedCommand)
-  /** The cluster began with this rule switched off. */
+  /** The cluster started with this rule disabled. */
   | { readonly kind: 'rule'; readonly rule: string }
   | { readonly kind: 'operator'; readonly plan: OperatorPlan; readonly at: Micros }
   /** `none` means that nothing went wrong, or that a rule or the request itself is the whole reason. */
@@ -50,11 +50,14 @@ export interface SummaryReason {
   readonly because: string | null;
   /** The number of other root causes, which the summary counts but does not name. */
   readonly more: number;
-  /** Whether the effect comes first. It must if the root cause is another client's request, or that would read as the subject. */
+  /**
+   * Set to state the effect first. Needed when the root cause is another client's request, which would otherwise be
+   * mistaken for the request in question.
+   */
   readonly isEffectFirst?: true;
   /** Full sentences that come before the cause, such as which version a read got. */
   readonly lead?: string;
-  /** The summary ends after its lead. */
+  /** If true, the summary consists of `lead` alone. */
   readonly isLeadEnough?: boolean;
 }
 
@@ -98,7 +101,7 @@ export interface WhySummary {
   readonly remarks: readonly string[];
   /** A sentence that matches the answer's clients to their transactions. */
   readonly transactionNames?: string;
-  /** Oldest first. */
+  /** The key events, oldest first. */
   readonly steps: readonly SummaryStep[];
   /** The index of the step that shows the first sign of trouble, or null if no step does. */
   readonly symptom: number | null;

@@ -1,5 +1,5 @@
-// Chooses the root cause that a Why answer blames. In order of preference, that is a command that disturbed the cluster,
-// a split threshold, PD's own plan, a crash, a client's request, and finally chance.
+// Chooses the root cause that a “Why?” answer blames. In order of preference, that is a command that disturbed the
+// cluster, a split threshold, PD's own plan, a crash, a client's request, and finally chance.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// Finds the decision to show when a summary blames a rule that was switched off, weakened or rewritten.
+// Finds the rule decision to show as evidence when a “Why?” summary blames a safety rule that was disabled, weakened or
+// rewritten.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { TS_MAX } from '../../../../tikv/mvcc/timestamp.ts';
@@ -33,7 +34,8 @@ export function blamedDecision(
       .filter(({ record }) => steps.some(({ n }) => n === record))
       .map(({ facts }) => facts),
   ].flatMap(cluesIn);
-  // The switch may have changed many decisions. Choose the newest of those that share the most with the summary's steps.
+  // Disabling the rule may have changed many decisions. Pick the one most related to the summary's steps, or the newest
+  // on a tie.
   let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
   const first = Math.max('n' in root ? root.n : 0, query.records.wholeFrom);
   for (let n = first; n < query.world.records; n++) {
@@ -67,8 +69,8 @@ const cluesIn = (fields: object): string[] =>
     .map(([name, value]) => `${name}=${value}`);
 
 /**
- * Whether a switch changed the verdict. A transaction's verdict names the switch even if it made no difference, so it
- * is compared with the answer of the rule's own predicate.
+ * Checks whether disabling a rule changed this verdict. Transaction verdicts are flagged even if it made no difference,
+ * so they are compared with the result of the original rule.
  */
 function wasChanged(verdict: Verdict): boolean {
   const { broken } = verdict.facts;

@@ -1,4 +1,4 @@
-// Builds the explanation for a Why question. The summary and the details come from the same causes.
+// Builds the explanation for a “Why?” question. The summary and the details are derived from the same tree of causes.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
@@ -90,7 +90,7 @@ function reasonFor(query: Query, topic: WhyTopic, blame: Blame | null): SummaryR
     const sequels = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
     return withEffect(blame, effectAlong(query, sequels));
   }
-  // Causes that were chosen for this question answer it better than the present state does.
+  // Prefer the causes that the caller chose for this question over a description of the present state.
   const chosen = isDecided ? undefined : topic.causes?.[0];
   const { sentence = '' } = chosen ?? (answer.sentence ? answer : answer.because()[0]) ?? {};
   const clause = topic.plain ?? (withoutPeriod(sentence) || t('No cause is on record'));

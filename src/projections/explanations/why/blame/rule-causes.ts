@@ -1,5 +1,6 @@
-// Blames a harm (a broken guarantee) on a rule that was switched off or rewritten. This requires evidence: an overturned
-// verdict, an answer that differed from TiKV's, an invariant violation, or a confirmed write that is gone.
+// Blames a broken guarantee (a `Harm`) on a safety rule that was disabled or rewritten, for a “Why?” answer. This
+// requires evidence: a changed verdict, a decision that differed from TiKV's, an invariant violation, or a lost
+// acknowledged write.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';

@@ -1,4 +1,4 @@
-// Lets Why blame a setting: finds its value at a given time, whether that value is unusual, and who set it.
+// Lets a “Why?” answer blame a setting: finds its value at a given time, whether that value is unusual, and who set it.
 
 import { t } from '../../../../language/translate.ts';
 import {

@@ -1,4 +1,4 @@
-// Selects the few steps that a Why summary shows, and builds their text.
+// Selects the few steps that the summary of a “Why?” answer shows, and builds their text.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -17,7 +17,7 @@ export const stepAt = ({ at, n, id }: JournalRecord, sentence: string): SummaryS
   node: /^(?:s|c|pd)\d+$/.test(id.node) ? id.node : null,
 });
 
-/** A step for the moment that was asked about. */
+/** Creates a summary step for the current moment. */
 export const stepNow = ({ world }: Query, sentence: string, node: NodeId | null): SummaryStep => ({
   sentence,
   at: world.at,
@@ -38,7 +38,7 @@ export function stepOf(cause: Cause): SummaryStep {
     : step;
 }
 
-/** The step for the newest term without a winner before the election that these causes explain. */
+/** Returns a step for the last failed election before the successful one that these causes explain, if there was any. */
 export const tieSteps = (causes: readonly Cause[]): SummaryStep[] =>
   treeOf(causes)
     .filter(({ cause, path }) => cause.election && ofKind(path, 'elected').length <= 1)
@@ -54,7 +54,10 @@ export interface StepCandidates {
   readonly end: SummaryStep | null;
 }
 
-/** Keeps the root, the symptom and the end, and as many turning points as fit. Each record appears only once. */
+/**
+ * Picks the summary's steps: the root cause, first symptom and outcome, plus as many turning points as fit, without
+ * duplicates.
+ */
 export function chosenSteps(candidates: StepCandidates): Pick<WhySummary, 'steps' | 'symptom'> {
   const { root, symptom, turns, end } = candidates;
   const inTime = turns.filter((turn) => (turn?.n ?? 0) <= (end?.n ?? Infinity));

@@ -1,5 +1,5 @@
-// Finds the suspects for a Why answer: the commands at the leaves of a cause tree, each with the path to it. Also finds
-// the command that ended a fault.
+// Finds the suspects for a “Why?” answer: the commands at the leaves of a cause tree, each with the path to it. Also
+// finds the command that ended a fault.
 
 import type { Command } from '../../../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -24,7 +24,7 @@ export type Suspect = PlacedCause;
 export const commandOfCause = ({ act }: Cause): Command | null =>
   act?.type === 'command' ? act.given.command : null;
 
-/** Whether the command only gives a client work, which disturbs nothing by itself. */
+/** Checks whether a command merely sends requests, as opposed to disturbing the cluster. */
 export const isWork = (command: Command | null): boolean =>
   command?.type === 'request' || command?.type === 'load' || command?.type === 'outside';
 
@@ -34,7 +34,7 @@ export const isFault = (command: Command | null): boolean =>
 function rankOf({ cause }: Suspect): number {
   const command = commandOfCause(cause);
   if (isFault(command)) return 0;
-  // Setting a timer only decides who wins an election, and does not cause one.
+  // Rank `set-timer` last, because it only decides who wins an election and does not cause one.
   return command?.type === 'set-timer' ? 2 : 1;
 }
 
@@ -52,7 +52,7 @@ export function disturbances(suspects: readonly Suspect[]): Suspect[] {
 export const otherSuspects = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
   all.filter((each) => each.cause.record !== root.cause.record && rankOf(each) <= rankOf(root));
 
-/** The nodes that a command is aimed at. */
+/** Returns the nodes that a command targets. */
 export function nodesNamed(command: Command | null): NodeId[] {
   if (command === null) return [];
   const fault = faultOf(command);
@@ -61,7 +61,7 @@ export function nodesNamed(command: Command | null): NodeId[] {
   return 'node' in command && command.node !== null ? [command.node] : [];
 }
 
-/** Makes a command the root cause. It calls a node the leader only if it led the Region in question. */
+/** Turns a command into a root cause. Its target is called the leader only if it led the Region in question. */
 export function commandRoot(query: Query, cause: Cause, region: RegionId | null): RootCause {
   const { act, record } = cause;
   if (act?.type !== 'command') return { kind: 'none', clause: cause.sentence };
@@ -75,7 +75,7 @@ function roleAt(query: Query, cause: Cause, region: RegionId | null): StoppedRol
   const command = commandOfCause(cause);
   const fault = command && faultOf(command);
   if (command === null || fault?.does !== 'break' || !TAKES_OUT.includes(fault.kind)) return null;
-  // “The leader” follows the command's clause, so that clause must name no other node.
+  // Require a single target node, because “, the leader” is appended to the command's text and must be unambiguous.
   const [node, ...others] = nodesOf(command);
   if (node === undefined || others.length > 0) return null;
   const { record } = cause;
@@ -109,7 +109,7 @@ export function repairOf(query: Query, cause: Cause): RecordOf<'command/given'> 
   return during(query, 'command/given', since, isRepair)[0] ?? null;
 }
 
-/** A repair ends a fault. So does another fault that overwrites it, such as a new latency on the same link. */
+/** For each kind of fault, the later faults that replace it, such as a new latency on the same link. */
 const OVERWRITTEN_BY: Readonly<Partial<Record<FaultKind, readonly FaultKind[]>>> = {
   pause: ['power'],
   disk: ['disk'],
@@ -119,7 +119,7 @@ const OVERWRITTEN_BY: Readonly<Partial<Record<FaultKind, readonly FaultKind[]>>>
 };
 
 function ends(fault: CommandFault, later: CommandFault | null): boolean {
-  // A fault does not say which rule it broke, so a restored rule may be another one.
+  // Never treat a rule fault as ended, because `CommandFault` does not say which rule was restored.
   if (later === null || fault.kind === 'rule') return false;
   const isRepair = later.kind === fault.kind && later.does !== 'break';
   if (!isRepair && !OVERWRITTEN_BY[fault.kind]?.includes(later.kind)) return false;
@@ -128,7 +128,10 @@ function ends(fault: CommandFault, later: CommandFault | null): boolean {
   return targets.length === 0 || targetsOf(fault).every((node) => targets.includes(node));
 }
 
-/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the path. */
+/**
+ * Builds the claim that a command caused something. The interval starts at the oldest cause on the path, because a
+ * command may act through earlier events, such as an election.
+ */
 export const causedBy = ({ cause, path }: Suspect, { from, to }: Interval): WhyClaim => ({
   type: 'caused',
   command: cause.record.n,

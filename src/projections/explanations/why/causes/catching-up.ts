@@ -32,14 +32,14 @@ import { lastStart, regionAt, stateAt } from '../../../topics/raft/past-state.ts
 
 type LogGrowth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
-/** The last time that a replica's log grew. */
+/** Returns the last record, up to `at`, in which a replica appended entries or installed a snapshot. */
 const lastGrowth = (query: Query, member: ReplicaRef, at: Micros): LogGrowth | null =>
   latest<LogGrowth>([
     last(query, 'raft/appended', at, isOf(member)),
     last(query, 'raftstore/snapshot-installed', at, isOf(member)),
   ]);
 
-/** The end of a replica's log at that time, or 0 if that is not on record. */
+/** Returns a replica's last log index at time `at`, or 0 if the journal does not show it. */
 export function lastIndexAt(query: Query, member: ReplicaRef, at: Micros): number {
   const event = lastGrowth(query, member, at)?.event;
   return (event?.type === 'raft/appended' ? event.entries.at(-1)?.index : event?.index) ?? 0;
@@ -184,7 +184,7 @@ export function whyBehind(
       ? [added]
       : [cause(['behind', store], record, waited, () => delays), added];
   }
-  // A store that never had the Region can only have missed entries from after its leader got the Region.
+  // If the store never had the Region, search only from when the leader's own replica started.
   const since = had ?? lastStart(query, { ...member, store: leader }, at);
   const span = { from: since?.at ?? 0, to: at };
   const missed = [

@@ -23,7 +23,7 @@ import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts'
 import { expiryOf, decisionAnswer } from './rule-decisions.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
-/** Names the transaction that got to the key first. The result is empty if the error is not about such a conflict. */
+/** Returns a cause that names the transaction that wrote the key first, or none if the error is not such a conflict. */
 export function cameFirst(query: Query, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];

@@ -49,7 +49,7 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
   const ends = CHANGE_ENDS.flatMap((type) => during(query, type, ever, isOf(member)));
   const endOf = (index: number): number =>
     Math.min(...ends.filter(({ event }) => event.index >= index).map(({ at }) => at));
-  // A replica that joined later gets the earlier changes with its snapshot.
+  // Ignore changes proposed before the replica was created, because it receives those through its snapshot.
   const born = last(query, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
   const proposed = during(query, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
     ({ event }) =>
@@ -79,7 +79,8 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
 function snapshotWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const { store, region } = member;
   const installed = last(query, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
-  // A split can also initialize a replica that a message had created.
+  // An initialized replica is not waiting for its first snapshot, even if it never got one, since a split can initialize
+  // it too.
   const isFilled = query.world.replicas[store]?.[region]?.initialized === true;
   const began =
     last(query, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
@@ -94,7 +95,7 @@ function snapshotWaits(query: Query, member: ReplicaRef, span: Interval): Cause[
   return disk.length === 0 ? [] : [cause('disk-wait', began, sentence, () => disk)];
 }
 
-/** Like `diskWaits`, for the store that led the Region and for the merge that the Region was frozen for. */
+/** Runs `diskWaits` for the Region's leader, and also explains any merge that kept the Region frozen. */
 export function regionWaits(query: Query, region: RegionId, span: Interval): Cause[] {
   const store = lastElection(query, region, span.to)?.id.node;
   return [
@@ -103,7 +104,7 @@ export function regionWaits(query: Query, region: RegionId, span: Interval): Cau
   ];
 }
 
-/** Only the target's leader ends a freeze, and only once its own replica of the source is frozen too. */
+/** Explains why a merge's source stayed frozen. Only the target's leader can end that, once its own source replica is frozen. */
 function mergeWaits(query: Query, source: RegionId, span: Interval): Cause[] {
   const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
   const frozen = last(query, 'raftstore/merge-prepared', span.to, isOurs);
@@ -129,7 +130,8 @@ export function operatorWaits(query: Query, operator: OperatorState): Cause[] {
   if (next === undefined) return [];
   const region = plan.regionId;
   const span = { from: stepsAt.at(-1) ?? createdAt, to: endedAt ?? query.world.at };
-  // A step waits for the replica that it names, and a merge for all replicas of its source.
+  // Find the replicas that the step waits for: all of the source's for a merge, and otherwise the one on the target
+  // store.
   const awaited =
     next.type === 'MergeRegion'
       ? next.from.peers.map(({ storeId }) => ({ region: next.from.id, store: storeNode(storeId) }))
@@ -142,7 +144,7 @@ export function operatorWaits(query: Query, operator: OperatorState): Cause[] {
   ];
 }
 
-/** For a replica that has to keep up with the log, a slow disk is a cause even if no change is in progress. */
+/** Like `diskWaits`, but also blames a slow disk when no change is in progress, since the replica must keep up with the log. */
 function replicaWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const waits = diskWaits(query, member, span);
   const disk = diskFaults(query, member.store, span, SLOW_DISK);

@@ -1,4 +1,5 @@
-// Finds the rule decision that best explains an election that nobody has won yet.
+// Finds the Raft rule, such as a refused vote or the election timeout, that a “Why?” answer shows for an election that
+// nobody has won yet.
 
 import { t } from '../../../../language/translate.ts';
 import { nodeName } from '../../../state/format.ts';
@@ -20,7 +21,7 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
     return state === 'candidate' || (isLeaderless && state === 'follower');
   });
   const won = lastElection(query, region, world.at);
-  // A campaign is over once any store has won, or its candidate has heard from a leader again.
+  // Find the newest campaign still in progress. A campaign ends when any store wins or its candidate hears from a leader.
   const [asking] = voters
     .flatMap((replica) =>
       lastCampaign(query, replica, world.at).filter(
@@ -42,7 +43,7 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
   }
   const refusal = newest(query, 'raft/voted', having({ region, granted: false }));
   if (refusal !== null && refusal.n > asking.record.n) return voteDecision(query, refusal);
-  // If too few stores can answer, that explains more than the timeout does.
+  // Show no rule if a majority is unreachable, because that is a better explanation than the timeout.
   if (ofKind(whyLeader(query, region, world.at), 'no-majority').length > 0) return null;
   const decision = asking.decision ?? ruleStatus(query, 'raft/vote-majority');
   const heading = t('{store} does not have enough votes yet.', {

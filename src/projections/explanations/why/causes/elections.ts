@@ -175,7 +175,7 @@ function specialTrigger(query: Query, asking: Campaign): ReasonAndCauses | null 
   if (ordered.length > 0) return [t('it was told to'), () => ordered];
   const released = forceEndedAt(query, member, asking.at);
   if (released !== null) return [t('its forced leadership had ended'), () => [released]];
-  // A forced election has no pre-vote.
+  // Only a real candidacy can come from an unsafe recovery, because a forced election skips the pre-vote.
   const order =
     asking.event.type === 'raft/became-candidate' && forceOrder(query, member, asking.at);
   if (order) return [t('an unsafe recovery told it to lead'), () => [stageCause(query, order)]];
@@ -189,7 +189,7 @@ function specialTrigger(query: Query, asking: Campaign): ReasonAndCauses | null 
   const unled = t('the Region had no leader yet');
   const plan = lastPlanFor(query, region, asking);
   if (plan !== null) return [unled, () => [stageCause(query, plan)]];
-  // Without the start of the history, an earlier leader may simply no longer be on record.
+  // If old records were dropped, do not claim that the Region never had a leader.
   if (split === null && !hasFullHistory(query)) return null;
   return [unled, () => [...birth(), ...whyNow(query, asking, split?.at ?? 0)]];
 }
@@ -346,7 +346,7 @@ function noWinner(query: Query, round: Round): Cause {
   };
 }
 
-/** Describes the split votes: the rounds with several candidates, each of which could reach a majority. */
+/** Returns a cause for each split vote: an election round with several candidates that could all reach a majority. */
 function splitVotes(query: Query, rounds: readonly Round[], span: Interval): Cause[] {
   return rounds.flatMap((tied) => {
     const [first, second] = tied;
@@ -410,9 +410,7 @@ function leadershipEnd(query: Query, won: ElectionWin, to: Micros): JournalRecor
 export const ledUntil = (query: Query, won: ElectionWin, to: Micros): Micros | null =>
   leadershipEnd(query, won, to)?.at ?? null;
 
-/**
- * Explains why the leader elected in `won` was not leading for some of `span`. The result is empty if it kept leading.
- */
+/** Explains why the leader elected in `won` was not leading during part of `span`. Returns nothing if it led throughout. */
 export function leaderLost(query: Query, won: ElectionWin, span: Interval): Cause[] {
   const member = memberOf(won);
   const { store, region } = member;

@@ -82,7 +82,8 @@ function voterDelays(
   if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
   const wait = { ...span, to, awaited: messagesFor(region, need) };
   const disk = need === 'confirmations' ? [] : diskFaults(query, other, wait, SLOW_DISK);
-  // A leader counts itself as having answered a heartbeat, so its own slow disk cannot delay that majority.
+  // Ignore the leader's own disk when it waits for heartbeat responses, because it counts itself without writing
+  // anything.
   if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
   const silent = whySilent(query, store, other, wait);
   const behind = isEntry ? catchingUp(query, member, { store: other, peer: peer.id }, wait) : [];
@@ -125,8 +126,7 @@ export function noMajority(
   // earlier is blamed only if they are too few to block a majority.
   const awaited = blocking(delayed, (_, voter) => voter.isAwaited);
   const blockers = awaited.length > 0 ? awaited : blocking(delayed, () => true);
-  // One fault may have been enough to block the majority from the start of the wait into its second half. In that case,
-  // the lesser faults are not blamed.
+  // If one fault alone blocked the majority from the start of the wait into its second half, blame only that fault.
   const late = blockers.length === 0 ? [] : delaysFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
     record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
@@ -142,7 +142,7 @@ export function noMajority(
     { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
   const rule = typeof need === 'object' ? 'raft/commit-quorum' : MAJORITY_RULES[need];
-  // `record` belongs to a fault, which may be old. Look up the rule as it was at the end of the wait instead.
+  // Look up the rule as of the end of the wait, because `record` is the fault's record and may be much older.
   const end = latest([record, last(query, 'network/sent', span.to)]);
   const heading = t('{store} had to wait for a majority.', { store: nodeName(store) });
   const decision = rule === null ? null : ruleStatus(query, rule, end);
@@ -176,7 +176,7 @@ const othersIn = (blockers: readonly { peer: Peer }[], store: NodeId): NodeId[] 
 
 /**
  * Returns the voters affected by a fault, if the remaining voters are not a majority. In a joint configuration, the old
- * and the new voters are checked separately.
+ * and new voter sets are checked separately.
  */
 function blocking(
   delayed: readonly DelayedVoter[],

@@ -33,7 +33,7 @@ import { withZonesAt } from './past-zones.ts';
 export const commandCause = (issued: RecordOf<'command/given'> | null): Cause[] =>
   issued === null ? [] : causeOf(issued, issuedAlone(issued.event.command));
 
-/** Like `commandCause`, for a command that may name a member of a PD group or repair a link. */
+/** Like `commandCause`, but uses the cluster's state to name PD members and describe link repairs correctly. */
 export const namedCause = (world: World, issued: RecordOf<'command/given'> | null): Cause[] =>
   issued === null
     ? []
@@ -43,7 +43,7 @@ const causeOf = (record: RecordOf<'command/given'>, issued: IssuedCommand): Caus
   actionCause(record, { type: 'command', given: withMark(issued, record) }),
 ];
 
-/** The command that a record directly follows from, if there is one. */
+/** Returns the command that directly caused a record, if any. */
 export const commandBehind = (query: Query, record: JournalRecord): Cause[] =>
   namedCause(query.world, withId(query, 'command/given', record, record.cause));
 
@@ -61,7 +61,7 @@ export const outages = (query: Query, node: NodeId, span: Interval): Cause[] =>
     .filter((record) => isInTime(record, span))
     .flatMap((record) => whyStopped(query, record, node));
 
-/** The records that stopped a node during `span`, or before it if the node was still stopped, oldest first. */
+/** Returns the records that stopped a node during `span`, or earlier if it was still stopped, oldest first. */
 export function stopsOf(query: Query, node: NodeId, span: Interval): NodeStop[] {
   const isOurs = having({ node });
   const back = latest([
@@ -156,7 +156,7 @@ const isSentOn =
 const sentOf = (query: Query, delivery: DeliveryRecord): SendRecord | null =>
   withId(query, 'network/sent', delivery, delivery.event.sent);
 
-/** Whether the wait depended on this message. A message that is no longer on record is assumed to matter. */
+/** Checks whether the wait depended on this message. Assumes that it did if the send record has been dropped. */
 function isAwaited(query: Query, delivery: DeliveryRecord, { awaited }: WaitSpan): boolean {
   const sent = awaited && sentOf(query, delivery);
   return !sent || awaited(sent);
@@ -178,7 +178,7 @@ function interference(query: Query, direction: LinkDirection, span: WaitSpan): C
     lastCommand(query, lost, ({ type }) => type.startsWith('drop')),
   );
   const stalls = stallsOn(query, direction, span).filter((stall) => isAwaited(query, stall, span));
-  // A message that was stalled before the wait stops mattering once a newer message of its kind gets through.
+  // Ignore a message that was stalled before the wait if a newer message of the same kind has since been delivered.
   const earlier = stalls.findLast(({ at }) => at < span.from);
   const isStale = earlier !== undefined && isOvertaken(query, earlier, span.to);
   const stalled = stalls
@@ -187,7 +187,7 @@ function interference(query: Query, direction: LinkDirection, span: WaitSpan): C
   return [...new Set([...dropped, ...stalled])].flatMap(commandCause);
 }
 
-/** The holds and delays that kept a message back during this time, whenever they began. */
+/** Returns the hold and delay records that kept a message back during `span`, including those from before it. */
 function stallsOn(query: Query, direction: LinkDirection, span: Interval): DeliveryRecord[] {
   const ever = { from: 0, to: span.to };
   const moved = during(query, 'network/rescheduled', ever, isSentOn(direction));
@@ -196,7 +196,7 @@ function stallsOn(query: Query, direction: LinkDirection, span: Interval): Deliv
     ...moved.filter((each) => stallCommandOf(query, each)?.event.command.type === 'delay'),
   ].filter((stall) => isInTime(stall, span));
   if (stalls.length === 0) return [];
-  // The last record about each message before the span shows whether it was still in flight when the span began.
+  // Use each message's last record before the span to tell whether it was still in flight when the span began.
   const before = { from: 0, to: span.from };
   const ends = new Map<number, { n: number; at: Micros }>();
   for (const { n, at, event } of moved)
@@ -312,7 +312,7 @@ function settingOf(
 export const SLOW_DISK: readonly DiskFault['type'][] = ['slow', 'stuck'];
 export const FULL_DISK: readonly DiskFault['type'][] = ['almost-full', 'full'];
 
-/** The faults of these kinds that a node's disk had during this time. */
+/** Returns the commands that gave a node's disk one of these kinds of fault during `span`. */
 export function diskFaults(
   query: Query,
   node: NodeId,

@@ -1,5 +1,5 @@
-// Reconstructs the zones and distances of an earlier time, so that Why judges a message by the distance that applied when
-// it was sent.
+// Reconstructs the zones and inter-zone latencies at an earlier time, so that a “Why?” answer compares a message's delay
+// with the latency that applied when it was sent.
 
 import { geographyAfter } from '../../../../sim/cluster-after.ts';
 import { firstGeography } from '../../../../sim/simulation.ts';
@@ -8,7 +8,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { during, type Query, type Interval } from '../../../topics/journal/search.ts';
 import type { World } from '../../../state/world.ts';
 
-/** The world with the zones and distances of an earlier moment. Within that instant, only commands before record `n` count. */
+/** Returns the state with the zones and latencies as of `at`. At that exact instant, only commands before record `n` count. */
 export function withZonesAt(query: Query, at: Micros, n = Infinity): World {
   const { world } = query;
   const after = (first: Geography, span: Interval, before: number): Geography =>

@@ -48,8 +48,8 @@ export function pdStepDown(query: Query, record: RecordOf<'pd/stepped-down'>): C
     if (why === 'resigned') return commandBehind(query, record);
     const { at } = record;
     if (why === 'slow-disk') return diskFaults(query, node, instantAt(at), SLOW_DISK);
-    // Look back far enough to find the fault. A lease expires if no majority answers for its whole length, and a rival
-    // campaigns after hearing nothing for up to two election timeouts.
+    // Search far enough back to find the fault. A lease expires after a full lease period without a majority, and a rival
+    // campaigns after up to two election timeouts of silence.
     const lease = leaseOf(query.world.settings);
     const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
     const own = outages(query, node, span);

@@ -156,8 +156,8 @@ export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): C
   const isWhole = turn !== null && serviceStartOf(query, queued) === wait.to;
   const { from } = wait;
   const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
-  // A store measures processor time with its own clock. If that clock was wrong during the wait, the recorded costs
-  // cannot be used to split the wait into serving and copying.
+  // If the store's clock was off during the wait, its recorded CPU times are unreliable, so do not split the wait into
+  // serving and replicating.
   const lost = timeLost(query, turn ?? served.at(-1));
   if (lost !== 0)
     return 4 * lost < lengthOf(wait) ? backlog : [...slowClock(query, queued, wait), ...backlog];
@@ -187,7 +187,7 @@ export function whyDropped(query: Query, refused: RecordOf<'raftstore/request-re
   return queued === null ? [] : whyQueued(query, queued, { from: queued.at, to: refused.at });
 }
 
-/** Explains the retries after a call that timed out. `place` is the number of the record in which it joined the queue. */
+/** Explains a retry after a call timed out in a store's queue. `place` is the number of its `cpu/queued` record. */
 export function timedOutInQueue(query: Query, place: number): Cause[] {
   const queued = query.records.numbered(place) as QueuedRecord | null;
   if (queued === null) return [];
@@ -219,7 +219,7 @@ function slowClock(query: Query, queued: QueuedRecord, { to }: Interval): Cause[
   return skew === null ? [] : [cause('fact', queued, sentence, () => commandCause(skew))];
 }
 
-/** `copied` records a store copying a batch of log entries. Finds the user's command behind the newest one. */
+/** Finds the user command behind the newest log entry in the batch that the store replicated in `copied`. */
 export function writersOf(query: Query, copied: RecordOf<'cpu/copied'>): Cause[] {
   const { region } = copied.event;
   const entries = recordsIn(inputOf(query, copied), 'raftstore/entries-taken')

@@ -33,7 +33,7 @@ export function whyRecovering(query: Query, before: JournalRecord): Cause[] {
   return stage === before ? whyBegun(query, stage) : [stageCause(query, stage)];
 }
 
-/** The first stage of the most recent recovery at that time. */
+/** Returns the first stage of the most recent unsafe recovery that had begun by `at`. */
 export const firstStage = (query: Query, at: Micros): StageRecord | null =>
   last(query, 'pd/recovery-stage', at, having({ stage: 'CollectReport' }));
 
@@ -62,7 +62,7 @@ export function forcedLeadership(query: Query, forced: RecordOf<'raftstore/leade
   );
 }
 
-/** Explains a forced leadership that ended on this store at exactly this instant, or returns null. */
+/** Explains why this store's forced leadership ended at exactly `at`, or returns null if it did not. */
 export function forceEndedAt(query: Query, member: ReplicaRef, at: Micros): Cause | null {
   const ended = last(query, 'raftstore/force-ended', at, isOf(member));
   if (ended?.at !== at) return null;
@@ -91,7 +91,7 @@ export function forceOrder(
   return ends.length === 0 ? order : null;
 }
 
-/** The newest stage before that record whose plans change the Region. */
+/** Returns the last recovery stage before `limit` whose plans affect the Region. */
 export const lastPlanFor = (query: Query, region: RegionId, limit: Limit): StageRecord | null =>
   last(query, 'pd/recovery-stage', limit, ({ event }) =>
     event.plans.some(({ force = [], demote = [], bury = [], create = [], salvage = [] }) => {
@@ -100,7 +100,7 @@ export const lastPlanFor = (query: Query, region: RegionId, limit: Limit): Stage
     }),
   );
 
-/** `did` describes the entry's effect on the key, if the question is about a key. */
+/** Explains that an unsafe recovery lost a log entry. `did` is what the entry did to the key in question, if any. */
 export function whyLost(
   query: Query,
   loss: LostEntry,
@@ -136,7 +136,7 @@ function deletedCopy(query: Query, { region, index }: LostEntry, stage: StageRec
   return [cause('recovery-effect', deleted, sentence)];
 }
 
-/** Returns no causes unless a recovery lost an entry at this index. */
+/** Explains how an unsafe recovery lost the entry at this index, or returns nothing if none did. */
 export function whyEntryLost(query: Query, region: RegionId, index: number): Cause[] {
   const loss = query.world.recovery.losses.findLast(({ entries }) =>
     entries.some((entry) => entry.region.id === region && entry.index === index),

@@ -18,7 +18,7 @@ import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import type { Cause } from '../answer/cause.ts';
 import { commandCause } from './obstacles.ts';
 
-/** The message with which each call began. */
+/** Returns the journal record of each call's request message. */
 export const requestsOf = ({ records }: Query, calls: readonly TraceSpan[]): SendRecord[] =>
   calls.flatMap(({ n }) => (records.numbered(n) as SendRecord | null) ?? []);
 
@@ -73,8 +73,7 @@ export function operationOfCall(
   const sent = callSent(query, client, call, before);
   if (sent === null || isRoutineCall(call)) return null;
   const named = isPdNode(sent.event.to) ? originOf(query, sent).at(-1) : routeOf(query, sent);
-  // If this call's operation began just as another one ended, the trace leads to the end of that other operation. Its
-  // number would be the wrong one.
+  // Ignore an `op-ended` record: if this operation began just as another ended, the trace leads to that other operation.
   return named && 'op' in named.event && named.event.type !== 'client/op-ended'
     ? named.event.op
     : null;

@@ -18,7 +18,7 @@ import { whyRecovering } from './recovery.ts';
 import { requestsOf } from './requests.ts';
 import { ledClaim } from '../answer/claims.ts';
 
-/** Returns no causes unless PD answered one of these calls by saying that it knew no Region for the key. */
+/** Explains a Region lookup among these calls that failed because PD knew no Region for the key. Returns nothing otherwise. */
 export function routeGaps(query: Query, calls: readonly TraceSpan[]): Cause[] {
   const failed = calls.filter(({ facts }) => facts.error === 'no-region');
   const [sent] = requestsOf(query, failed.slice(-1));
@@ -89,7 +89,7 @@ export function whyUnreported(query: Query, region: RegionId, before: JournalRec
   ];
 }
 
-/** Returns no causes unless PD was still routing clients to a Region that had been merged away before that record. */
+/** Returns a cause if PD was still routing clients to a Region that had already been merged away. */
 export function staleRoute(query: Query, id: RegionId, before: JournalRecord): Cause[] {
   const merged = mergesOf(query, id, before.at).findLast(({ n }) => n < before.n) ?? null;
   const answer =

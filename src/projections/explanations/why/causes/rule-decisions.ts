@@ -1,4 +1,5 @@
-// Describes, for Why, what a rule decided in a record, in the reply to a message, or about an operation's calls.
+// Describes what a safety rule decided, for a “Why?” answer. It finds the decision in a journal record, behind a reply,
+// or among an operation's calls.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';

@@ -91,7 +91,7 @@ export function whyOrdered(query: Query, region: RegionId, record: JournalRecord
   };
   if (event.type.startsWith('pd/operator-') && 'operator' in event)
     return planned((plan) => plan.id === event.operator);
-  // A Region has only one operator at a time, so PD's order must have come from the newest one.
+  // Blame the Region's newest operator for an instruction from PD, because a Region has only one operator at a time.
   if (event.type === 'network/sent')
     return event.message.type === 'pd-order' && event.message.regionId === region
       ? planned(() => true)
@@ -149,7 +149,7 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
     case 'store-down':
       return unheardByPd(query, reason.store, { at });
     case 'store-offline': {
-      // An unsafe recovery deletes the failed stores, so there may be no `delete-store` command.
+      // Check for an unsafe recovery first, because it removes failed stores without a `delete-store` command.
       const stage = lastPlanFor(query, region, at);
       if (stage?.event.failed.includes(reason.store)) return [stageCause(query, stage)];
       return whyConfigured(query, at, { type: 'delete-store', store: reason.store });

@@ -20,7 +20,7 @@ export function transferAt(query: Query, leader: ReplicaRef, record: JournalReco
   const successor = started && storeOfPeer(regionAt(query, leader, started), started.event.to);
   if (started === null || successor === null) return [];
   const span = { from: started.at, to: record.at };
-  // The leader first brings the other store's log up to date, and only then tells it to start an election.
+  // The transfer waits for appends until the leader sends MsgTimeoutNow, and then for that message and the votes.
   const [timeoutNow] = during(query, 'raft/transfer-timeout-now-sent', span, isOf(leader));
   const awaited: MessageFilter = (sent) => {
     const { message } = sent.event;

@@ -114,7 +114,7 @@ function whyNoTransaction(query: Query, ended: Ended): Cause[] {
 
 /** Describes the other transactions' waits in a deadlock. The rejected request would have completed the cycle. */
 function waitsIn(query: Query, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
-  // Each transaction holds the key that the previous one is waiting for. The last one is the one that was refused.
+  // Pair each transaction with the key that it holds, which the previous one is waiting for. The last one was rejected.
   const cycle = waitChain.map((wait, i) => ({
     wait,
     txn: txnLabel(query.world, wait.txn),

@@ -1,4 +1,4 @@
-// `why key` names the log entry that last changed a key, or took its lock, and the request behind that entry.
+// Tests that `why key` names the log entry that last changed or locked a key, and the request behind that entry.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import type { ClusterLab } from '../../../../lab/lab.ts';
 const SETTINGS = { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 };
 const LED = 'wait 200ms; set-timer s1 1s s2 2s s3 2s; wait 2s';
 
-/** A bare semicolon lets the operation before it end. */
+/** Runs semicolon-separated lines. A double semicolon waits for the preceding operation to finish. */
 async function after(lines: string): Promise<ClusterLab & { all: JournalRecord[] }> {
   const all: JournalRecord[] = [];
   const lab = await labOf(7, { settings: SETTINGS }, (more) => void all.push(...more));

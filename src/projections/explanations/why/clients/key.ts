@@ -1,5 +1,6 @@
-// Explains a key's value or lock by the log entry that wrote it, and the request behind that entry. The clients'
-// records are not enough: an answered request may have changed nothing, and an unanswered one may have taken effect.
+// Explains a key's value or lock for a “Why?” answer, by finding the log entry that wrote it and the request behind that
+// entry. The clients' records are not enough: an answered request may have changed nothing, and an unanswered one may
+// have taken effect.
 
 import { isInRange, type Bytes } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
@@ -236,7 +237,7 @@ function loggedOrigin(query: Query, found: KeyHistory, write: KeyWrite): Origin 
   const startTs = write.startTs === null ? null : Number(write.startTs);
   const wrote = { type: 'wrote', space, key, value, region, index, startTs } as const;
   const call = callBehind(query, applied);
-  // A client that resolves a lock only finishes the commit. The value itself comes from the prewrite request.
+  // If a lock resolution committed the value, also trace the prewrite, because that is where the value came from.
   const isResolved = call?.does.startsWith('resolve-lock') === true;
   const prewrite = isResolved ? lockingEntries(locks, startTs, applied).slice(-1) : [];
   const isTraced =
@@ -400,8 +401,8 @@ function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
 }
 
 /**
- * Describes the state of the lock's primary, which is what matters: heartbeats renew only the primary lock, and a client
- * that finds a secondary lock checks the primary.
+ * Describes the state of a lock's primary, because heartbeats renew only the primary lock, and a client that finds a
+ * secondary lock checks the primary.
  */
 function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const { startTs } = own;
@@ -457,7 +458,7 @@ interface KeyWrite extends Change {
 }
 
 interface LockChange extends Change {
-  /** The lock that the entry left on the key. */
+  /** The key's lock after this entry, or null if it was removed. */
   readonly lock: LockRow | null;
 }
 
@@ -554,7 +555,7 @@ function withEntries<Row extends JournalRecord, Effect>(
     .toSorted((a, b) => a.n - b.n)
     .flatMap((row) => {
       const next = countWhile(all, ({ n }) => n < row.n);
-      // This row is older than every applied entry on record, so its own entry may have been dropped.
+      // Skip a row that is older than every retained `applied` record, because its own entry may have been dropped.
       if (next === 0) return [];
       for (let i = next; all[i]?.at === row.at; i++)
         if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];

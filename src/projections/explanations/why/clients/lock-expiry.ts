@@ -30,10 +30,7 @@ import { awaitedKey, longestFirst } from '../waits/path-segments.ts';
 /** Heartbeats are sent every half TTL, so a much shorter delay cannot make a lock expire. */
 const MIN_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
 
-/**
- * Explains why the transaction's primary lock had expired when `found` was recorded. A cause about its heartbeats comes
- * first, and has an `effect`.
- */
+/** Explains why a transaction's primary lock had expired by `found`. Any cause about its heartbeats is listed first. */
 export function whyExpired(query: Query, startTs: number, found: JournalRecord): Cause[] {
   const heldUp = (span: Interval): Cause[] => ofKind(whyLocked(query, startTs, span), 'held-up');
   const until = { from: 0, to: found.at };
@@ -46,7 +43,7 @@ export function whyExpired(query: Query, startTs: number, found: JournalRecord):
   const span = { from: renewalOf(query, startTs, found)?.at ?? first.at, to: found.at };
   if (deathsIn(query, client, { ...span, from: first.at }).length > 0)
     return heldUp(instantAt(found.at));
-  // A small optimistic transaction has no heartbeats. It must commit before its locks expire.
+  // Check heartbeats only for a pessimistic transaction, because a small optimistic one sends none.
   const unrenewed = locking
     ? [...lateHeartbeats(query, locking, span), ...oldAge(query, startTs, found)]
     : [];
@@ -60,7 +57,7 @@ export function whyExpired(query: Query, startTs: number, found: JournalRecord):
   return findings.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
 }
 
-/** The first attempt of the last heartbeat that renewed the lock. The lock's TTL counts from roughly that time. */
+/** Finds when the last successful heartbeat was first sent, which is roughly when the lock's current TTL began. */
 function renewalOf(query: Query, startTs: number, found: JournalRecord): JournalRecord | null {
   const extended = last(query, 'txn/ttl-extended', found, having({ startTs }));
   if (extended === null) return null;
@@ -70,7 +67,7 @@ function renewalOf(query: Query, startTs: number, found: JournalRecord): Journal
   return during(query, 'network/sent', since, isIt)[0] ?? extended;
 }
 
-/** The kinds of delay that cost the heartbeats the most time, the longest first. */
+/** Returns a cause for each kind of delay that significantly held up the lock's heartbeats, longest first. */
 function lateHeartbeats(
   query: Query,
   { id: { node: client }, event: { op, startTs } }: RecordOf<'client/txn-locking'>,

@@ -1,5 +1,5 @@
-// Builds the details of a Why answer about an operation: how it ended or what it is waiting for, and how a store served
-// it.
+// Builds the details of a “Why?” answer about an operation: how it ended or what it is waiting for, and how a store
+// served it.
 
 import { t } from '../../../../language/translate.ts';
 import { callErrorWords, withHiddenCause } from '../../../topics/clients/failure-words.ts';

@@ -1,5 +1,5 @@
-// Finds a broken guarantee (a harm) that affected one operation: a confirmed write that was lost, a stale value, or an
-// invariant violation.
+// Checks whether an operation suffered a `Harm` (a broken guarantee), for the “Why?” explanation: a confirmed write that
+// was lost, a stale value, or an invariant violation.
 
 import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';

@@ -1,4 +1,5 @@
-// Builds the steps of a Why summary about an operation: its first symptom, its turning points and its end.
+// Builds the steps in the “Why?” summary of an operation: the first sign of trouble, the key events, and the outcome. A
+// `journey` is an operation together with its trace.
 
 import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
@@ -39,13 +40,13 @@ export function symptomOf(
   { calls, client: id }: TracedOp,
   delay: Delay,
 ): SummaryStep | null {
-  // An attempt is known to be wasted only at its end, when the client starts over.
+  // A conflict only becomes visible when the client starts over, so use that restart as the first sign.
   const restart =
     delay.cost === 'conflict' ? query.records.numbered(delay.facts.record ?? -1) : null;
   if (restart !== null) return stepOf({ ...delay.cause, record: restart });
   const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
   const isRetried = own.some(({ kind }) => kind === 'failed');
-  // Prefer a call that was rejected or timed out, which says more than one that found the store unreachable.
+  // Prefer a call that was rejected or timed out, because it is more informative than an unreachable store.
   const call =
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
   const sent = query.records.numbered(call?.n ?? -1);
@@ -131,7 +132,7 @@ function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): S
     const ended = ends.find(({ event }) => ['released', 'resumed'].includes(event.reason));
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
-  // A read of the latest value has no start timestamp. The store reports a push, but leaves the lock unchanged.
+  // A read of the latest value has no start timestamp, so the lock is unchanged even though the status is `pushed`.
   if (settled.event.status === 'pushed' && settled.event.startTs === 0)
     return [
       stepAt(

@@ -81,7 +81,7 @@ export function whyClient(query: Query, id: NodeId): Explanation {
   });
 }
 
-/** One explanation of an operation. Unless it sets `end`, its last step is the end of the operation. */
+/** A candidate explanation for an operation. If `end` is not set, the operation's outcome is used as the last step. */
 interface OpFinding extends Partial<StepCandidates> {
   readonly reason: SummaryReason;
   readonly question?: string;
@@ -96,7 +96,7 @@ export function whyOperation(query: Query, op: number): Explanation {
   return journey === null ? explainUnknown(query, op) : whyJourney(query, journey);
 }
 
-/** With `isAboutTime`, the answer leaves out what the operation read or wrote. */
+/** Explains a traced operation. With `isAboutTime`, the explanation leaves out what the operation read or wrote. */
 export function whyJourney(query: Query, journey: TracedOp, isAboutTime = false): Explanation {
   const harm = explainHarm(query, journey);
   const finding =
@@ -467,7 +467,7 @@ const SETTING_OF: Readonly<
   Partial<Record<Delay['cost'], 'network.latency' | 'disk.fsync' | 'cpu.request-time'>>
 > = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
 
-/** Says what took most of the operation's time. If a raised setting made that part slow, the setting is blamed. */
+/** Explains an operation by its largest time cost. If a raised setting made that part slow, blames the setting. */
 function timeShares(query: Query, journey: TracedOp): OpFinding {
   const { client, trace } = journey;
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);

@@ -82,10 +82,7 @@ export function howRead(
   return withClaims({ ...root, decision }, claim);
 }
 
-/**
- * Explains why a read that could use any replica skipped one of them. Either that replica was not ready, or the client
- * was avoiding its store.
- */
+/** Explains why a replica read skipped a replica: either the replica was not ready, or the client was avoiding its store. */
 export function detourOf(query: Query, journey: TracedOp): Cause | null {
   const { client, started, calls, causes } = journey;
   const { request } = started.event;

@@ -31,7 +31,7 @@ export function shareWords(trace: Trace): string {
 /** Reports the time spent on messages between zones, counting only those that took no longer than the distance explains. */
 export function distanceWords(query: Query, trace: Trace): string[] {
   const crossings = leavesOf(trace).flatMap(({ kind, from, to, nodes, n }) => {
-    // A message inside a wait is attributed to that wait, but it travels the same distance.
+    // Skip `wait` spans but keep the messages inside them, because those messages still travel between zones.
     if (kind === 'wait' || nodes.length < 2) return [];
     const { geography } = withZonesAt(query, from, n);
     const [a, b = null] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
@@ -47,7 +47,10 @@ export function distanceWords(query: Query, trace: Trace): string[] {
     : [t('Distance alone cost {time}, between zones {zones}.', { time, zones: listed(zones) })];
 }
 
-/** Counts the round trips. A refusal that only redirects the client is followed by at most one lookup. */
+/**
+ * Describes how many round trips the client made, and how many were due to a stale Region cache. Each redirect is
+ * followed by at most one lookup, which also counts as wasted.
+ */
 export function roundTripWords(trace: Trace): string[] {
   const calls = callsIn(trace);
   if (calls.length < 2 || trace.end !== 'ended') return [];

@@ -15,7 +15,7 @@ test('an answer says which transaction each client that it names was running', a
   await run('commit; wait 2s; c2: commit; wait 1s; begin as C; c2: begin as D; wait 1s');
   await run('put zed 1; c2: put zed 2; c2: commit; wait 1s; commit; wait 1s');
   expect(await names('why c1')).toBe('The transactions here are D (c2) and C (c1).');
-  // The clients have run other transactions since.
+  // The explanation must still use the right names after the clients have run other transactions.
   expect((await whyOf(lab, 'why op 5')).text).toContain(waited);
 
   await run('put ann 1; wait 1s');

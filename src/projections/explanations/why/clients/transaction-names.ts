@@ -1,4 +1,4 @@
-// Matches the clients in a Why answer to their transactions, because the Transactions tab uses transaction names.
+// Adds transaction names to a “Why?” explanation, so that the user can find its clients in the Transactions tab.
 
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -10,17 +10,17 @@ import { txnOf } from '../../../topics/transactions/transaction.ts';
 import type { WhySummary } from '../answer/summary.ts';
 import type { ChainStep } from '../answer/chain.ts';
 
-/** A longer list would bury the answer. The summary's clients come first, so they are always included. */
+/** The most transactions to name, so that the list stays short. The clients in the summary take priority. */
 const NAMED_MAX = 4;
 
-/** A record that the answer cites. */
+/** A journal record that the explanation cites. */
 interface Citation {
   readonly at: Micros;
   readonly n: number;
   readonly node?: NodeId | null;
 }
 
-/** Adds a sentence that names the transactions of the answer's clients, unless none of them ran one. */
+/** Adds a sentence that names the transactions of the cited clients, if any of those clients ran a transaction. */
 export function withTransactionNames(
   query: Query,
   summary: WhySummary,
@@ -49,7 +49,7 @@ export function withTransactionNames(
 function transactionAt(query: Query, { at, n, node }: Citation): TrackedTxn | null {
   const [issued] = during(query, 'command/given', instantAt(at), (record) => record.n === n);
   if (issued === undefined) return node ? runningAt(query, node, at) : null;
-  // A request may be queued, so the time of its command does not show which transaction it belongs to.
+  // Look up the transaction by operation and not by time, because the request may have been queued.
   const found = operation(query.world, issued.event.op ?? -1);
   return found?.txnTs === undefined ? null : txnOf(query.world, found.txnTs);
 }

@@ -23,7 +23,8 @@ export const transactionNamed = ({ world }: Query, name: string): TrackedTxn | u
 
 export function whyTransaction(query: Query, name: string): Explanation {
   const txn = transactionNamed(query, name);
-  // A transaction exists only once PD has given it a start timestamp. Until then, an older one may have its name.
+  // Check first for a transaction that is still waiting for its start timestamp, because until then `txn` may be an older
+  // transaction with the same name.
   const beginning = Object.values(query.world.clients)
     .flatMap(({ open }) => open.slice(0, 1))
     .find(
@@ -43,7 +44,7 @@ export function whyTransaction(query: Query, name: string): Explanation {
   const { whole, step } = found;
   const { request } = step.started.event;
   const ended = newest(query, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
-  // A transfer retries as a new transaction. A commit after this transaction ended belongs to a later attempt.
+  // Ignore commits made after this transaction ended. They belong to a bank transfer's retry, which is a new transaction.
   const root = answer(ended, stateWords(query, txn, step), () =>
     journeyCauses(query, whole).filter(
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
@@ -106,11 +107,11 @@ function lastRead({ world }: Query, { lastOp }: TrackedTxn): AnswerRoot[] {
   return [answer(null, paragraph([readSentence(world, read), readReason(world, read)]))];
 }
 
-/** The decisions that made the transaction fail or commit, or else those that delayed its latest request. */
+/** Returns the rule decisions that made the transaction fail or commit, or else those that delayed its latest request. */
 function decisionsOn(query: Query, { phase, startTs }: TrackedTxn, step: TracedOp): AnswerRoot[] {
   if (phase === 'committed') return commitDecision(step);
   if (phase !== 'failed') return obstaclesTo(query, step);
-  // A transfer may have started over since, so the rejection is found by this attempt's timestamp.
+  // Find the rejection by this attempt's start timestamp, because a bank transfer may have been retried since.
   const types = ['txn/prewrite-rejected', 'txn/commit-rejected'] as const;
   const hasDecision = (record: JournalRecord): boolean => {
     const ruleAnswer = decisionAnswer(query, record);

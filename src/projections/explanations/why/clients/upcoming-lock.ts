@@ -9,7 +9,7 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { TracedOp } from '../waits/delays.ts';
 
-/** Returns null unless the operation is trying to lock a key that another transaction holds, and does not know that yet. */
+/** Returns a warning if the operation is trying to lock a key that another transaction holds, but has not yet found out. */
 export function upcomingLockWords(query: Query, { trace, calls, delays }: TracedOp): string | null {
   if (trace.end !== 'open' || delays.some(({ cost }) => cost === 'lock')) return null;
   const { world } = query;

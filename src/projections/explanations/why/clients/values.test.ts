@@ -1,4 +1,4 @@
-// An old read is explained by its snapshot, and a transaction that only read counts as committed.
+// Tests that “Why?” explains an old value by the read's snapshot, and treats a read-only transaction as committed.
 
 import { expect, test } from 'vitest';
 import { stepper } from '../../../../testing/harness/drivers/stepper.ts';

@@ -1,4 +1,5 @@
-// Reorders a Why answer so that a transaction's read, write or conflict is explained before the time that it took.
+// Reorders the “Why?” explanation of a transaction's request, so that what it read, wrote or conflicted with comes before
+// how long it took. That opening text is called the `lead`.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -48,7 +49,8 @@ export function withValue(query: Query, journey: TracedOp, usual: Explanation): 
     heading,
     decision: visibility(query, journey, found),
   };
-  // If the read got the newest version, the rule behind a lock or a fault that delayed it is more informative.
+  // If the read returned the newest version, skip the visibility rule in favor of the lock or fault that delayed the
+  // read.
   const isHeldUp =
     obstaclesTo(query, journey).length > 0 || !withLeadText.brief.reason.isLeadEnough;
   return isHeldUp && !found.reading?.keys[0]?.newer
@@ -58,7 +60,10 @@ export function withValue(query: Query, journey: TracedOp, usual: Explanation): 
 
 const textOf = ({ what, then }: Wording): string => paragraph([what, then]);
 
-/** A commit or a wait keeps its usual answer, which is about time, unless it was issued as a step. */
+/**
+ * Describes the result of a request. Returns null for a commit or a wait, which is better explained by its timing, unless
+ * the user is running the transaction step by step.
+ */
 function stepWords(world: World, found: Operation): Wording | null {
   const { op, request, outcome, txnTs = -1 } = found;
   if (outcome !== null && outcome.status !== 'ok') return null;
@@ -68,7 +73,7 @@ function stepWords(world: World, found: Operation): Wording | null {
   return resultWords(world, found) ?? (isIdle ? txnStory(world, world.at, txn).narration : null);
 }
 
-/** Returns null unless a store refused one of a transaction's statements. */
+/** Describes why a store rejected a transaction's statement. Returns null for any other outcome. */
 function refusalWords(world: World, found: Operation, { effect }: SummaryReason): string | null {
   const { outcome, txnTs = -1 } = found;
   if (outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
@@ -87,20 +92,26 @@ function refusalWords(world: World, found: Operation, { effect }: SummaryReason)
     : textOf(own);
 }
 
-/** The client whose request the reason blames, if it blames one. */
+/** Returns the client whose request is the root cause, or null if the root cause is not a request. */
 function blamedClient({ root }: SummaryReason): string | null {
   const command = root.kind === 'command' ? root.given.command : null;
   return command?.type === 'request' ? command.client : null;
 }
 
-/** The winner's request remains the root cause for “What if”, but naming it would suggest that it had failed. */
+/**
+ * Opens the explanation with the rejection. The competing request stays the root cause for the “What if” view, but is
+ * left out of the text, where it would seem to be the request that failed.
+ */
 function withRefusal(usual: Explanation, lead: string): Explanation {
   const { reason } = usual.brief;
   const isLeadEnough = reason.root.kind === 'none' || blamedClient(reason) !== null;
   return { ...usual, brief: { ...usual.brief, reason: { ...reason, lead, isLeadEnough } } };
 }
 
-/** Puts the lead before the usual answer, which becomes a remark unless something else delayed the client. */
+/**
+ * Opens the explanation with the `lead` text. The usual reason is demoted to a remark, unless an outside cause delayed
+ * the client.
+ */
 function withLead(
   usual: Explanation,
   journey: TracedOp,

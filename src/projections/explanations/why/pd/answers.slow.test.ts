@@ -1,4 +1,4 @@
-// Checks the claims of `why pd` by continuing random clusters that have labels, rules, schedulers and faults.
+// Checks the predictions of `why pd` by letting random clusters with labels, rules, schedulers and faults run on.
 
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../../../base/rng.ts';
@@ -9,7 +9,7 @@ import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { mergeStepOf } from '../../../../tikv/pd/operator.ts';
 import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 
-/** `LOOM_SEEDS=200` tries many. */
+/** The seeds to test. Set `LOOM_SEEDS=200` for a longer run. */
 const SEEDS = Array.from(
   { length: Number(process.env['LOOM_SEEDS'] ?? sampled(2, 5)) },
   (_, i) => i + 1,
@@ -60,7 +60,7 @@ const CHANGES = [
   'pd/state-loaded',
 ];
 
-/** Checks a claim as its type describes it. `later` has the records after the question, which was asked at `at`. */
+/** Checks a prediction about PD against `later`, the records after the question was asked at time `at`. */
 function verdictOn(claim: WhyClaim, later: readonly JournalRecord[], at: number): string {
   if (claim.type !== 'pd-idle' && claim.type !== 'pd-due') return claim.type;
   const plans = later.flatMap(({ at: time, event }) => {
@@ -95,7 +95,7 @@ async function play(
   ]);
   const verdicts: string[] = [];
   for (let round = 0; round < ROUNDS; round++) {
-    // A line that does not fit the cluster is refused, and changes nothing.
+    // Ignore the result, because a random line that is invalid for this cluster is rejected without effect.
     for (let i = between(rng, 1, 3); i > 0; i--) await lab.run(drawLine(rng, stores));
     await lab.pass(pick(rng, [0, 500_000, 20_000_000]) + below(rng, 1000));
     const { now } = lab.conductor;

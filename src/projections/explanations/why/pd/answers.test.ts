@@ -1,4 +1,4 @@
-// `why pd` names the filter or the rule that holds PD back, and the command behind it.
+// Tests that `why pd` names the filter or rule that blocks PD, and the command that caused it.
 
 import { expect, test } from 'vitest';
 import type { SettingChanges } from '../../../../tikv/config.ts';
@@ -7,7 +7,7 @@ import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 const LED = 'wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s';
 const SPLIT = 'split-at-leader r1 c f m t; wait 5s';
 
-/** Runs the lines, some of which PD may refuse, and answers the last one. */
+/** Runs the lines, some of which PD may reject, and returns the output of the last one. */
 async function said(lines: string, stores = 3, more: SettingChanges = {}): Promise<string> {
   const lab = await labOf(1, { stores, settings: { 'replication.max-replicas': 3, ...more } });
   await runAll(lab, more['pd.members'] === undefined ? LED.split('; ') : ['wait 4s']);

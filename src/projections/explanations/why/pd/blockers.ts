@@ -28,7 +28,7 @@ export const blocker = (clause: string, causes: readonly Cause[] = []): PdBlocke
   causes,
 });
 
-/** A filter's verdict about a store. */
+/** The result of PD's filters for one store. `bar` is why the store was rejected, or null if it passed. */
 export interface FilterVerdict {
   readonly store: StoreId;
   readonly bar: Bar | null;
@@ -57,7 +57,7 @@ export function blockersOf(
   });
 }
 
-/** The filter results `absent` and `evicted` each have a second, more specific explanation. */
+/** The reason that a store was rejected. `deleted` is a special case of `absent`, and `slow` of `evicted`. */
 type Kind = Bar | 'deleted' | 'slow';
 
 function kindOf({ view }: PdProbe, bar: Bar, id: StoreId): Kind {
@@ -115,7 +115,7 @@ function causesOf({ asked, view, known }: PdProbe, kind: Kind, store: StoreId): 
     case 'deleted':
       return whyConfigured(asked, at, { type: 'delete-store', store });
     case 'full': {
-      // PD relies on the last report, which may be older than a change to the disk.
+      // Search for disk faults since the store's last report, because PD relies on that report and it may be out of date.
       const reportedAt = last(asked, 'pd/store-measured', at, having({ store }))?.at ?? at;
       const filled = diskFaults(asked, node, { from: reportedAt, to: at }, ['full', 'almost-full']);
       return filled.length > 0 ? filled : whySet(asked, at, 'raftstore.capacity');
@@ -146,11 +146,11 @@ function causesOf({ asked, view, known }: PdProbe, kind: Kind, store: StoreId): 
   }
 }
 
-/** The default rule has no group. */
+/** Returns the ID of the rule's group, or undefined for the default rule, which has no group. */
 const groupOf = ({ asked }: PdProbe, rule: PlacementRule): string | undefined =>
   asked.world.pd.rules.find(({ rules }) => rules.includes(rule))?.id;
 
-/** A placement rule as a noun phrase, and the command that set it. */
+/** Returns a noun phrase for a placement rule, and the command that set the rule. */
 export function namedRule(probe: PdProbe, rule: PlacementRule): { name: string; causes: Cause[] } {
   const { asked, view } = probe;
   const group = groupOf(probe, rule);
@@ -170,7 +170,7 @@ export const settingBlocker = ({ asked, view }: PdProbe, name: SettingName): PdB
   causes: whySet(asked, view.now, name),
 });
 
-/** Returns no blocker if the limit for this kind allows one more operator. */
+/** Returns a blocker if the schedule limit for this kind of operator has been reached. */
 export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
   const setting = `schedule.${kind}-schedule-limit` as const;
   const limit = probe.view.settings[setting];
@@ -179,7 +179,10 @@ export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
   return [limit === 0 ? settingBlocker(probe, setting) : blocker(taken)];
 }
 
-/** Returns no blocker if the scheduler is running. PD ends a pause by its own clock, and reports when it does. */
+/**
+ * Returns a blocker if the scheduler is paused or removed. There is no need to check the time, because PD reports when a
+ * pause ends.
+ */
 export function schedulerBlocker({ asked }: PdProbe, name: SchedulerName): PdBlocker[] {
   const { pd, at } = asked.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);

@@ -61,7 +61,7 @@ export interface PdFinding {
 }
 
 interface FindingOptions extends Partial<Pick<PdFinding, 'effect' | 'causes'>> {
-  /** Additional causes that appear only in the details, unless there are no others. */
+  /** Extra causes that are shown only in the details. If `causes` is empty, these are used in its place. */
   readonly history?: readonly Cause[];
   readonly claims?: readonly WhyClaim[];
 }
@@ -87,7 +87,10 @@ const clausesOf = (blockers: readonly PdBlocker[]): string =>
 const causesOf = (blockers: readonly PdBlocker[]): Cause[] =>
   blockers.flatMap(({ causes }) => causes);
 
-/** `need` says why PD would act, and `statement` what it cannot do. Returns no finding if nothing blocks PD. */
+/**
+ * Builds a finding that PD is blocked, unless `blockers` is empty. `need` says why PD wants to act, and `statement` says
+ * what PD cannot do.
+ */
 function barred(
   need: PdBlocker,
   statement: string,
@@ -99,7 +102,10 @@ function barred(
   return blockers.length === 0 ? [] : [finding('barred', [need.clause, effect, advice], options)];
 }
 
-/** A scheduler that is not running is worth mentioning, although it is not the reason. */
+/**
+ * Builds a finding that PD sees no move that would improve the balance. Blockers in `gates`, such as a paused scheduler,
+ * are mentioned only as an aside.
+ */
 function even(evidence: string, statement: string, gates: readonly PdBlocker[]): PdFinding[] {
   const reason = t('{statement}, because {because}', { statement, because: evidence });
   const besides =
@@ -151,7 +157,7 @@ export function explainInaction(
     ...(view.isHot(known) && moves.length === 0 ? hotRegionBalance(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
-  // PD gives up on a deleted store based on time alone, which leaves no record.
+  // Don't claim that PD is idle while a deleted store is silent. PD will time that store out without leaving a record.
   const deleted = view.stores.all().filter(({ membership }) => membership !== 'Serving');
   const isFading = deleted.some(
     ({ id, liveness }) => liveness !== 'Down' && silentSince(query, storeNode(id)) !== null,
@@ -169,7 +175,7 @@ function checkerPlan({ known }: PdProbe, view: ClusterView): Proposal | null {
   return checkRegion(view, known) ?? merge ?? null;
 }
 
-/** The Region's last operator, if PD abandoned it recently enough for that to still affect its plans. */
+/** Returns the Region's last operator, if PD abandoned the operator so recently that it still affects scheduling. */
 export function recentlyAbandoned({ world }: Query, region: RegionId): OperatorState | null {
   const ended = world.pd.ended.findLast(({ plan }) => plan.regionId === region);
   const since = world.at - FORGOTTEN_AFTER * stallTimeoutOf(world.settings);
@@ -277,7 +283,10 @@ const REPAIR_SETTINGS = {
   [REPAIR_LIMIT]: Infinity,
 } as const;
 
-/** A setting is the reason if PD would repair the Region with all settings relaxed, but not with this one unchanged. */
+/**
+ * Finds the settings that block a repair. It relaxes all repair settings, then restores each in turn to see whether PD's
+ * plan changes.
+ */
 function switchedOff(probe: PdProbe): PdFinding[] {
   const { asked, parts, known, region } = probe;
   const planWith = (kept: object): Proposal | null => {
@@ -297,7 +306,10 @@ function switchedOff(probe: PdProbe): PdFinding[] {
   return barred(blocker(need, whyPlanned(asked, plan, parts.now)), statement, blockers);
 }
 
-/** Returns no finding if some store could take one more replica for the rule. `without` is the store losing its replica. */
+/**
+ * Explains why no store can take another replica for the placement rule, or returns nothing if one can. `without` is the
+ * store that is losing its replica.
+ */
 function noTarget(
   probe: PdProbe,
   fit: RuleFit,
@@ -311,7 +323,7 @@ function noTarget(
     .filter(({ store, bar }) => bar !== 'holds' && store.membership !== 'Removed')
     .map(({ store, bar }) => ({ store: store.id, bar }));
   if (verdicts.some(passes)) {
-    // The step is then impossible only if it takes the leader's replica, and no other store may lead.
+    // A target store exists, so the move is blocked only if it removes the leader's replica and no other store may lead.
     const successors = without === known.leader?.storeId ? successorsOf(probe) : [];
     const isStuck = !successors.some(passes) && checkRegion(view, known) === null;
     return isStuck ? barred(need, statement, blockersOf(probe, successors)) : [];
@@ -395,7 +407,10 @@ function wrongRoles(probe: PdProbe, { rule, misfits }: RuleFit): PdFinding[] {
   });
 }
 
-/** While a rule is unsatisfied, its own finding explains the replicas that match no rule. */
+/**
+ * Explains why PD does not remove replicas that match no placement rule. Returns nothing while a rule is unsatisfied,
+ * because that rule's finding covers them.
+ */
 function extras(probe: PdProbe): PdFinding[] {
   const { view, known } = probe;
   const { rules, orphans } = view.fitOf(known);
@@ -414,7 +429,10 @@ function extras(probe: PdProbe): PdFinding[] {
 
 // ---- balance -------------------------------------------------------------------------------------------------
 
-/** Attributes a Region-wide rejection to the stores with unhealthy replicas, if those are the reason. */
+/**
+ * Returns the filter results for a Region that PD will not move. If unhealthy replicas are the reason, their stores are
+ * named instead of `store`.
+ */
 const onRegion = (probe: PdProbe, bar: Bar | null, store: StoreId): FilterVerdict[] =>
   bar === 'unwell' ? unwell(probe) : [{ store, bar }];
 

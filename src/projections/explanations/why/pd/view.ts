@@ -1,5 +1,5 @@
-// Rebuilds PD's view of the cluster from the `World`, so that Why can run PD's real checkers and schedulers. The view has
-// its own random numbers, ids and tokens, so asking changes nothing in the cluster.
+// Rebuilds PD's view of the cluster from the `World` (the UI's model of the cluster), so that the “Why?” explanation can
+// run PD's real checkers and schedulers. The view has its own random numbers, IDs and tokens, so it has no side effects.
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';
@@ -27,7 +27,7 @@ import type { PdState } from '../../../state/pd.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { lastElection } from '../causes/elections.ts';
 
-/** PD's view for a question about one Region. */
+/** PD's view of the cluster, together with the Region that the user asked about. */
 export interface PdProbe {
   readonly asked: Query;
   readonly region: RegionId;
@@ -36,7 +36,7 @@ export interface PdProbe {
   readonly known: KnownRegion;
 }
 
-/** A view in which only one Region can be scheduled. Otherwise a scheduler might pick a different Region. */
+/** A cluster view in which only one Region can be scheduled, so that a scheduler cannot pick a different Region. */
 export class OneRegionView extends ClusterView {
   readonly #region: RegionId;
 
@@ -141,15 +141,15 @@ function knownStore(query: Query, { id, state, labels }: StoreInfo): KnownStore 
 }
 
 /**
- * Whether PD knows a leader of the Region. A lone PD does not save leaders to disk, so after a restart it knows only
- * those that have reported again.
+ * Checks whether PD knows the Region's leader. A single-node PD does not persist leaders, so after a restart it knows
+ * only those that have reported again.
  */
 export const isReported = (world: World, region: RegionId): boolean =>
   (world.pd.regions[region]?.learnedAt ?? -1) >= (isPdGroup(world) ? 0 : startOfPd(world));
 
 /**
- * Estimates when PD last got a report of the Region. Reports come from the actual leader, even if PD knows another. If
- * that leader cannot reach PD, they stopped when it fell silent or when it was elected, whichever came later.
+ * Estimates when PD last got a heartbeat for the Region. Heartbeats come from the actual leader, even if PD has another
+ * on record. If that leader cannot reach PD, this returns when it went silent or was elected, whichever is later.
  */
 function reportedAt(query: Query, region: RegionId): Micros {
   const leader = leaderOf(query.world, region)?.store;

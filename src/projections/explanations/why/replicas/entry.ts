@@ -135,8 +135,8 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
 }
 
 /**
- * Explains an uncommitted entry that has no known obstacle. The wait is called normal only if the entry is recent and
- * the store that appended it is still the leader. Otherwise the answer admits that it has no reason.
+ * Explains an uncommitted entry that has no known obstacle. The wait counts as normal only if the entry is recent and the
+ * store that appended it still leads. Otherwise the explanation says that the cause is unknown.
  */
 function unblockedTopic(
   query: Query,
@@ -237,7 +237,7 @@ function uncommitted(query: Query, best: Replica, target: EntryRef): AnswerRoot 
   const { world } = query;
   const { region, index } = target;
   const entry = capital(entryName(query, target));
-  // A leader holds a commit back if the entry is from an earlier term.
+  // Check whether the leader is holding back the commit because the entry is from an earlier term.
   const held = best.role === 'leader' ? newest(query, 'raft/commit-held', isOf(best)) : null;
   if (held !== null && held.at >= best.since && held.event.index >= index)
     return verdictAnswer(
@@ -322,9 +322,10 @@ function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros)
     if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
       return false;
     const won = last(query, 'raft/became-leader', record.at, having({ region, term: entry.term }));
-    // If the election is no longer on record, go by the trigger: only a follower appends in response to MsgAppend.
+    // If the election has been dropped from the journal, check the trigger instead: only followers append on a MsgAppend.
     if (won === null) return raftTrigger(query, record) !== 'MsgAppend';
-    // A leader that died before it had saved its own entry appends it again as a follower.
+    // Check that the store was still the leader. A leader that crashed before persisting an entry may append it again as
+    // a follower.
     return (
       won.id.node === record.id.node && (ledUntil(query, won, record.at) ?? record.at) === record.at
     );
@@ -334,7 +335,7 @@ function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros)
 /** Whether a leader decided this commit, as opposed to a follower learning of it. */
 const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
 
-/** Finds the record in which a leader appended the entry, and the first one in which a leader committed it. */
+/** Finds the journal records of the entry's append and of its first commit, both by a leader. */
 function historyOf(query: Query, entry: EntryRef, at: Micros) {
   const appended = lastAppend(query, entry, at);
   const covers = ({ event }: Committed): boolean =>

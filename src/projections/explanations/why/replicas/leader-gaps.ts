@@ -1,4 +1,4 @@
-// Finds the periods in which a Region had no working leader.
+// Finds the periods in which a Region had no working leader, so that a “Why?” explanation can blame a delay on them.
 
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -123,7 +123,7 @@ function gapAfter(query: Query, won: ElectionWin, next: ElectionWin | null): Lea
   return { ...gap, kind: isOwn ? 'disabled' : 'alone', from };
 }
 
-/** The faults among these causes that kept a leader from working before it lost its leadership. */
+/** Returns the faults among `causes` that had already stopped the leader from working before it lost its leadership. */
 function disablingFaults(
   query: Query,
   won: ElectionWin,

@@ -1,4 +1,4 @@
-// Explains a Region's current key range: it absorbed a neighbor, or its reads offer no key to split at.
+// Explains a Region's current key range: either the Region absorbed a neighbor, or its reads give no good split key.
 
 import { t } from '../../../../language/translate.ts';
 import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
@@ -12,7 +12,7 @@ import { answer } from '../answer/cause.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import { mergeCause, mergesOf } from '../causes/scheduling.ts';
 
-/** Adds the Region's last merge and what keeps it from splitting to the answer about its leader. */
+/** Extends the explanation of a Region's leader with the Region's last merge, and with what keeps it from splitting. */
 export function withRange(query: Query, region: RegionId, usual: Explanation): Explanation {
   if (query.world.regions[region] === undefined) return usual;
   const merged = lastMerge(query, region);
@@ -45,11 +45,11 @@ function lastMerge(query: Query, region: RegionId) {
   return mergesOf(query, merged.event.source.id, merged.at)[0] ?? merged;
 }
 
-/** The number of seconds of reads to examine, and the maximum sample size for the split key search. */
+/** How many seconds of recent reads to examine. At most `SAMPLE_MAX` of those reads are used to search for a split key. */
 const SECONDS = 3;
 const SAMPLE_MAX = 200;
 
-/** Returns null unless the Region's leader serves enough reads for a load split, but no key would divide them. */
+/** Explains why a Region with enough reads for a load-based split has no usable split key. Returns null in all other cases. */
 function unsplitWords(query: Query, region: RegionId): string | null {
   const threshold = query.world.settings['split.qps-threshold'];
   if (threshold === 0) return null;
@@ -67,7 +67,7 @@ function unsplitWords(query: Query, region: RegionId): string | null {
   const share = Math.round((100 * count) / ranges.length);
   return t(
     'Region {region} serves {rate, number} reads a second, which is enough for a split by load. But {isOneKey, select, true {{share}% of them are for {key}, and a split cannot divide one key} other {no key would divide them evenly}}.',
-    // A split leaves at least three eighths on each side, so a key with less than a quarter cannot prevent one.
+    // A split needs at least 3/8 of the reads on each side, so a key with under 25% of the reads cannot prevent it.
     { region, rate, isOneKey: share >= 25, share, key: shown(key) },
   );
 }
@@ -82,7 +82,7 @@ function recentReads(query: Query, region: RegionId): SendRecord[] {
       ({ event }) => `${event.client} ${event.request}`,
     ),
   );
-  // A request may have waited in the store's queue for a long time.
+  // Search 10 seconds further back, because a request may have waited a long time in the store's queue.
   const sending = { ...span, from: span.from - 10 * SECOND };
   return during(
     query,

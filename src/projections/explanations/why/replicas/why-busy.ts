@@ -1,4 +1,4 @@
-// Explains what a store's processor has recently spent its time on, and who sent it that work.
+// Explains what a store's CPU has recently spent its time on, and who sent that work.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -13,8 +13,8 @@ import { sendersOfQueued, writersOf } from '../causes/queueing.ts';
 const percentOf = (share: number): number => Math.round(100 * share);
 
 /**
- * Adds the processor's last second, as shown in the picture, to the answer about a store's role. If the processor is
- * saturated, that becomes the question, unless `isPressing` is set.
+ * Adds a store's CPU usage over the last second, as shown in the cluster diagram, to the explanation of its role. A
+ * saturated CPU becomes the main topic, unless `isPressing` says that the store has a more urgent problem.
  */
 export function withProcessor(
   query: Query,
@@ -77,7 +77,7 @@ export function withProcessor(
   });
   return {
     brief: { ...brief, remarks: [sentence] },
-    // The store's role is not why it is busy, so the rule behind that role is not cited.
+    // Don't cite the rule behind the store's role, because the role does not explain why the store is busy.
     roots: [...role.roots.map((root) => ({ ...root, decision: null })), ...roots],
     grounds: roots,
     claims: [...role.claims, ...claims],

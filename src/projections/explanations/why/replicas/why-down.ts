@@ -61,7 +61,7 @@ function stopWords(query: Query, { event, at, cause }: NodeStop): string {
   );
 }
 
-/** Returns a clause that says why a replica has no answer from another store. */
+/** Returns a clause that says why a replica has had no response from another store. */
 export function silenceWords(world: World, replica: Replica, silent: NodeId): string {
   const asker = replica.store;
   const progress =

@@ -1,6 +1,6 @@
-// Explains why a stale read saw a different moment than it asked for. The client takes PD's last timestamp, adds the time
-// that has since passed on its own clock, and subtracts the requested age. So the result is off if the client's clock is
-// wrong, or if PD's timestamps did not keep pace with time.
+// Explains why a stale read saw a different point in time than it asked for. The client takes PD's last timestamp, adds
+// the time elapsed on its own clock, and subtracts the requested staleness. The result is therefore off if the client's
+// clock is wrong, or if PD's timestamps did not keep pace with time.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -21,7 +21,7 @@ import { settingAt } from '../../../topics/cluster/past-settings.ts';
 type StaleTsRecord = RecordOf<'client/stale-ts-chosen'>;
 
 export interface ReadShift {
-  /** The moment that the read asked for. */
+  /** The point in time that the client meant to read at. */
   readonly wanted: Micros;
   readonly cause: Cause;
 }
@@ -61,8 +61,9 @@ export function shiftOf(
   if (chosen === null || moment === null) return null;
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
-  // A read with bounded staleness computes its bound when it starts, and may then use a safe-ts or PD's last timestamp
-  // instead. If its first choice lies in the future, it chooses again like any other stale read.
+  // Check whether this is the read's second timestamp. A bounded-staleness read computes its bound at the start, and may
+  // then use a safe-ts or PD's last timestamp. If that first choice is in the future, it chooses again like an ordinary
+  // stale read.
   const isSecond =
     last(
       query,
@@ -91,7 +92,8 @@ export function shiftOf(
   const by = moment - wanted;
   const byClient =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(heard) ?? 0) + at - arrivedAt - ago);
-  // Leave out the time that the timestamp spent traveling to the client, which no clock is to blame for.
+  // Exclude the time that the timestamp spent traveling to the client, because that is network latency and not clock
+  // skew.
   const byPd = by - byClient + Math.min(wanted, arrivedAt - heard.at);
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.

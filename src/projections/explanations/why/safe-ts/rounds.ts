@@ -1,5 +1,5 @@
-// Explains why a Region's leader did not resolve a current timestamp: a lock, a resolved-ts round that failed, or one
-// that never began.
+// Explains why a leader's resolved-ts fell behind: a lock held it back, or a round (one attempt to advance it) failed or
+// never began.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -160,7 +160,7 @@ function pdBlocker(query: Query, store: NodeId, since: Cause['record'], to: Micr
     ...whySilent(query, store, pd, wait),
     ...diskFaults(query, pd, wait, SLOW_DISK),
   ];
-  // A clock that is set back delays the round's timer, so PD is not even asked.
+  // If no other cause is found, check the store's clock. Setting it back delays the timer, so the store never asks PD.
   const clock = causes.length === 0 ? clockFaults(query, store, wait) : [];
   const effect = t(
     '{leader} {isClock, select, true {began its round late} other {got no timestamp from PD in time}}',

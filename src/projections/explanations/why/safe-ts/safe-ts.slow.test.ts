@@ -1,4 +1,4 @@
-// Tests that Why distinguishes what holds a safe-ts back, and gives the same reason for a stale read that missed it.
+// Tests that “Why?” identifies what holds a safe-ts back, and gives the same reason for a stale read that this blocked.
 import { expect, test } from 'vitest';
 import { why, whyText } from '../why.ts';
 import { labAfter, type ClusterLab } from '../../../../testing/harness/drivers/lab-after.ts';
@@ -22,7 +22,7 @@ const after = (lines: string, zones = 1): Promise<ClusterLab> =>
     { 'network.zones': zones },
   );
 
-/** The one sentence and its remarks, once the oracle has confirmed their claims. */
+/** Returns the explanation's summary sentence and remarks, after the oracle has confirmed their claims. */
 async function lead(lab: ClusterLab, line: string): Promise<string> {
   const { text, brief, claims } = await whyOf(lab, line);
   const truth = new GroundTruth().follow(lab.journal.since(0));

@@ -256,7 +256,8 @@ function lockRemarks(query: Query, { event, id, at }: JournalRecord): string[] {
     .slice(0, KEYS_NAMED)
     .map(wordOf)
     .join(' ');
-  // Untranslated: this is a console line. A plain read of one key would pass over a primary's lock.
+  // Untranslated: this is a console line. It suggests a stale read, because a plain read of one key would skip a primary
+  // lock instead of resolving it.
   const line = `${client ?? 'c1'}: read ${keys} --stale 0s`;
   const outlook = isInMemory
     ? t('Until its prewrite is applied, such a lock holds back every Region that its store leads.')
@@ -279,8 +280,8 @@ function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | n
   const isOn = settingAt(query, RESOLVED_TS_ENABLE, to);
   const { interval } = roundTimingAt(query, to);
   const rounds = (isLeader ? 1 : 2) * interval;
-  // If the lag is within the normal range, only a lock is worth blaming. The exception is a read for a time after the
-  // resolved-ts round that the lock held back: that read would have been too recent even without the lock.
+  // If the lag is within the normal range, blame only a lock. Don't blame even the lock if the read wanted a time after
+  // the blocked resolved-ts round, because that read would have been too recent anyway.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');

@@ -19,10 +19,10 @@ import type { Suspect } from '../blame/suspects.ts';
 import { treeOf } from '../answer/chain.ts';
 
 interface CostliestDelay {
-  /** The longest wait of the kind that took the most time, and that kind's total time. */
+  /** The longest single wait of the costliest kind. `time` is the total for all waits of that kind. */
   readonly delay: Delay;
   readonly time: Micros;
-  /** The disturbances behind the waits, costliest first. Empty if none explains this wait. */
+  /** The disruptive commands, such as faults, behind the waits, costliest first. Empty if no such command explains `delay`. */
   readonly suspects: readonly Suspect[];
 }
 
@@ -44,10 +44,13 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Cost
   return delay ? { delay: { ...delay, isOpen }, time: timeOf(alike), suspects } : null;
 }
 
-/** Lists the disturbances behind a delay. One on the slow hop's own node or link comes first. */
+/**
+ * Lists the disruptive commands behind a delay. For a slow message or disk write, a command aimed at that link or node
+ * comes first.
+ */
 function suspectsOf(delay: Delay): Suspect[] {
-  // A command that is not a fault explains a wait for another request only if it delayed that request for at least half
-  // as long. The same applies to each wait in between.
+  // When this operation waited for another request, ignore a non-fault command unless it delayed that request for at
+  // least half of the wait. The same test applies at each level of a chain of waits.
   const isSlight = ({ path, cause }: Suspect): boolean =>
     !isFault(commandOfCause(cause)) &&
     path.some(({ took = Infinity }, i) =>
@@ -77,13 +80,13 @@ export function costliestDelay(query: Query, delays: readonly Delay[], called: R
     reason: { ...found.reason, more: found.reason.more + rivals },
   };
   const fault = blame && isFault(commandOfCause(blame.suspect.cause)) ? blame.suspect : null;
-  // A fault that was found behind this one wait does not explain the others of its kind.
+  // If a fault was found, count only this wait, because the fault does not explain other waits of the same kind.
   return { ...own, blame, fault, time: fault ? lengthOf(own.delay) : own.time };
 }
 
 /**
- * An operation can lose to several transactions in turn, or wait for one key under several holders. This narrows such
- * waits down to those behind the command that cost the most, and counts the other commands as `rivals`.
+ * Keeps only the lock or conflict waits caused by the costliest competing command, and counts the other commands as
+ * `rivals`. An operation can lose to several transactions in turn, or wait for several holders of one key.
  */
 function ofOneRival(
   query: Query,
@@ -101,13 +104,13 @@ function ofOneRival(
   return { ...(longestOf(most, suspects) ?? costliest), rivals: others.length };
 }
 
-/** Blames a wait that has no disturbance behind it on another request, a setting, a PD operator, or chance. */
+/** Finds the cause of a wait when nothing disrupted the cluster: another request, a setting, a PD operator, or chance. */
 export function ordinaryBlame(query: Query, wait: Cause, region: number | null): Blame | null {
   const direct = wait.because().filter((each) => isWork(commandOfCause(each)));
   return blameAmong(query, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
-/** Attributes each wait to all of its disturbances, counting from the time of each disturbance. */
+/** Charges each wait to every disruptive command behind it, from the time of that command, and returns the costliest. */
 function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   const longest = longestOf(delays, []);
   const charges = delays.flatMap((delay) =>
@@ -120,10 +123,10 @@ function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   if (longest === null || topCharges === undefined) return longest;
   const [{ suspect }] = topCharges;
   const waits = topCharges.map(({ delay }) => delay);
-  // A fault that cost little does not explain a long wait that has another cause. A command that is not a fault must cost
-  // the most.
+  // Avoid blaming a minor command for a long wait with another cause. A fault must cost at least a quarter as much as the
+  // longest wait, and any other command at least as much.
   const weight = isFault(commandOfCause(suspect.cause)) ? 4 * timeOf(topCharges) : timeOf(waits);
-  // A discarded attempt does not compete with the waits that it contains.
+  // If the longest delay is a discarded transaction attempt, subtract the waits inside it before comparing.
   const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
   if (weight < longest.time - shared) return longest;
   const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(topCharges));

@@ -1,4 +1,4 @@
-// Describes what a wait was spent on, as a clause for a Why answer.
+// Describes what an operation was waiting for, as a clause for a “Why?” explanation.
 
 import { t } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';

@@ -192,8 +192,8 @@ function delayOf(
   const { latency, jitter } = newLink(withZonesAt(query, from, segment.n), sender, receiver);
   if (cost === 'network' && to - from <= latency + jitter) return null;
   const isUsual = isHop(segment) && to - from <= longestUsual(query, cost === 'disk', from);
-  // A disk write of normal length is not a delay. A message cannot be ruled out the same way, because the limit is that
-  // of the slowest link, and a time below it can still indicate a fault on a faster link.
+  // Ignore a disk write of normal duration. Messages need further checks, because the limit comes from the slowest link,
+  // so a message under the limit may still have been delayed on a faster link.
   if (cost === 'disk' && isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(query, facts.region ?? 0, segment) : [];
@@ -247,7 +247,8 @@ function reasonsFor(
       if (own.length === 0) return [];
       if (nodes.includes(client)) return withDetour(query, calls, own);
       if (facts.region === undefined) return own;
-      // A slow hop between two stores matters only because no other follower was quicker.
+      // Also explain the other followers, because a slow link between stores matters only if no other follower was
+      // faster.
       return [...own, ...noMajority(query, { store, region }, span, need)];
     }
     case 'held':
@@ -255,7 +256,8 @@ function reasonsFor(
     case 'paused':
       return outages(query, first, span);
     case 'queue':
-      // Any delay of the request ahead made it finish later, including delays from before this request arrived.
+      // Include all delays of the request ahead in the queue, even those from before this request arrived, because each
+      // made it finish later.
       return [
         ...faultsOf(query, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
         ...requestOf(query, facts.op ?? 0),
@@ -331,9 +333,9 @@ function reasonsFor(
 }
 
 /**
- * Explains a failed retry at a store that is not the leader. After a client fails at the leader, it tries the other
- * stores in turn. If it is still cut off from the leader, the cut is blamed instead of that store's `own` faults,
- * because the retry could not have succeeded anyway.
+ * Explains a failed retry at a store that is not the leader. A client that cannot reach the leader tries the other stores
+ * in turn. If its link to the leader is still cut, blame the cut instead of the other store's faults (`own`), because the
+ * retry could not have succeeded anyway.
  */
 function withDetour(query: Query, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
   const [sent] = requestsOf(query, calls);
@@ -407,7 +409,7 @@ function latchHolder(query: Query, store: NodeId, { to, facts, isOpen }: PathSeg
     from === store && 'result' in message && regionOf(message) === facts.region;
   const [only, ...others] = isOpen ? [] : during(query, 'network/sent', { from: to, to }, isAnswer);
   if (only === undefined || others.length > 0) return [];
-  // Skip a transaction's heartbeats, which would be traced to the request that took its first lock.
+  // Skip transaction heartbeats, which would be wrongly attributed to the request that took the transaction's first lock.
   const call = callSent(query, only.event.to, callId(only), only);
   return call === null || isRoutine(call) ? [] : requestOf(query, operationOfMessage(query, only));
 }
@@ -513,7 +515,7 @@ function stuckCleanups(query: Query, ops: readonly number[], span: Interval): Ca
   });
 }
 
-/** Finds the record of the pessimistic lock request or prewrite that took the lock that a transaction held at `at`. */
+/** Finds the pessimistic lock request or prewrite that acquired the lock held by a transaction at `at`. */
 function lockingOf(query: Query, startTs: number | 'max', at: Micros, key?: Bytes) {
   const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
     event.startTs === startTs && (key === undefined || event.keys.includes(key));

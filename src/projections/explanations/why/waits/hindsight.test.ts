@@ -1,4 +1,4 @@
-// A fault that came after a wait had ended is not a reason for that wait.
+// Tests that “Why?” never blames a wait on a fault that came after the wait had ended.
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 

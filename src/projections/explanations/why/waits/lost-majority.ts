@@ -1,5 +1,5 @@
-// Reports, for Why, that killing stores left a Region without a majority. The time without a leader is then only a
-// consequence.
+// Detects that killing stores left a Region without a majority, so that the “Why?” explanation reports that instead of
+// the resulting time without a leader.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';

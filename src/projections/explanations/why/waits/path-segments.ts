@@ -5,7 +5,10 @@ import { leavesOf, type LeafSpan } from '../../../topics/trace/parts.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
 import type { Trace, TraceSpan } from '../../../topics/trace/trace.ts';
 
-/** Adjacent spans that count as the same wait, a single slow hop, or a discarded attempt with all of its waits. */
+/**
+ * A part of the critical path: adjacent spans of the same wait, one slow message or disk write, or a discarded
+ * transaction attempt with all its waits.
+ */
 export interface PathSegment extends LeafSpan {
   readonly client: NodeId;
   /** The node that the client had called. */
@@ -14,11 +17,11 @@ export interface PathSegment extends LeafSpan {
 
 export const isHop = ({ cost }: LeafSpan): boolean => cost === 'network' || cost === 'disk';
 
-/** The ten longest waits. A chain of causes lists no more, so that it has space for their reasons. */
+/** Returns the ten longest waits. The limit leaves room in the list of causes for the reasons behind each wait. */
 export const longestFirst = <Item extends PathSegment>(segments: readonly Item[]): Item[] =>
   segments.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 10);
 
-/** Segments with the same key waited for the same thing, so one sentence can add them up. */
+/** Returns a grouping key for what a segment waited for, so that similar waits can be summed in one sentence. */
 export function awaitedKey(segment: PathSegment): string {
   const { cost, nodes, facts, node } = segment;
   const particulars: Partial<Record<LeafSpan['cost'], unknown>> = {
@@ -40,7 +43,10 @@ const continues = (before: PathSegment, next: PathSegment): boolean =>
   before.facts.op === next.facts.op &&
   before.facts.lock?.startTs === next.facts.lock?.startTs;
 
-/** A discarded attempt is a single segment, but a slow hop inside it still gets its own explanation. */
+/**
+ * Drops the waits inside a discarded transaction attempt, which counts as a single segment. Its messages and disk writes
+ * are kept, so that a slow one is still explained.
+ */
 function outsideAttempt(leaf: LeafSpan): LeafSpan[] {
   if (leaf.cost !== 'conflict') return [leaf];
   return leaf.kind === 'wait' ? [] : [{ ...leaf, cost: leaf.kind === 'disk' ? 'disk' : 'network' }];

@@ -1,4 +1,4 @@
-// Looks up a topic, which adapts the cluster picture to a kind of lesson, by the picture's name.
+// Looks up the topic for a lesson's picture. A topic adapts the cluster diagram to the subject of the lesson.
 
 import { resolveView, type DemoView } from '../../views/names.ts';
 import { ANSWERS } from './answers.ts';

@@ -1,4 +1,4 @@
-// Tests that the last picture of an opening or a closing shows its outcome without the lesson's text.
+// Tests that the final picture of each chapter opening and closing shows its outcome, even without the lesson's text.
 
 import { expect, test } from 'vitest';
 import { OPENINGS } from '../../../../lessons/openings/all.ts';

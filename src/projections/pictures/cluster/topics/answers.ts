@@ -1,4 +1,4 @@
-// Adapts the cluster picture for lessons about the answers that clients get. Each client shows its newest answer in
+// Adapts the cluster diagram for lessons about the responses that clients get. Each client shows its newest response in
 // large type.
 
 import { t } from '../../../../language/translate.ts';
@@ -11,7 +11,7 @@ import type { ClientCard, ClientStep } from '../parts.ts';
 import { clientStep } from '../txn-work.ts';
 import type { PictureTopic } from './topic.ts';
 
-/** Returns the answer to show in large type, or null if the card's usual wording is good enough. */
+/** Returns the response to show in large type, or null to keep the card's default text. */
 function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): ClientStep | null {
   if (endedAt === null)
     return isLate ? clientStep(t('no answer'), 'failed') : clientStep(t('waiting'), 'running');
@@ -35,7 +35,7 @@ function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): Cl
 function withAnswer(world: World, card: ClientCard): ClientCard {
   const { node, startTs, steps, isLate = false } = card;
   const operation = world.clients[node]?.open.at(-1) ?? world.clients[node]?.ended.at(-1);
-  // Only a single request is replaced by its answer. A transaction's card keeps showing its list of steps.
+  // Replace the steps with the response only for a single request. A transaction's card keeps its list of steps.
   const answer = startTs === null && steps.length === 1 && operation && answerOf(operation, isLate);
   if (!operation || !answer) return card;
   return {
@@ -58,7 +58,8 @@ export const ANSWERS: PictureTopic = {
   overview: (world, usual) => ({
     ...usual,
     remarks: {},
-    // The drawn partition already shows which stores are cut off, and a narrow card needs the space for its role.
+    // Drop the “cut off” label when a partition is drawn. It would be redundant, and a narrow card needs the space for
+    // its role.
     heads: usual.heads.map((it) =>
       it.remark?.kind === 'cut-off' && usual.groupedBy === 'side' ? { ...it, remark: null } : it,
     ),

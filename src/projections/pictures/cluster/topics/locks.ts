@@ -67,7 +67,7 @@ function captionOf(
   }
   const write = row?.writes.find(({ startTs }) => startTs === txn.startTs);
   if (write === undefined) {
-    // The key may have another transaction's lock.
+    // Show no caption if another transaction has locked the key.
     if (row?.lock) return { kind: 'none', lines: [] };
     const isComing = world.flights.some(
       ({ from, message, doomed }) =>
@@ -102,7 +102,8 @@ function checkOf(
   key: Bytes,
 ): string | null {
   const checker = checkedKeys?.includes(key) === true ? encounter.at(-1)?.client : undefined;
-  // The primary is also checked while its lock is alive, which decides nothing yet.
+  // Show nothing while an async commit is undecided, because a reader also checks the primary while its lock is still
+  // live.
   if (checker === undefined || (path === 'async' && checked === null)) return null;
   if (checked === 'committed') return t('{checker} found a decision', { checker });
   return keys.some((each) => each.key === key && each.lockedAt !== null)
@@ -111,8 +112,8 @@ function checkOf(
 }
 
 /**
- * A dead writer's card shows how far it got, and a reader's what it found. No lines are drawn, because the tiles show who
- * checked each lock.
+ * Adapts a client's card to lock resolution: a dead writer shows how far it got, and a reader shows what it found. No
+ * lines are drawn, because each key already shows who checked its lock.
  */
 function inRecovery(world: World, usual: ClientCard): ClientCard {
   const card = { ...usual, waits: [] };
@@ -143,7 +144,10 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
   return { ...card, doing, steps };
 }
 
-/** Starts a transaction's steps with its timestamp. An async commit also shows the point at which it answered. */
+/**
+ * Adds `start_ts` as a transaction's first step. For an async commit, also adds the point at which the client reported
+ * success.
+ */
 function withMoments(world: World, card: ClientCard): ClientCard {
   const txn = card.startTs === null ? null : txnOf(world, card.startTs);
   if (txn === null) return card;
@@ -184,7 +188,7 @@ export const LOCKS: PictureTopic = {
   },
   overview: (world, usual) => ({
     ...usual,
-    // A slow link's label would hide the prewrite that travels on it.
+    // Hide the labels of slow links, which would cover the prewrite traveling along them.
     faults: usual.faults.filter(
       ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
     ),
@@ -202,7 +206,7 @@ export const LOCKS: PictureTopic = {
       const print = captionOf(world, now, txn, rowAt(versionsOf(world, store), key));
       return { ...tile, print, check: checkOf(txn, key) };
     };
-    // The reader's findings replace the log.
+    // Hide the log, to make room for the results of the reader's lock checks.
     return {
       rows,
       cards: cards.map((card) => ({ ...withTiles(card, (tile) => printed(card, tile)), log: [] })),

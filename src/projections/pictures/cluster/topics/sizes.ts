@@ -24,7 +24,7 @@ const cachedBy = ({ clients }: World, client: NodeId): Region[] =>
 const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
   regions[id]?.region.epoch.version !== epoch.version;
 
-/** A client's card shows its Region cache (its map) instead of its request. */
+/** Makes a client's card show its Region cache (called its “map” in the UI) instead of its request. */
 function withMap(world: World, card: ClientCard): ClientCard {
   const cached = cachedBy(world, card.node);
   if (card.status !== 'up') return card;
@@ -44,7 +44,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
   return { ...card, doing, steps, waits: [], startTs: null };
 }
 
-/** Heads each card with its Region, because stores disagree on that during a split. The election is secondary here. */
+/** Titles a replica's card with its Region instead of its role, because stores disagree about the Region during a split. */
 function named(card: CardModel): CardModel {
   const { region, status, role, notes } = card;
   return {
@@ -65,7 +65,7 @@ export const SIZES_WITHOUT_MAPS: PictureTopic = {
       const count = regions.find(({ id }) => id === row.region)?.entries.length ?? 0;
       return { ...row, size: { count, limit: limitOf(world) } };
     });
-    // The size counts applied keys, so a key gets its tile only once some replica has applied it.
+    // Show a key only once some replica has applied it, so that the keys on screen match the Region's size.
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
     const counted = (tile: TileModel): TileModel | [] => (applied.has(tile.bound) ? tile : []);

@@ -1,4 +1,4 @@
-// A topic adapts the cluster picture to the subject of one kind of lesson.
+// Defines a topic: a set of overrides that adapts the cluster diagram to the subject of a lesson, such as locks or zones.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros } from '../../../../tikv/ids.ts';

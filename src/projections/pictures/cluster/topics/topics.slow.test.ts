@@ -1,4 +1,4 @@
-// The pictures `splits`, `locks`, `zones`, `stores` and `reads`, at the steps of their lessons.
+// Tests the `splits`, `locks`, `zones`, `stores` and `reads` pictures at each step of their lessons.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,11 +1,12 @@
-// Decides when the cluster picture shows request rates. The first screen loads only this file from this folder.
+// Decides when the cluster diagram shows request rates instead of keys. This is the only file in this folder that the
+// start page loads.
 
 import type { World } from '../../../state/world.ts';
 import { isHeavy } from '../../../topics/traffic/loads.ts';
 
 /**
- * Stopped traffic keeps its picture, so that it can be restarted. If requests cost no processor time, the next request
- * brings the tiles back.
+ * Checks whether to show request rates. They stay on screen after traffic stops, so that it can be restarted. If requests
+ * cost no CPU time, the user's next request switches back to showing keys.
  */
 export function showsTraffic(world: World): boolean {
   if (isHeavy(world)) return true;

@@ -76,7 +76,7 @@ export function workRemarks(
   return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
 }
 
-/** Less processor time than this is a stray request, not the start of a load. */
+/** Below this much CPU time, a store has only handled a stray request and is still described as nearly idle. */
 const LITTLE_WORK: Micros = SECOND / 10;
 
 /**

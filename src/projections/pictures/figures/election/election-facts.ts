@@ -33,7 +33,7 @@ export interface RequestBar {
 
 export interface ElectionFacts {
   readonly now: Micros;
-  /** The time range that is drawn. It ends soon after the last change, even if the run has continued. */
+  /** The time range to draw. It ends soon after the last change, even if the simulation has continued. */
   readonly from: Micros;
   readonly to: Micros;
   readonly stores: readonly ElectionStore[];
@@ -51,7 +51,7 @@ export interface ElectionFacts {
   readonly hasMajority: boolean;
   readonly hasPreVote: boolean;
   readonly client: { readonly node: NodeId; readonly requests: readonly RequestBar[] } | null;
-  /** Each store's value of the last written key, if the part `only-stores` is shown. */
+  /** Each store's value of the last written key, or null unless the `only-stores` option is on. */
   readonly data: StoreData | null;
   readonly show: readonly string[];
   readonly highlight: readonly string[];
@@ -64,7 +64,10 @@ const TAIL: Micros = 3_000_000;
 
 const isElection = (round: VoteRound): boolean => !round.isPre && winnersOf(round).length > 0;
 
-/** A lesson that has not taught pre-votes shows one only if it failed. Otherwise it looks like the start of the vote. */
+/**
+ * Decides whether to draw a round's ballots. Lessons that have not introduced pre-vote show one only if it failed,
+ * because otherwise it looks like the start of the election.
+ */
 const isWorthOpening = (round: VoteRound, isPlain: boolean): boolean =>
   !round.isPre ||
   !isPlain ||
@@ -74,7 +77,7 @@ const isWorthOpening = (round: VoteRound, isPlain: boolean): boolean =>
 
 function openedOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
   const worth = rounds.filter((round) => isWorthOpening(round, isPlain));
-  // A successful pre-vote is less informative than an earlier round that failed.
+  // Skip a successful pre-vote unless it is the last round, because an earlier failed round is more informative.
   const informative = worth.filter(
     (round) => !round.isPre || winnersOf(round).length === 0 || round === worth.at(-1),
   );
@@ -84,7 +87,7 @@ function openedOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
 const waitsOf = (spans: readonly TimerSpan[]): TimerWait[] =>
   spans.filter((span) => span.kind === 'wait');
 
-/** A candidate's timer expired just before it campaigned, or before the pre-vote that preceded its campaign. */
+/** Finds the timer that expired just before each candidate's campaign, or before its preceding pre-vote. */
 function timersOf(
   round: VoteRound | undefined,
   spans: ReadonlyMap<NodeId, TimerSpan[]>,

@@ -14,9 +14,9 @@ export type ElectionOutcome =
       readonly votes: number;
       readonly voters: number;
     }
-  /** `time` runs from the first tie to the round that was won, or from the last leader to this one. */
+  /** For `tie-broken`, `time` runs from the first tie to the winning round. For `replaced`, it is the time without a leader. */
   | { readonly kind: 'tie-broken' | 'replaced'; readonly store: NodeId; readonly time: Micros }
-  /** Another store is in a higher term than the leader, which has not heard of it. */
+  /** Another store has reached a higher term, but the leader does not know that yet. */
   | {
       readonly kind: 'outrun';
       readonly store: NodeId;
@@ -56,7 +56,7 @@ function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): 
     : { kind: 'waiting' };
 }
 
-/** The stores that a rival asked too late, because the leader's request had reached them first. */
+/** Returns the voters that decided the election: those that the winner's request reached before a rival's did. */
 export function decidersOf({ rounds, leaders: [leader] }: ElectionFacts): NodeId[] {
   const round = rounds.findLast(({ isPre, term }) => !isPre && term === leader?.term);
   const won = round?.candidacies.find(({ store }) => store === leader?.store);

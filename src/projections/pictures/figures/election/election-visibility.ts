@@ -3,13 +3,13 @@
 import type { ElectionFacts } from './election-facts.ts';
 import { isOpen, type Candidacy, type VoteRound, type Vote } from './vote-rounds.ts';
 
-/** The ends of running timers reveal who will campaign first. */
+/** Decides whether to show when running timers will expire. That would give away which store campaigns first. */
 export const showsDeadlines = ({ highlight }: ElectionFacts, isSecret: boolean): boolean =>
   highlight.length === 0
     ? !isSecret
     : highlight.some((ref) => ref.startsWith('timer:') || ref === 'mark:timers');
 
-/** The majority line that a stack must reach reveals how a round will end. */
+/** Decides whether to show the line that marks a majority of votes. It would give away how the round ends. */
 export const showsMajority = (facts: ElectionFacts, round: VoteRound, isSecret: boolean): boolean =>
   facts.highlight.includes('mark:majority') ||
   (!isSecret && (!isOpen(round) || facts.highlight.length === 0));
@@ -23,11 +23,14 @@ const ORDER: readonly Vote['state'][] = [
   'silent',
 ];
 
-/** Only granted votes go on a stack. The other ballots are listed below it. */
+/** Checks whether a vote was granted. Only granted votes are drawn on a candidate's stack, and the rest are listed below it. */
 export const isGranted = ({ state }: Vote): boolean =>
   state === 'counted' || state === 'on-its-way' || state === 'uncounted';
 
-/** The ballots of one candidate, with the granted ones first. A voter's own stack already shows that it voted for itself. */
+/**
+ * Returns the ballots to draw for a candidate, granted ones first. A rival's refusal is usually left out, because the
+ * rival's own stack shows that it voted for itself.
+ */
 export function ballotsOf(facts: ElectionFacts, round: VoteRound, { votes }: Candidacy): Vote[] {
   const isPointed = (mark: string) =>
     round === facts.opened.at(-1) && facts.highlight.includes(mark);
@@ -43,7 +46,10 @@ export function ballotsOf(facts: ElectionFacts, round: VoteRound, { votes }: Can
   return votes.filter(isShown).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
 }
 
-/** The number of rows that a round needs for its stacks and majority line, and the number below them. */
+/**
+ * Counts the rows that a voting round needs: `above` for the stacks of votes and the majority line, and `below` for the
+ * other ballots.
+ */
 export function rowsOf(
   facts: ElectionFacts,
   round: VoteRound,

@@ -1,4 +1,5 @@
-// Tests that the Election figure matches the journal in every position of every handle, and can describe any storm.
+// Tests that the Election figure matches the journal in every position of its draggable controls, and copes with any
+// randomized fault run.
 
 import { expect, test } from 'vitest';
 import { electionFacts, type ElectionFacts } from './election-facts.ts';
@@ -111,7 +112,7 @@ function check({ where, run, ask, journal }: ShownFigure): string {
   return outcome.kind;
 }
 
-/** Each outcome that a lesson's “Try it” asks for must be reachable, and none that it rules out. */
+/** The exact set of outcomes that a student can reach in each lesson's “Try it” step. */
 const REACHED: Readonly<Record<string, string[]>> = {
   'split-vote': ['tie-broken', 'tied'],
   disruptive: ['replaced', 'undisturbed'],

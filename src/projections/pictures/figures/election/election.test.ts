@@ -1,4 +1,4 @@
-// Tests the Election figure's text at the steps of its lessons, with a broken rule, and without a cluster.
+// Tests the Election figure's text at each step of its lessons, with a safety rule disabled, and without a cluster.
 
 import { expect, test } from 'vitest';
 import { electionFacts } from './election-facts.ts';

@@ -24,7 +24,7 @@ export interface TimerWait extends Interval {
 
 export type TimerSpan =
   | TimerWait
-  /** A leader's messages reset the timer at each of the `beats`. */
+  /** A period of following a leader. `beats` are the times at which the leader's messages reset the election timer. */
   | (Interval & { readonly kind: 'follows'; readonly beats: Micros[] })
   | (Interval & { readonly kind: 'leads'; readonly term: number })
   | (Interval & { readonly kind: 'down' | 'paused' | 'asleep' });
@@ -112,7 +112,7 @@ interface Timing {
   readonly gap: Micros;
 }
 
-/** Ends the newest wait at this instant, and merges it into the span in which the store followed. */
+/** Ends the newest wait at `at`, and merges it into the store's `follows` span. */
 function follow(spans: TimerSpan[], wait: TimerWait, at: Micros): void {
   spans.pop();
   const before = spans.at(-1);

@@ -22,7 +22,7 @@ import type { FigureRun } from '../kit/run.ts';
 export type VoteRefusal =
   /** The candidate's log is behind the voter's. `key` is the key of the newest write that it lacks, if known. */
   | { readonly kind: 'old-log'; readonly key: Bytes | null }
-  /** The voter sent no answer, because it leads or has just heard from its leader. */
+  /** The voter did not answer, because it is the leader or has recently heard from the leader. */
   | { readonly kind: 'ignored'; readonly isLeader: boolean }
   | { readonly kind: 'has-voted' | 'has-leader' | 'other' };
 
@@ -77,7 +77,7 @@ interface Tally {
   readonly world: World;
   readonly region: RegionId;
   readonly rounds: VoteRound[];
-  /** Each store's newest pre-vote and newest election. Both are kept, because answers can arrive after the result. */
+  /** Each store's newest pre-vote and newest election. Both are kept, because responses can arrive after a round is decided. */
   readonly newest: Map<NodeId, { round: VoteRound; candidacy: Candidacy }[]>;
   readonly members: Map<NodeId, RegionMembers>;
   readonly stores: Map<PeerId, NodeId>;

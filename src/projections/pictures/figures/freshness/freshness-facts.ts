@@ -57,7 +57,7 @@ function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
     moment: readTs === undefined ? null : momentOf(world, readTs),
     status: operationStatus(operation),
     asked: fallback?.asked ?? first?.store ?? null,
-    /** The safe-ts with which that store refused the read. */
+    /** The safe-ts that the `asked` store reported when it rejected the read. */
     refusedAt: first?.error?.type === 'DataIsNotReady' ? first.error.safeTs : null,
     servedBy: [...new Set(used.map(({ store }) => store))],
     isAlone: servedAloneBy(operation).length > 0 && fallback === undefined,
@@ -80,17 +80,17 @@ function safeTsSeenBy({ records }: FigureRun, read: StaleRead, replica: Replica)
         id.node === store &&
         each.region === region,
     ) ?? {};
-  // A restart resets the safe-ts without such an event.
+  // Cap the result at the current safe-ts, because a restart resets it without emitting an event.
   return event?.type === 'raftstore/safe-ts-changed' ? Math.min(event.safeTs, safeTs) : 0;
 }
 
-/** Only a lock that will change its key holds a safe-ts back. */
+/** Checks whether a key's lock holds back the safe-ts. Only Put and Delete locks do. */
 const isHeldBack = ({ lock }: KeyVersions): boolean =>
   lock?.lockType === 'Put' || lock?.lockType === 'Delete';
 
 function keyOf(world: World, key: Bytes, held: StaleRead | null) {
   const rows = versionsOfKey(world, key);
-  // A lock that the read has rolled back was still there when the read began.
+  // Still show a lock that the read rolled back, because it was there when the read began.
   const encountered = held?.lock?.key === key && held.lock.isRolledBack ? held.lock : null;
   const startTs = (rows && isHeldBack(rows) ? rows.lock : encountered)?.startTs;
   const versions = rows?.writes
@@ -107,7 +107,10 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
 const keysRead = ({ request }: Pick<Operation, 'request'>): string =>
   JSON.stringify(request.type === 'read' ? request.keys.toSorted() : []);
 
-/** The client's newest answered read of each kind. Reads of other keys may have another leader, so they are not comparable. */
+/**
+ * Returns the latency of the client's newest successful read of each kind. Only reads of the same keys are compared,
+ * because other keys may have another leader.
+ */
 function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
   const done = reads.filter(
     (it) =>
@@ -128,7 +131,7 @@ function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 
   });
 }
 
-/** The path of a follower read, as long as it is the newest read and the leader that it asked still leads. */
+/** Returns the path of a follower read, if it is the newest read and the leader has not changed since. */
 function detourOf(world: World, times: ReturnType<typeof timesOf>) {
   const read = times.toSorted((a, b) => a.startedAt - b.startedAt).at(-1);
   if (read?.kind !== 'follower' || read.region === null) return null;
@@ -150,7 +153,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
   const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !ask.show.includes('no-read');
   const read = stale && hasRead ? staleReadOf(run, stale) : null;
   const held = read && sinceEnd < JUST_ENDED && read.took < HELD_FOR ? read : null;
-  // If a read spans several Regions, the one that fell back to a leader matters most.
+  // If a read spans several Regions, show the one in which it fell back to the leader.
   const wanted = read?.request.type === 'read' ? read.request.keys : [];
   const home = stale?.fallback?.region ?? stale?.region;
   const readKey = wanted.find((each) => regionOfKey(world, each) === home) ?? wanted[0];
@@ -167,7 +170,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
     now: held?.startedAt ?? now,
     read,
     showsTimes,
-    /** An open question hides the safe timestamps, unless its step highlights them. */
+    /** Whether the lesson step highlights the safe timestamps. If not, they are hidden while a question is pending. */
     marksSafe: ask.highlight.includes('mark:safe'),
     times,
     detour: showsTimes ? detourOf(world, times) : null,

@@ -1,4 +1,5 @@
-// Tests that the Freshness figure matches the journal in every position of its handles, and works in other lessons too.
+// Tests that the Freshness figure matches the journal in every position of its draggable controls, and works in other
+// lessons too.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -32,7 +32,7 @@ export const verdict = (parts: TextPart[], ...hues: Hue[]): FigureVerdict => ({ 
 /** The options with which a lesson or the user selects what a figure shows. */
 export interface FigureOptions {
   readonly region: RegionId;
-  /** The optional parts to draw, as in a scene's `show`. */
+  /** The optional parts to draw, as listed in the `show` field of a lesson's scene. */
   readonly show: readonly string[];
   /** The elements to highlight, as listed in the `highlight` field of the lesson's step. */
   readonly highlight: readonly string[];
@@ -56,9 +56,9 @@ export interface FigureDef<Facts = unknown> {
    * allows a handle with `on: clock:pd2`.
    */
   readonly handles: Described;
-  /** The unit of a handle's values, for each place that is on an axis of time. */
+  /** The unit of each draggable handle that sits on a time axis. */
   readonly handleUnits?: Readonly<Record<string, 'ms' | 's'>>;
-  /** Derives what the figure shows, as plain data without sentences. It must work for any run. */
+  /** Computes what the figure shows, as plain data without text. It must handle any simulation run. */
   facts(run: FigureRun, ask: FigureOptions): Facts;
   verdict(facts: Facts): FigureVerdict;
   /**

@@ -9,26 +9,35 @@ import { isBackground } from '../../../topics/network/message-kind.ts';
 
 export interface FigureRun {
   readonly world: World;
-  /** The records that the world was folded from, oldest first, filtered by `isDrawnFrom`. */
+  /** The journal records that produced `world`, oldest first, filtered by `isDrawnFrom`. */
   readonly records: readonly JournalRecord[];
   /** The time up to which unfinished bars are drawn. */
   readonly now: Micros;
 }
 
-/** Together with `network/sent`, these make up most of a journal, and the world already knows which messages are in flight. */
+/**
+ * Event types that figures do not need. With `network/sent` they make up most of a journal, and `world` already has the
+ * messages in flight.
+ */
 const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
   'network/delivered',
   'disk/write-started',
   'disk/durable',
 ]);
 
-/** No other event shows when PD's leader renewed its lease, or how long a MsgTimeoutNow was in flight. */
+/**
+ * Checks for the messages whose send events figures need: nothing else shows PD's lease renewals, or how long a
+ * MsgTimeoutNow was in flight.
+ */
 function isAboutLease(message: NodeMessage): boolean {
   if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';
   return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
 }
 
-/** A loss record does not include its message, so only the send record shows that no operation was affected. */
+/**
+ * Checks whether a background message was sent but will be lost. This uses the send event, because the loss event does
+ * not include the message.
+ */
 export const isRoutineLoss = ({ event }: JournalRecord): boolean =>
   event.type === 'network/sent' && event.arrivesAt === null && isBackground(event.message);
 

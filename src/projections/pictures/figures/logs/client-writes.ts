@@ -14,7 +14,7 @@ export interface ClientWrite {
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
-/** The maximum number of writes, since the figure has no more columns. */
+/** The maximum number of writes to show, which matches the figure's number of columns. */
 const WRITES_KEPT = 5;
 
 const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
@@ -24,7 +24,7 @@ function resultOf({ outcome, abandoned }: Operation): ClientWrite['heard'] {
   return abandoned ? 'unknown' : 'waiting';
 }
 
-/** The newest write comes first. A write that was retried is listed with its last entry. */
+/** Returns the clients' recent writes, newest first. A write that was retried is listed with its last log entry. */
 export function clientWritesOf({ world, records }: FigureRun, region: RegionId): ClientWrite[] {
   const writes = new Map<number, ClientWrite>();
   for (let i = records.length - 1, seen = 0; i >= 0 && seen < WRITES_KEPT; i--) {

@@ -17,26 +17,26 @@ export interface RegionLogs {
 
 export interface EntryOutcome {
   readonly entry: FigureEntry;
-  /** The voters that have it on disk. */
+  /** The voters that have the entry on disk. */
   readonly disks: readonly NodeId[];
   readonly hasMajority: boolean;
   readonly kind:
     | 'committed'
-    /** It was committed, and now no disk has it or another entry is committed in its place. */
+    /** The entry was committed, but now no disk has it, or another entry has been committed in its place. */
     | 'lost'
-    /** It was never committed, and another entry is. */
+    /** The entry was never committed, and another entry has been committed in its place. */
     | 'replaced'
-    /** A majority has it, but the leader counts disks only for entries of its own term. */
+    /** A majority has the entry, but it is from an earlier term, so the leader cannot commit it by counting replicas. */
     | 'old-term'
-    /** A majority has it, and no leader has learned that. */
+    /** A majority has the entry, but no leader knows that yet. */
     | 'uncounted'
     | 'minority'
     | 'memory'
-    /** It never reached a disk, and no store has it in memory anymore. */
+    /** The entry never reached a disk, and no store has it in memory anymore. */
     | 'gone';
 }
 
-/** Looking further back would cost time in every frame, and the figure shows only the end of the logs. */
+/** How many recently applied entries to examine. This runs on every frame, and the figure shows only the ends of the logs. */
 const APPLIED_READ = 64;
 
 export function regionLogsOf(
@@ -51,14 +51,20 @@ export function regionLogsOf(
   return { world, region, logs, applied };
 }
 
-/** A store forgets some of its commit index in a power cut, but what was once applied stays committed. */
+/**
+ * Returns the Region's highest commit index. Applied entries count too, because a store's commit index can move back
+ * after a power cut.
+ */
 export const commitIn = ({ logs, applied }: RegionLogs): number =>
   Math.max(
     applied.at(-1)?.index ?? 0,
     ...logs.map(({ replica, isDestroyed }) => (isDestroyed ? 0 : replica.commit)),
   );
 
-/** With a broken rule or after a recovery, two entries can be committed at one index. The newer term wins. */
+/**
+ * Returns the terms of the entries committed at `index`. There can be two if a Raft rule was switched off or after a
+ * recovery, and then the newer term wins.
+ */
 function committedTerms({ logs, applied }: RegionLogs, index: number): number[] {
   const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
   return [...known, ...applied].flatMap((entry) => (entry?.index === index ? [entry.term] : []));

@@ -7,12 +7,12 @@ import { outcomesAt, type EntryOutcome, type RegionLogs } from './entry-outcome.
 import { isSameEntry, rememberedAt, type FigureEntry, type ReplicaLog } from './replica-logs.ts';
 
 export type LogsCell =
-  /** `gone` was only in the memory of a store that lost power, and `wiped` was on a disk that is destroyed. */
+  /** A single entry. It is `gone` if it was only in memory when its store lost power, and `wiped` if its disk was destroyed. */
   | {
       readonly kind: 'disk' | 'memory' | 'gone' | 'wiped' | 'lost' | 'coming' | 'held';
       readonly entry: FigureEntry;
     }
-  /** Several entries share the column. The term is null if theirs differ. */
+  /** Several entries share the column. `term` is null if their terms differ. */
   | { readonly kind: 'several'; readonly count: number; readonly term: number | null }
   | { readonly kind: 'compacted' };
 
@@ -59,7 +59,7 @@ function beginnings(
 function sentTo({ world, region }: RegionLogs, log: ReplicaLog, index: number): LogsCell | null {
   for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
     if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
-    // A dead sender's message on a held link would only distract.
+    // Skip a held message from a dead store, because it would only be a distraction.
     if (message.message.msgType !== 'MsgAppend' || (heldAt !== null && !isAlive(world, from)))
       continue;
     const sent = message.message.entries.find((each) => each.index === index);
@@ -94,7 +94,10 @@ function cellOver(log: ReplicaLog, from: number, to: number): LogsCell | null {
   return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
 }
 
-/** Only the logs in `rows` get cells, but an entry's outcome depends on the whole group. */
+/**
+ * Builds the figure's columns. Only the logs in `rows` get cells, but each entry's outcome is computed from the whole
+ * Raft group.
+ */
 export function logColumnsOf(
   group: RegionLogs,
   rows: readonly ReplicaLog[],

@@ -52,16 +52,19 @@ export interface LogsFacts {
   readonly commit: number;
   readonly voters: number;
   readonly needed: number;
-  /** The entry that the verdict is about: a lost write, or else the highlighted entry, or else the newest write. */
+  /**
+   * The entry that the figure's summary line describes: a lost write, or else the highlighted entry, or else the newest
+   * write.
+   */
   readonly subject: EntryOutcome | null;
   readonly prospects: readonly VoteForecast[];
   /** The terms that get a color, oldest first. */
   readonly terms: readonly number[];
-  /** The clients' writes, or null unless the part `client` is shown. */
+  /** The clients' writes, or null unless the `client` option is on. */
   readonly writes: readonly ClientWrite[] | null;
-  /** The newest read, or null unless the part `read` is shown. */
+  /** The newest read, or null unless the `read` option is on. */
   readonly read: NewestRead | null;
-  /** Each row's value of the read's key or, with the part `data`, of the subject's key. */
+  /** Each store's value of the key being read or, with the `data` option, of the key that `subject` writes. */
   readonly data: StoreData | null;
   readonly link: MarkedLink | null;
   /** Whether the number of disks is shown below each column. */
@@ -116,7 +119,7 @@ function markedLink(world: World, highlight: readonly string[]): MarkedLink | nu
   return link === undefined ? null : { from, to, isCut: link.cut, latency: link.latency };
 }
 
-/** If two entries compete for an index, the student cares about the one that a client wrote. */
+/** Picks the entry to describe at `index`. If two entries compete for it, prefer the one that a client wrote. */
 function subjectAt(
   group: RegionLogs,
   index: number,
@@ -140,7 +143,7 @@ function newestWrite(
   return subjectAt(group, end, writes);
 }
 
-/** If there are more terms than colors, an entry that a committed one has replaced loses its color first. */
+/** Picks the terms that get a color. If there are too many, terms with only replaced entries are dropped first. */
 function termsIn(columns: readonly LogsColumn[]): number[] {
   const shown = columns.flatMap(({ cells, outcome }) =>
     cells.flatMap((cell) => {
@@ -223,14 +226,14 @@ export function logsFacts(run: FigureRun, ask: FigureOptions): LogsFacts {
     data,
     showsCounts: !showsRead && !isAlone,
     link: markedLink(world, highlight),
-    // A read depends on what each store knows to be committed, so one band for all would mislead.
+    // Hide the shared commit marker when showing a read, because a read depends on each store's own commit index.
     showsCommit: !show.includes('no-commit') && !showsRead,
     showsWinners,
     stressesTerms,
   };
 }
 
-/** The stores that could win the next election although their logs lack the subject entry. */
+/** Returns the stores that could win the next election even though their logs lack the entry being described. */
 export const rivalsIn = ({ subject, prospects }: LogsFacts): NodeId[] =>
   subject === null || ['lost', 'replaced', 'gone'].includes(subject.kind)
     ? []

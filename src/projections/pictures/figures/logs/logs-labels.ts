@@ -9,7 +9,7 @@ import type { EntryOutcome } from './entry-outcome.ts';
 import type { LogsFacts, LogsRow } from './logs-facts.ts';
 import type { FigureEntry } from './replica-logs.ts';
 
-/** The figure's cells are large, so they show more of a long key or value. */
+/** Returns an entry's label. It allows longer keys and values than usual, because this figure's cells are large. */
 export const contentLabel = ({ content, isSetup }: FigureEntry): string =>
   isSetup ? setupLabel() : entryLabel(content, 40);
 
@@ -58,6 +58,6 @@ export const outcomeLabel = ({ kind }: EntryOutcome, needed: number): string => 
 
 const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 
-/** The oldest term is the palest, so adding a second or third term does not recolor the others. */
+/** Returns a term's color. Colors are assigned from the oldest term up, so a new term does not recolor the others. */
 export const termHue = ({ terms }: Pick<LogsFacts, 'terms'>, term: number): Hue =>
   TERM_HUES[terms.indexOf(term)] ?? 'cloth';

@@ -87,7 +87,10 @@ test('the oracle notices a figure that counts a disk too early', async () => {
   expect(steps).toBe(figure8.script.length);
 });
 
-/** All stores restart without a leader, no log can change, and only the candidate's timer runs out. */
+/**
+ * Runs a controlled election and returns the voters. All stores restart without a leader, logs cannot change, and only
+ * `candidate` times out.
+ */
 async function electionOf(lab: ClusterLab, candidate: string): Promise<string[]> {
   const stores = ['s1', 's2', 's3', 's4', 's5'];
   const replica = (store: string) => must(lab.world.replicas[store]?.[1], store);
@@ -100,7 +103,7 @@ async function electionOf(lab: ClusterLab, candidate: string): Promise<string[]>
     ...stores.map((store) => `restart ${store}`),
     'wait 200ms',
     `set-timer ${stores.map((store) => `${store} 60s`).join(' ')}`,
-    // A store that has just started does not vote for the length of a lease.
+    // Wait out one lease duration, during which a newly started store refuses to vote.
     'wait 1500ms',
   ]);
   const term = Math.max(...stores.map((store) => replica(store).term)) + 1;

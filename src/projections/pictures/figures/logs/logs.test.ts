@@ -1,4 +1,5 @@
-// Tests that the Logs figure shows what its lessons say, and stays correct with a broken rule and without a Region.
+// Tests that the Logs figure matches its lessons' text, and stays correct with a safety rule disabled and without a
+// Region.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

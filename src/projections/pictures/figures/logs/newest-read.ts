@@ -21,7 +21,7 @@ export interface ReadStore extends StoreValue {
 export interface NewestRead {
   readonly operation: Operation | null;
   readonly key: Bytes | null;
-  /** One entry for each row. */
+  /** The state of each store shown in the figure. */
   readonly stores: readonly ReadStore[];
   /** The read's newest call, or null for a write. */
   readonly attempt: CallAttempt | null;

@@ -8,7 +8,7 @@ import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
 
-/** An index and a term together identify an entry. */
+/** A log entry as the figure shows it. The index and term together identify the entry. */
 export type FigureEntry = Pick<LogEntry, 'index' | 'term' | 'content'> & {
   readonly isSetup?: true;
 };
@@ -28,7 +28,7 @@ export interface ReplicaLog {
   readonly lastOnDisk: number;
 }
 
-/** Finds the event that last removed the beginning of a replica's log, which the world does not keep. */
+/** Finds the compaction or snapshot that last removed the start of a replica's log. Only the journal records this. */
 function lastCut({ records }: FigureRun, { store, region, log }: Replica) {
   for (let i = records.length - 1; i >= 0; i--) {
     const { id, event } = records[i] ?? {};
@@ -61,7 +61,7 @@ function logOf(run: FigureRun, replica: Replica, isVoter: boolean, start: number
   };
 }
 
-/** Replicas that were removed from the Region no longer count, so they are left out. */
+/** Returns the logs of a Region's replicas, leaving out replicas that have been removed from the Region. */
 export function logsOf(run: FigureRun, region: RegionId, start: number): ReplicaLog[] {
   const members = run.world.regions[region]?.region.peers.map(({ id }) => id) ?? [];
   const voters = votingReplicas(run.world, region);
@@ -70,7 +70,7 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
     .map((replica) => logOf(run, replica, voters.includes(replica), start));
 }
 
-/** The world remembers an entry even after a power cut or a destroyed disk has erased it. */
+/** Returns the entry at `index`, even if a power cut or a destroyed disk has erased it from the store. */
 export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): FigureEntry | null {
   const entry = entryAt(replica.log, index);
   return (

@@ -16,7 +16,7 @@ import { linkKey, type StableWorld } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { LoggedPut } from './majority-groups.ts';
 
-/** A store's newest value of the key. An `open` one is not committed, and a `missed` one lacks the last committed write. */
+/** A store's newest value of the key. It is `open` if not committed, and `missed` if the store lacks the last committed write. */
 export interface ValueCopy {
   readonly value: Bytes | null;
   readonly state: 'current' | 'open' | 'missed';
@@ -24,12 +24,12 @@ export interface ValueCopy {
 
 export interface StoreCard {
   readonly store: NodeId;
-  /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
+  /** The store's status. `vacant` means that it has no replica, and `tombstone` that it has deleted its replica. */
   readonly standing: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
   /** The leader, if this store cannot reach it. Without a leader, any running member that this store cannot reach. */
   readonly cannotReach: NodeId | null;
-  /** The other live stores with a card that this store can reach, or null while it is down. */
+  /** The other running stores in the figure that this store can reach, or null while this store is down. */
   readonly reaches: readonly NodeId[] | null;
   /** The result of the store's newest consistency check against the leader's hash. */
   readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
@@ -45,7 +45,7 @@ export interface StoreCard {
 const infoOf = ({ pd }: StableWorld, store: NodeId) =>
   Object.values(pd.stores).find(({ node }) => node === store);
 
-/** A snapshot or a compaction leaves a value without its entry, so look up the last applied write in the journal. */
+/** Looks up a key's last applied value in the journal, because a snapshot or a compaction may have removed its log entry. */
 function appliedValue(
   { records }: FigureRun,
   { region, applied }: Replica,

@@ -25,7 +25,7 @@ export interface VoterCount {
   readonly weakZone: { readonly zone: string; readonly voters: number } | null;
 }
 
-/** After a manual recovery, replicas can disagree about the members at the same epoch. The leader's list wins. */
+/** Returns the Region with the leader's member list, because after a manual recovery, replicas at the same epoch can disagree. */
 function withLeadersMembers(world: StableWorld, region: MappedRegion): MappedRegion {
   const led = leaderOf(world, region.id)?.described ?? null;
   return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
@@ -41,7 +41,8 @@ export function voterCountOf(world: StableWorld, newest: MappedRegion): VoterCou
   const margins = sets.map(
     ({ stores, needed }) => stores.filter((store) => working.includes(store)).length - needed,
   );
-  // With cut links, everything can depend on the one store that reaches the others.
+  // Check for a single point of failure: with cut links, the majority may depend on one store that reaches all the
+  // others.
   const dependsOnOne = working.some((store) => !availabilityOf(world, region, store).hasMajority);
   const zones = voters.map((store) => zoneOf(world, store));
   const zone = zones.find(

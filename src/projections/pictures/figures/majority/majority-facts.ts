@@ -61,19 +61,22 @@ export interface LatestRequest {
 export interface MajorityFacts {
   readonly parts: readonly string[];
   readonly region: RegionId;
-  /** Null if the Region does not exist. */
+  /** The Region's key range, or null if the Region does not exist. */
   readonly bounds: Bounds | null;
   readonly regions: number;
   readonly stores: number;
   readonly key: Bytes | null;
   readonly cards: readonly StoreCard[];
-  /** Null if the Region does not exist. */
+  /** The Region's voter counts, or null if the Region does not exist. */
   readonly count: VoterCount | null;
   readonly leaders: readonly NodeId[];
   readonly saved: SavedGroup | null;
-  /** Null after a membership change, because a majority of the earlier members proves nothing. */
+  /** The stores that elected the leader. Null if the membership has changed since, because the old majority no longer applies. */
   readonly elected: ElectingGroup | null;
-  /** The stores in both groups, or null unless the same members first saved the write and then voted. */
+  /**
+   * The stores that both saved the write and elected the leader. Null unless the write came first and the membership did
+   * not change.
+   */
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
   readonly request: LatestRequest | null;

@@ -33,7 +33,7 @@ export interface ElectingGroup {
   readonly place: number;
 }
 
-/** Ignores writes to keys that a split has since moved to another Region, although they remain in the log. */
+/** Returns the Region's newest put, ignoring keys that a split has since moved to another Region. */
 export function lastPut(world: World, region: RegionId, isCommitted: boolean): LoggedPut | null {
   const regions = mapRegions(world);
   const isOwn = ({ content }: LogEntry): boolean =>
@@ -50,7 +50,7 @@ export function lastPut(world: World, region: RegionId, isCommitted: boolean): L
   return { index, term, key: content.key, value: content.value };
 }
 
-/** Returns null if the records no longer go back as far as the write. */
+/** Finds the stores that had a write on disk when it was committed. Returns null if the journal no longer goes back that far. */
 export function savedOf(
   { records }: FigureRun,
   region: RegionId,
@@ -74,7 +74,8 @@ export function savedOf(
       onDisk.push({ store: id.node, term: event.term });
       continue;
     }
-    // A log that ends in any other term may have another entry at this index.
+    // Count only logs that end in the write's term or the commit's term. Any other log may have a different entry at this
+    // index.
     const matching = onDisk.filter(({ term }) => term === put.term || term === event.term);
     const stores = [...new Set(matching.map(({ store }) => store))].toSorted();
     return { ...put, stores, took: at - proposed.at, place };
@@ -82,7 +83,7 @@ export function savedOf(
   return null;
 }
 
-/** Returns null while the Region has no leader. */
+/** Finds the stores that elected the current leader. Returns null while the Region has no leader. */
 export function electedOf({ world, records }: FigureRun, region: RegionId): ElectingGroup | null {
   const leader = leaderOf(world, region);
   if (leader === null) return null;

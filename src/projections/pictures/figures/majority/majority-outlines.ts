@@ -16,7 +16,7 @@ export interface Outline {
   readonly sentence: string;
 }
 
-/** A group can be drawn accurately only if each of its stores has a card. */
+/** Checks that all of these stores are in the figure, because otherwise an outline around them would be incomplete. */
 const hasAllCards = ({ cards }: MajorityFacts, stores: readonly NodeId[]): boolean =>
   stores.length > 0 && stores.every((store) => cards.some((card) => card.store === store));
 
@@ -27,7 +27,8 @@ function savedOutline(facts: MajorityFacts): Outline[] {
   const isFirst = cards.some(
     ({ store, copy }) => !stores.includes(store) && copy?.state === 'current',
   );
-  // A card shows its store's newest value, which may be a later write than the one that the outline names.
+  // Check whether a store already shows a later, uncommitted value. If so, the label says that the outlined write came
+  // earlier.
   const isEarlier = cards.some(
     ({ store, copy }) => stores.includes(store) && copy?.state === 'open',
   );
@@ -108,13 +109,13 @@ function listOutlines(facts: MajorityFacts): Outline[] {
   }));
 }
 
-/** The figure has room to draw only the first two outlines. */
+/** Returns the outlines in priority order. The figure has room to draw only the first two. */
 export const outlinesOf = (facts: MajorityFacts): Outline[] =>
   [savedOutline, electedOutline, voterOutlines, listOutlines]
     .flatMap((outlines) => outlines(facts))
     .filter(({ stores }) => hasAllCards(facts, stores));
 
-/** The stores that carry the last write into the new term, if both groups have an outline. */
+/** Returns the stores that both saved the last write and elected the leader, or null unless both groups are outlined. */
 export function overlapOf(facts: MajorityFacts): readonly NodeId[] | null {
   const [first, second] = outlinesOf(facts);
   return first?.mark === 'saved' && second?.mark === 'elected' ? facts.both : null;

@@ -109,7 +109,7 @@ export function majorityHeading(facts: MajorityFacts): { title: string; about: s
 /** The number of failures that a group of this many replicas survives. */
 export const spareOf = (replicas: number): number => Math.floor((replicas - 1) / 2);
 
-/** There is a stack for each number of replicas that the cluster has room for, and always one for three. */
+/** Returns the replica counts to compare side by side: from 1 up to the number of stores, but at least 3 and at most 7. */
 export const stackSizes = ({ stores }: MajorityFacts): number[] =>
   Array.from({ length: Math.max(3, Math.min(7, stores)) }, (_, i) => i + 1);
 

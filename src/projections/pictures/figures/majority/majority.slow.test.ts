@@ -1,5 +1,5 @@
-// Tests that the Majority figure matches the journal at every step and with every handle moved, and can describe any
-// storm.
+// Tests that the Majority figure matches the journal at every step and with every control moved, and copes with any
+// randomized fault run.
 
 import { expect, test } from 'vitest';
 import type { MajorityFacts } from './majority-facts.ts';
@@ -62,7 +62,10 @@ function oracle(journal: readonly JournalRecord[], region: number) {
   return { voters, working, spare, isPlain: !isCut && !isJoint, leader, isConfirmed };
 }
 
-/** A store is in a group only if it had written the entry, or granted the vote, by then. */
+/**
+ * Lists the stores that the figure wrongly puts in a majority: those that had not written the entry or granted the vote
+ * by then.
+ */
 function strangersIn({ saved, elected, region }: MajorityFacts, journal: readonly JournalRecord[]) {
   const own = journal.filter(({ event }) => 'region' in event && event.region === region);
   const index = saved?.index ?? 0;
@@ -98,7 +101,10 @@ function check(facts: MajorityFacts, journal: readonly JournalRecord[], where: s
   expect(facts.both, where).not.toEqual([]);
 }
 
-/** Every position by itself, then each handle after one store has died, and each store off and on again. */
+/**
+ * Lists the moves to test: each position alone, each control after one store has died, and each store turned off and on
+ * again.
+ */
 function positions({ handles }: StepTry): HandleMove[][] {
   const moves = handles.flatMap(({ name, values }) => values.map((value) => ({ name, value })));
   const kills = moves.filter(({ value }) => value === 'kill');
@@ -128,7 +134,7 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))(
       ({ where, run, ask, journal, moves, refused }) => {
         const facts = MAJORITY.facts(run, ask);
         check(facts, journal, where);
-        // A card offers only the command that fits its store, and the cluster refuses the other.
+        // The cluster may reject killing a dead store or restarting a live one. The figure never offers those commands.
         if (refused !== null) expect(refused, where).toMatch(/already/);
         else if (id === 'story-voter')
           expect(facts.leaders, where).toHaveLength(moves[0]?.value === 0 ? 1 : 2);

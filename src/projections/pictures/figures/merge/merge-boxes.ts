@@ -13,7 +13,7 @@ import type { FigureRun } from '../kit/run.ts';
 import type { MergeFocus } from './merge-subject.ts';
 
 export interface KeyRow {
-  /** Null in a row that only counts keys. */
+  /** The key to show, or null in a row that only counts the keys left out. */
   readonly key: string | null;
   readonly count: number;
   /** A past, present or future Region boundary lies just above this row. */
@@ -32,7 +32,7 @@ export interface RegionBox {
   readonly first: number;
   readonly last: number;
   readonly from: Micros;
-  /** Null while this is the Region's current epoch. */
+  /** The end of the epoch, or null while it is the Region's current one. */
   readonly to: Micros | null;
   /** The last store that led the Region at this epoch. */
   readonly leader: NodeId | null;
@@ -73,7 +73,7 @@ function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, EpochOri
   }
 }
 
-/** An epoch lasts from when any store first applies its start until any store first applies its end. */
+/** Returns the time span of each Region epoch. An epoch begins and ends when the first store applies the change. */
 function epochSpansOf({ world, records }: FigureRun): EpochSpan[] {
   const spans = new Map<string, EpochSpan>();
   const nameOf = ({ id, epoch }: Region): string => `${id}/${epoch.version}`;
@@ -122,7 +122,7 @@ function sharesOf(counts: readonly number[]): number[] {
   return shares;
 }
 
-/** If a range has more keys than rows, the keys that clients use take priority. */
+/** Builds the rows for one key range. If there are more keys than rows, the keys that clients use take priority. */
 function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
   const room = keys.length > share ? share - 1 : share;
   const places = [...keys.keys()];

@@ -55,7 +55,7 @@ export function requestedKeys(request: ClientRequest): Bytes[] {
   return 'key' in request ? [request.key] : [];
 }
 
-/** A lane has room for one operation at a time, so those that overlap an earlier one are left out. */
+/** Selects the operations to draw. Each client's lane fits one at a time, so any that overlap an earlier one are left out. */
 function fitIntoLanes(operations: readonly Operation[]): Operation[] {
   const lanes = new Map<NodeId, Operation[]>();
   for (const operation of operations) {

@@ -23,7 +23,7 @@ export interface LockInterval {
 }
 
 export interface MergeFacts {
-  /** Null before any merge or split. The figure then shows only the present. */
+  /** The merge or split to show. If there has been none, this is null and the figure shows only the current state. */
   readonly subject: MergeFocus['subject'] | null;
   /** The origin from which times are measured. */
   readonly from: Micros;
@@ -36,12 +36,15 @@ export interface MergeFacts {
   readonly locks: readonly LockInterval[];
   /** The time at which the displayed split was requested. */
   readonly splitAskedAt: Micros | null;
-  /** A request that the source accepted while frozen or after the merge. Only a broken rule allows that. */
+  /**
+   * A request that the source Region accepted while frozen or after the merge, which can happen only if a safety rule is
+   * switched off.
+   */
   readonly breach: RequestAttempt | null;
   readonly show: readonly string[];
 }
 
-/** A split is drawn from the start of the operation that it interrupts. */
+/** Returns the figure's start time. For a split, this is the start of the operation that the split interrupts. */
 function startOf(world: World, { subject, at }: MergeFocus): Micros {
   if (subject.kind === 'merge') return at;
   const starts = operationsIn(world, at, at).map(({ startedAt }) => startedAt);

@@ -15,7 +15,7 @@ export interface MergeSubject {
   readonly state: 'lining-up' | 'ordered' | 'frozen' | 'merged' | 'rolled-back' | 'given-up';
   readonly source: RegionId;
   readonly target: RegionId;
-  /** The source can join the target only at this epoch. */
+  /** The epoch version that the target Region must still have for the merge to succeed. */
   readonly epoch: number;
   readonly frozenAt: Micros | null;
   /** The time at which the first store merged or rolled back, or PD gave up. */
@@ -23,19 +23,19 @@ export interface MergeSubject {
   readonly voters: readonly NodeId[];
   /** The frozen replicas that found that the target had changed, and requested a rollback. */
   readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
-  /** The source's leader has put the rollback in its log. */
+  /** Whether the source Region's leader has proposed a rollback. */
   readonly isRollingBack: boolean;
   /** The target's leader has refused a split, because the merge was already in its log. */
   readonly hasRefusedSplit: boolean;
   readonly stores: readonly { readonly store: NodeId; readonly hasMerged: boolean }[];
-  /** The lease that the source's leader kept after the freeze. Only a broken rule allows that. */
+  /** A lease that the source Region's leader kept after the freeze, which can happen only if a safety rule is switched off. */
   readonly lease: { readonly store: NodeId; readonly until: Micros } | null;
 }
 
 export interface SplitSubject {
   readonly kind: 'split';
   readonly region: RegionId;
-  /** The key and the end time are null until the first store has split. */
+  /** The split key. Both `key` and `endedAt` are null until the first store has applied the split. */
   readonly key: string | null;
   readonly endedAt: Micros | null;
 }
@@ -54,7 +54,10 @@ export interface RequestedSplit {
 /** Events within this time after a merge or a split are included in its figure. */
 export const AFTERMATH: Micros = 2_000_000;
 
-/** A split ordered by PD is timed from that order, not from the leader's request for new ids. */
+/**
+ * Lists the split requests in the journal. A split ordered by PD is timed from the order, not from the leader's later
+ * request for new IDs.
+ */
 export function requestedSplits(records: readonly JournalRecord[]): RequestedSplit[] {
   const asks: RequestedSplit[] = [];
   const ordered = new Set<RegionId>();
@@ -67,7 +70,7 @@ export function requestedSplits(records: readonly JournalRecord[]): RequestedSpl
   return asks;
 }
 
-/** Returns null if no Region has begun to merge or split. */
+/** Picks the merge or split to show. Returns null if no Region has begun to merge or split. */
 export function focusOf(run: FigureRun, ask: RequestedSplit | undefined): MergeFocus | null {
   const { timeline, regions } = run.world;
   const merge = timeline.merges.at(-1);
@@ -86,7 +89,8 @@ export function focusOf(run: FigureRun, ask: RequestedSplit | undefined): MergeF
   if (merge === undefined) return null;
   return {
     subject: subjectOf(run, merge),
-    // Moving the replicas onto the same stores takes far longer than the rest, so the figure restarts after that.
+    // Start the figure once the replicas are on the same stores, because moving them takes far longer than the merge
+    // itself.
     at: merge.linedUpAt ?? merge.at,
     range: spanning(merge.target, merge.source),
   };
@@ -144,7 +148,10 @@ function proposalsIn({ records }: FigureRun, mark: MergeMark) {
   return { isRollingBack, hasRefusedSplit };
 }
 
-/** A lease on the source that was valid at the freeze lasts until its store drops it or freezes too. */
+/**
+ * Finds a lease on the source Region that outlived the freeze. Such a lease lasts until its store drops it or applies the
+ * freeze too.
+ */
 function survivingLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
   let lease: MergeSubject['lease'] = null;
   for (const { at, id, event } of records) {

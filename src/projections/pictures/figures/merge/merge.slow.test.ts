@@ -1,5 +1,5 @@
-// Tests that in every position of every handle, the Merge figure matches an oracle that reads only the journal. In
-// storms, no key is ever in two boxes at once.
+// Tests that the Merge figure matches a journal-based oracle in every position of its draggable controls, and never shows
+// a key in two Regions during randomized fault runs.
 
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';
@@ -15,7 +15,10 @@ import { runSwarmOnce } from '../../../../storm/mixed/mixed-storm.ts';
 import { atEachMove, scenesWith } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 
-/** Each try has at most one merge, and ends with the operation that the verdict is about. */
+/**
+ * Derives the expected facts from the journal. Each run has at most one merge, and ends with the operation that the
+ * figure summarizes.
+ */
 function oracle(journal: readonly JournalRecord[]) {
   const first = (type: string) => journal.find(({ event }) => event.type === type)?.at ?? null;
   const began = journal.findLastIndex(({ event }) => event.type === 'client/op-started');
@@ -69,7 +72,7 @@ test.each(scenesWith('merge').map((scene) => [scene.id, scene] as const))(
       expect(hasOverlap(facts), where).toBe(false);
       verdicts.add(verdict);
     });
-    // A handle that changes nothing teaches nothing.
+    // Moving the control must change the outcome, or it would teach nothing.
     expect(verdicts.size).toBeGreaterThan(1);
   },
 );

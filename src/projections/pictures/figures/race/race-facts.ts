@@ -16,7 +16,10 @@ import { isDeadlocked, roundsOf, type RaceAttempt, type AttemptRound } from './r
 /** The real status of a transaction whose client does not know it. `committed` means that some keys are still locked. */
 export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
-/** The subject of a verdict. Only a client can die or miss a response, so some verdicts need both names. */
+/**
+ * The client and transaction that the summary line is about. Both are needed, because only a client can die or miss a
+ * response.
+ */
 export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
 export type RoundOutcome =
@@ -26,7 +29,7 @@ export type RoundOutcome =
       readonly kind: 'deadlock';
       readonly actor: string;
       readonly hasGivenUp: boolean;
-      /** The actor that waits for this one while holding the key it requested. Null in a cycle of more than two. */
+      /** The other party to the deadlock, which holds the key that `actor` requested. Null in a cycle of more than two. */
       readonly rival: string | null;
     }
   | { readonly kind: 'waiting'; readonly actor: string; readonly key: Bytes }
@@ -43,7 +46,7 @@ export type RoundOutcome =
 
 export interface RaceRound extends AttemptRound {
   readonly outcome: RoundOutcome;
-  /** Null if the round has no transactions, or has both kinds. */
+  /** The round's transaction mode, or null if the round has no transactions or mixes both modes. */
   readonly way: 'optimistic' | 'pessimistic' | null;
   /** The attempt that committed last, once all have ended. */
   readonly last: { readonly client: NodeId; readonly from: Micros; readonly to: Micros } | null;
@@ -71,10 +74,11 @@ export function raceFacts(run: FigureRun, ask: FigureOptions): RaceFacts {
 
 function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | null {
   const units = unitsOf(world);
-  // The verdict is based on the keys' current values, so only the latest round has one.
+  // Check only the latest round for anomalies, because the check uses the keys' current values.
   if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
   const verdict = verdictOf(world, units);
-  // A chain of overlapping transactions can reach an earlier round, whose anomaly must not be blamed on this one.
+  // Report the anomaly only if it involves this round, because a chain of overlapping transactions can reach back into an
+  // earlier one.
   const from = attempts[0]?.n ?? Infinity;
   const isOwn = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
   return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
@@ -168,7 +172,10 @@ function costOf(round: AttemptRound): RoundOutcome | null {
   return { kind: wasted.length > 0 ? 'wasted' : 'waited', actor, time };
 }
 
-/** Whether the actor only ever waited for its first lock, in which case nobody could be waiting for it. */
+/**
+ * Checks whether a transaction only ever waited for its first lock. It then held no locks, so it could not be part of a
+ * deadlock.
+ */
 export const waitsWithoutLock = (actor: string, { attempts }: AttemptRound): boolean =>
   attempts
     .filter((attempt) => attempt.actor === actor)

@@ -1,4 +1,5 @@
-// Tests that the Race figure matches the journal in every position of every handle, and can describe any storm.
+// Tests that the Race figure matches the journal in every position of its draggable controls, and copes with any
+// randomized fault run.
 
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';
@@ -27,7 +28,7 @@ const eventsOf = <Type extends LoomEvent['type']>(journal: readonly JournalRecor
       : [],
   );
 
-/** Splits the records into rounds. A round begins when a setup has ended or a client has restarted. */
+/** Splits the records into rounds of the race. A round begins after a `setup` or `reset` transaction, or when c1 restarts. */
 function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
   const starts = journal.flatMap(({ event }, i) =>
     (event.type === 'client/txn-ended' && /^(?:setup|reset)/.test(event.name)) ||
@@ -97,7 +98,7 @@ function check({ where, run, ask, journal }: ShownFigure): string[] {
   });
 }
 
-/** Each handle changes something, and these are the outcomes that it leads to. */
+/** The outcomes that each lesson's draggable controls can produce. */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   'txn-same-key': ['committed', 'wasted'],
   'race-reader': ['read'],

@@ -1,4 +1,4 @@
-// Tests that the Race figure shows what its lessons say, and can describe a broken rule and an empty cluster.
+// Tests that the Race figure matches its lessons' text, and copes with a disabled safety rule and an empty cluster.
 
 import { expect, test } from 'vitest';
 import type { FigureOptions } from '../kit/figure.ts';
@@ -58,7 +58,7 @@ test('checking at the end wastes work, and locking first waits', async () => {
   expect(steps['no-conflict']?.verdict).toBe(
     'c1 takes 0.62 s if it checks at the end, and 0.75 s if it locks first.',
   );
-  // The heading would answer the first question.
+  // The heading is hidden while the first question is open, because it would give away the answer.
   expect(steps['two-clients']?.text).toContain('Check at the end');
   expect(steps['two-clients']?.secret).not.toMatch(/end|optimistic/);
 });

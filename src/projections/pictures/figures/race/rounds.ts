@@ -24,7 +24,7 @@ import { conflictCause, type ConflictCause } from '../../../topics/transactions/
 import { conflictOf } from '../../../topics/attempts/steps.ts';
 
 export interface RaceAttempt extends Readonly<TxnAttempt> {
-  /** The attempt's name in a verdict. Lesson text refers to clients, whereas the steps table refers to transactions. */
+  /** The name that the figure's summary uses for this attempt: its client in a lesson, and otherwise its transaction. */
   readonly actor: string;
   /** The key on which the attempt failed, and what the other transaction had done to that key. */
   readonly conflict: { readonly key: Bytes; readonly cause: ConflictCause } | null;
@@ -40,7 +40,7 @@ export interface ClientLane {
   readonly client: NodeId;
   /** The names of the client's two latest transactions in the round. */
   readonly txn: string;
-  /** Null while the client is running. */
+  /** The time at which the client died, or null while it is running. */
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
   /** The intervals in which the client removes its locks in the background after a failure, until none is left. */
@@ -61,14 +61,14 @@ export interface LaneLock {
 export interface KeyValue {
   readonly at: Micros;
   readonly value: Bytes | null;
-  /** A lock was rolled back here, so the key kept this value. */
+  /** True if a lock was rolled back at this point, so that the key kept its value. */
   readonly isKept: boolean;
 }
 
 export interface KeyLane {
   readonly key: Bytes;
   readonly locks: readonly LaneLock[];
-  /** The first entry is the value at the start of the round, if known. */
+  /** The key's values over time, starting with its value at the start of the round, if known. */
   readonly values: readonly KeyValue[];
 }
 
@@ -76,7 +76,7 @@ export interface AttemptRound {
   readonly from: Micros;
   /** The last moment with any activity. */
   readonly to: Micros;
-  /** A stage or a lock has not ended, and `to` is the present. */
+  /** Whether a stage or a lock is still open, in which case `to` is the current time. */
   readonly isGoingOn: boolean;
   readonly attempts: readonly RaceAttempt[];
   readonly clients: readonly ClientLane[];
@@ -94,7 +94,7 @@ interface Group {
   limit: Micros;
 }
 
-/** A setup transaction is not drawn, and starts a new round. */
+/** Splits the attempts into rounds. A transaction that writes the initial data starts a new round, and is not drawn itself. */
 function groupsOf(attempts: readonly TxnAttempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
@@ -111,7 +111,7 @@ function groupsOf(attempts: readonly TxnAttempt[]): Group[] {
 
 /** Returns the latest round or, with `compare`, the latest two that are not empty. */
 export function roundsOf(run: FigureRun, ask: FigureOptions): AttemptRound[] {
-  // A program's transactions overlap, so they do not fit into one lane.
+  // Leave out an external program's transactions, because they overlap and so do not fit into one lane.
   const groups = groupsOf(
     txnHistoryOf(run.world).attempts.filter(({ origin }) => origin !== 'program'),
   );
@@ -216,7 +216,7 @@ function keysShown(
   return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
 }
 
-/** A client that has not begun yet has an empty lane, so that the lanes stay where they are. */
+/** Picks the clients that get a lane. Idle clients fill up to the minimum, so that the lanes do not shift when they start. */
 function clientsShown(world: World, attempts: readonly RaceAttempt[]): NodeId[] {
   const acting = [...new Set(attempts.map(({ client }) => client))].slice(-CLIENTS_SHOWN.most);
   const all = [...new Set([...acting, ...Object.keys(world.clients)])];

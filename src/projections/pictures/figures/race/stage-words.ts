@@ -58,14 +58,15 @@ export function stageWords(
       if (named(long).length > 0 || values === '') return [...named(long), verb];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
-      // This figure is about conflicts, which an optimistic transaction finds only here.
+      // Label an optimistic prewrite as a check, because that is where conflicts, the subject of this figure, are
+      // detected.
       return isPessimistic ? [verb, t('Write')] : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)
         return [t('Commit: in progress'), t('Commit\nin progress'), verb];
       if (values === '' || !attempt.isCommitted) return [verb];
       if (round.keys.length === 1) return [of(values), verb];
-      // Showing the values would give away what happens to a leftover lock.
+      // Hide the values while a lock remains, because they would give away how that lock is resolved.
       return round.keys.some(({ locks }) => locks.at(-1)?.to === null)
         ? [verb]
         : [of(pairsWords(pairs)), stack(verb), verb];

@@ -7,9 +7,9 @@ import type { TimestampsFacts } from './timestamps-facts.ts';
 
 export type TsFinding =
   | { readonly kind: 'stale-read'; readonly read: LaneOperation; readonly missed: OpKeyValue }
-  /** `rival` is another value of the key, whose write was still under way when the read began. */
+  /** `rival` is another value of the key, whose write was still in progress when the read began. */
   | { readonly kind: 'read'; readonly read: LaneOperation; readonly rival: OpKeyValue | null }
-  /** `store` is the one that the client waits for, if it leads without a lease. */
+  /** An unanswered read. `store` is set if the client is waiting for a leader that has no lease. */
   | { readonly kind: 'unanswered'; readonly read: LaneOperation; readonly store: NodeId | null }
   | { readonly kind: 'leases'; readonly holders: readonly NodeId[]; readonly left: Micros }
   | { readonly kind: 'step-back' | 'gap'; readonly before: number; readonly after: number }

@@ -37,7 +37,7 @@ export function instantsOf(
       noteCut(event.to, event.from, at);
     } else if (event.type === 'raft/voted' && event.region === region) {
       const candidate = peers.find((peer) => peer.id === event.candidate);
-      // The first election replaces no leader, so its votes are irrelevant to leases.
+      // Skip the votes of the first election, because there is no earlier leader whose lease they could affect.
       const replaces = leaderSpans.some(({ from }) => from < at);
       if (event.granted && !event.pre && replaces && candidate !== undefined)
         instants.push({ node: id.node, kind: 'vote', at, others: [storeNode(candidate.storeId)] });

@@ -18,9 +18,9 @@ export interface LaneOperation {
   readonly client: NodeId;
   readonly op: number;
   readonly request: ClientRequest;
-  /** `timestamp` is a `begin`, or any operation that is waiting for a timestamp now. */
+  /** The operation's category. `timestamp` means a `begin`, or any operation that is currently waiting for a timestamp. */
   readonly kind: 'read' | 'write' | 'timestamp' | 'other';
-  /** Within a transaction, an operation starts when the previous one ends. */
+  /** The start time. Within a transaction, an operation starts when the previous one ends. */
   readonly from: Micros;
   readonly to: Micros;
   readonly state: 'open' | 'ok' | 'failed' | 'unknown';
@@ -37,10 +37,10 @@ export interface LaneOperation {
 
 interface Write extends OpKeyValue {
   readonly isTxn: boolean;
-  /** A transfer that has not been confirmed may have written any balance. */
+  /** True for an unconfirmed bank transfer, which may have written any balance. */
   readonly isAnyValue: boolean;
   readonly from: Micros;
-  /** Infinite for an unconfirmed write, which may still take effect. */
+  /** The time at which the write was confirmed. Infinite for an unconfirmed write, which may still take effect. */
   readonly to: Micros;
 }
 
@@ -60,7 +60,7 @@ const BUFFERED = /^(?:txn-put|txn-delete|insert)$/;
 interface StartedOp {
   readonly operation: Operation;
   readonly from: Micros;
-  /** A transaction reads as of its `begin`. */
+  /** The time that the operation reads as of. Inside a transaction, this is the time of `begin`. */
   readonly asOf: Micros;
   readonly pairs: readonly OpKeyValue[];
 }
@@ -130,7 +130,10 @@ function writesOf({ operation, from, pairs }: StartedOp): Write[] {
   return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
 }
 
-/** A read counts as stale only if every known write of its value had been overwritten before the read began. */
+/**
+ * Returns the newer write that a stale read missed, or null. A read is stale only if every known write of its value was
+ * overwritten before the read began.
+ */
 function missedBy(
   { operation, asOf, pairs }: StartedOp,
   writes: readonly Write[],
@@ -152,7 +155,10 @@ function missedBy(
   return newest === undefined ? null : { key: newest.key, value: newest.value };
 }
 
-/** The world drops each client's oldest operations, and records none for an external program. */
+/**
+ * Returns the time since which all operations are known. Each client keeps only its newest ones, and an external
+ * program's are not recorded.
+ */
 function knownSince({ clients, program }: FigureRun['world']): Micros {
   if (program !== undefined) return Infinity;
   const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);

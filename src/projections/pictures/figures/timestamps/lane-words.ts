@@ -66,7 +66,10 @@ export function instantWords({ kind, others }: LaneInstant): string[] {
   return [kind === 'died' ? t('dies') : t('restarts')];
 }
 
-/** With `isTerse`, the shortest wording of a read or a write has no verb. */
+/**
+ * Returns alternative labels for an operation, longest first. With `isTerse`, the shortest label of a read or write has
+ * no verb.
+ */
 export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
   const { kind, state, pair, request, missed } = op;
   const time = duration(op.to - op.from);

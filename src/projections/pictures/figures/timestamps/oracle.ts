@@ -12,7 +12,7 @@ export interface Stamp {
   readonly ms: number;
   readonly by: NodeId;
   readonly to: NodeId;
-  /** The timestamp is not greater than all earlier ones. */
+  /** True if this timestamp is not greater than all earlier ones. */
   readonly isBack: boolean;
 }
 
@@ -40,7 +40,7 @@ export interface Oracle {
   readonly earlier: Stamp | null;
   readonly bounds: readonly SavedBound[];
   readonly takeover: Takeover | null;
-  /** How far ahead of the timestamps a bound is set. */
+  /** How far ahead of the issued timestamps PD sets its saved upper bound. */
   readonly aheadMs: number;
 }
 
@@ -60,7 +60,8 @@ function takeoverAt(run: FigureRun, bounds: readonly SavedBound[], index: number
   const first = bounds[index];
   if (last === undefined || first === undefined) return null;
   const startMs = first.ms - run.world.settings['pd.lease'];
-  // The last bound may have been lost along with its writer, in which case the successor starts just above an older one.
+  // Find the bound that the new leader actually loaded. It may be an older one, if the last bound was lost when its
+  // writer died.
   const found = bounds.slice(0, index).findLast(({ ms }) => ms + 1 === startMs) ?? last;
   return { at: first.at, member: first.by, found, startMs, ...clockAt(run, first.by, first.at) };
 }
@@ -80,7 +81,8 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
       const { timestamp, to } = event;
       const isBack: boolean = highest !== null && timestamp <= highest.timestamp;
       const stamp: Stamp = { at, ms: physicalOf(timestamp), by: id.node, to, isBack };
-      // Routine timestamps would crowd out those of the clients, so they show only if they go back.
+      // Include a routine timestamp only if it went backward, because routine ones would crowd out the clients'
+      // timestamps.
       if (!event.isRoutine || isBack) {
         stamps.push(stamp);
         earlier = highest?.stamp ?? null;

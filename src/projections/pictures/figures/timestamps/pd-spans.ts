@@ -36,7 +36,8 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
 function statesOf({ world, records, now }: FigureRun): LaneSpan[] {
   const spans = new SpanList();
   const isGroup = isPdGroup(world);
-  // A wait has a known length and ends without an event. Afterward, the member still has to write its key.
+  // When each new leader's wait for the old lease ends. No event marks that, and the member still has to write its leader
+  // key afterward.
   const waitEnds = new Map<NodeId, Micros>();
   const endWaits = (at: Micros): void => {
     for (const [node, end] of waitEnds)
@@ -73,7 +74,7 @@ function statesOf({ world, records, now }: FigureRun): LaneSpan[] {
   return spans.all((node, kind) => (kind === 'waits-out' ? (waitEnds.get(node) ?? now) : now));
 }
 
-/** The spans that end at `since` or later. */
+/** Returns the spans to draw on the PD members' lanes, leaving out those that end before `since`. */
 export function pdSpans(run: FigureRun, since: Micros): LaneSpan[] {
   const states = statesOf(run);
   return states

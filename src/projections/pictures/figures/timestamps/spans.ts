@@ -5,18 +5,18 @@ import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 export type LaneSpanKind =
   | 'election'
   | 'down'
-  /** A member of PD serves. */
+  /** A PD member is serving as the leader. */
   | 'leads'
-  /** A member of PD has died, and its lease runs on. */
+  /** A PD leader has died, but its lease has not expired yet. */
   | 'lease-left'
-  /** A member of PD has won, and waits for the lease of the one before it. */
+  /** A PD member has won the election, and is waiting for the previous leader's lease to expire. */
   | 'waits-out'
-  /** A store leads, and may answer reads alone. This span reaches into the future. */
+  /** A store leads and holds a lease for local reads. This span can extend into the future. */
   | 'lease'
   | 'no-lease'
-  /** A store leads, but has told another to take over. */
+  /** A store leads, but has suspended its lease to transfer leadership. */
   | 'suspended'
-  /** That order is on its way to this store. */
+  /** A MsgTimeoutNow, which tells this store to take over, is in flight. */
   | 'order';
 
 export interface LaneSpan {
@@ -36,7 +36,7 @@ export interface LaneInstant {
   readonly others: readonly NodeId[];
 }
 
-/** Collects the spans of nodes that are in one state at a time. */
+/** Builds the spans of each node's lane from its state changes. A node is in one state at a time. */
 export class SpanList {
   readonly #ended: LaneSpan[] = [];
   readonly #open = new Map<NodeId, Pick<LaneSpan, 'kind' | 'from'>>();

@@ -31,7 +31,7 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpa
   const ends = new Map<NodeId, LeaseEnd>();
   const endAt = (node: NodeId, own: Micros, at: Micros): void =>
     void ends.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
-  // A lease runs out without an event.
+  // Closes the leases that have expired by `at`, because no event reports an expiry.
   const expire = (at: Micros): void => {
     for (const [node, end] of ends)
       if (end.at <= at && spans.kindOf(node) === 'lease') spans.enter(node, 'no-lease', end.at);
@@ -72,7 +72,10 @@ function ordersOf({ records, now }: FigureRun, region: RegionId): LaneSpan[] {
   });
 }
 
-/** A lane fits one bar at a time, so an order to take over is omitted if it overlaps another span of its receiver. */
+/**
+ * Returns the spans to draw on the stores' lanes. A lane fits one bar at a time, so a MsgTimeoutNow that overlaps another
+ * span is left out.
+ */
 export function storeSpans(run: FigureRun, region: RegionId): LaneSpan[] {
   const states = statesOf(run, region);
   const orders = ordersOf(run, region).filter(

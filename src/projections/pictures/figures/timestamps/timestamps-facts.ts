@@ -30,18 +30,18 @@ export interface TimestampsFacts {
   readonly spans: readonly LaneSpan[];
   readonly instants: readonly LaneInstant[];
   readonly operations: readonly LaneOperation[];
-  /** Null in the `lanes-only` form. */
+  /** The data for the chart of PD's timestamps, or null with the `lanes-only` option. */
   readonly oracle: Oracle | null;
   readonly showsBound: boolean;
   readonly showsClock: boolean;
-  /** The newest timestamp has been left out, because it explains a stale read. */
+  /** True if the newest timestamp is hidden, because it would give away why a read was stale. */
   readonly hidesNewest: boolean;
 }
 
 /** How far back the figure goes. */
 const PD_PAST: Micros = 10_000_000;
 const LEASE_PAST: Micros = 5_000_000;
-/** The lanes of stores begin this long before the first lease. */
+/** The stores' lanes begin this long before the first lease. */
 const LEAD_IN: Micros = 200_000;
 const CLIENTS_MAX = 3;
 

@@ -1,4 +1,4 @@
-// Tests that in every position of every handle, the Timestamps figure matches an oracle that reads only the journal.
+// Tests that the Timestamps figure matches a journal-based oracle in every position of its draggable controls.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -28,7 +28,7 @@ function timestampsOracle(journal: Journal) {
   return { kind: after > before ? 'gap' : 'step-back', before: msOf(before), after: msOf(after) };
 }
 
-/** These lessons write one key, one value after the other. */
+/** Derives the last read's outcome from the journal. It assumes that the lesson writes a single key sequentially. */
 function readOracle(journal: Journal) {
   const start = journal.findLast(
     ({ event }) => event.type === 'client/op-started' && event.request.type === 'get',
@@ -56,7 +56,7 @@ function holdersOracle(journal: Journal, now: number): string[] {
   return [...ends].flatMap(([store, until]) => (until > now ? store : []));
 }
 
-/** The outcomes that the handles can reach, so that no “Try it” is a dead end. */
+/** The outcomes that each lesson's draggable controls must be able to produce, so that every “Try it” can be completed. */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   'lose-pd-leader': ['gap'],
   'story-oracle': ['gap', 'step-back'],

@@ -1,4 +1,4 @@
-// Tests that the Timestamps figure shows the numbers of real runs, and does not spoil a story.
+// Tests that the Timestamps figure shows the numbers from real runs, and does not give away a mystery's answer.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

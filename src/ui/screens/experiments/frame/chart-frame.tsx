@@ -33,7 +33,7 @@ interface FrameProps {
 /** A longer headline uses a smaller font. */
 const LONG_HEADLINE = 64;
 
-/** A button that a new stage has disabled still has the focus, until the browser notices. */
+/** Focuses `element` if focus was lost. A button that was just disabled counts too, as it briefly remains the active element. */
 function takeLostFocus(element: HTMLElement | null): void {
   // Untranslated: this is a selector.
   if (document.activeElement?.matches('body, :disabled')) element?.focus();

@@ -1,4 +1,4 @@
-// Renders a chart's marks as SVG in the page's theme, sized to the available space.
+// Renders a chart's shapes (marks) as SVG in the page's theme, sized to the available space.
 
 import { createElement, memo, type ComponentProps, type ReactNode } from 'react';
 import {
@@ -42,7 +42,7 @@ export function ChartSvg({ drawing, children, ...rest }: ChartSvgProps): ReactNo
 /** While the layout changes, the space can briefly be too narrow for any chart. */
 const WIDTH_MIN = 160;
 
-/** The size is in the drawing's units, which are larger than pixels on a projector. */
+/** Measures the space for a chart and passes it to `children` in drawing units, which are larger than pixels on a projector. */
 export function ChartViewport({
   children,
 }: {

@@ -1,4 +1,5 @@
-// The actions on the Odds screen: watch the run, watch a run with the opposite outcome, open What if, and share.
+// Handlers for the Odds screen's buttons: watch the run, watch one with the opposite outcome, open the “What if” view,
+// and share.
 
 import { experimentThreads } from '../../../../browser/page/experiment-threads.ts';
 import { timeWords } from '../../../../experiments/odds/draw-words.ts';

@@ -1,4 +1,5 @@
-// Renders the odds as a chart or a table, with the outcome chooser and the export buttons.
+// Renders the right side of the Odds screen: an outcome's probability over the course of a run, as a chart or table, with
+// its controls.
 
 import { useState, type ReactNode } from 'react';
 import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';

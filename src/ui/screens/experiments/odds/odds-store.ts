@@ -34,7 +34,7 @@ const BLANK: OddsState = {
   problem: null,
 };
 
-/** Older history entries are measured again from their URL. */
+/** How many browser history entries keep their results. Older ones are measured again from their URL. */
 const RESULTS_MAX = 5;
 
 const useResults = create<Readonly<Record<string, OddsState>>>()(() => ({}));
@@ -97,7 +97,7 @@ function noteInAddress(outcome: string | undefined): void {
   if (route.screen === 'odds') replaceRoute({ ...route, outcome });
 }
 
-/** With `earlier`, a canceled search resumes where it stopped. */
+/** Starts measuring the odds of `outcome`. Pass the partial results of a canceled search as `earlier` to resume it. */
 export function measureOdds(
   visit: string,
   outcome: string | undefined,
@@ -126,7 +126,7 @@ export function measureOdds(
   });
 }
 
-/** The finished chart stays until the new one is ready. */
+/** Refines the odds with more runs. The old chart stays on screen until the new one is ready. */
 export function measureMore(visit: string, earlier: Odds, runs: number): void {
   start(visit, { stage: 'done' }, async (show) => {
     const odds = await searchOdds(earlier.survey, {

@@ -5,7 +5,7 @@ import { played } from '../../../../testing/fixtures/odds-runs.ts';
 import { headlineOf, queryOf } from '../../../../testing/dom/learner-page.ts';
 
 test('a typed condition’s odds appear in the address, the table, the files and the link', async () => {
-  // Each moment is continued 400 times, so the run is as short as it can be.
+  // Keep the run as short as possible, because the Odds screen reruns each moment 400 times.
   const made = (await played(['kill s1'])).link();
   if (!made.ok) throw new Error(made.reason);
   const page = await openPage(`?odds=split-vote&storage=memory${made.fragment}`);

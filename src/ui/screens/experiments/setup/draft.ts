@@ -31,7 +31,7 @@ export const draftOf = (experiment: Experiment, tab: SetupDraft['tab']): SetupDr
 export const readDraft = (draft: SetupDraft): DraftRead =>
   draft.tab === 'form' ? applySetup(draft.original, draft.setup) : readExperimentText(draft.text);
 
-/** A draft with a mistake stays in its view, because the other view could not show it. */
+/** Converts the draft for the given tab. An invalid draft cannot be converted, so it stays on its current tab. */
 export function draftIn(tab: SetupDraft['tab'], draft: SetupDraft): SetupDraft {
   if (draft.tab === tab) return draft;
   const read = readDraft(draft);
@@ -43,7 +43,7 @@ export const unfinishedDrafts = new WeakMap<Experiment['file'], SetupDraft>();
 
 const COMMENTARY: readonly string[] = ['about', 'same', 'conclusion', 'note', 'ask'];
 
-/** The author's commentary would give away the answer, and would be false once the student has changed the script. */
+/** Removes the author's commentary, which would give away the answer and be wrong once the student changes the script. */
 export function withoutCommentary(experiment: Experiment): Experiment {
   const fields = Object.entries(experiment.file).filter(([name]) => !COMMENTARY.includes(name));
   return { ...experiment, file: Object.fromEntries(fields) };

@@ -56,7 +56,7 @@ interface AxisWordsProps {
   readonly onChange: (row: KnobRow) => void;
 }
 
-/** Asks for a label and unit, because only the student knows what a free value in the steps means. */
+/** Asks for an axis label and unit when the student varies a custom variable, whose meaning Loom cannot know. */
 function AxisWords({ row, knob, onChange }: AxisWordsProps): ReactNode {
   return (
     <div className="setup-row">
@@ -126,7 +126,10 @@ interface KnobSelectProps {
   readonly onChoose: (knob: Knob | null) => void;
 }
 
-/** A knob belongs to the first group that its id matches. The groups that students vary most come first. */
+/**
+ * Groups for the parameter (knob) dropdown, most commonly varied first. A parameter goes in the first group that matches
+ * its id.
+ */
 const GROUPS: readonly (readonly [RegExp, () => string])[] = [
   [/^\$/, () => t('This experiment')],
   [/^(?:stores|clients|pds|replication\.)/, () => t('The size of the cluster')],
@@ -148,7 +151,7 @@ const groupsOf = (knobs: readonly Knob[]): { title: string; members: Knob[] }[] 
     members: knobs.filter(({ id }) => GROUPS.findIndex(([ids]) => ids.test(id)) === i),
   })).filter(({ members }) => members.length > 0);
 
-/** A native select copes best with eighty options, even on a phone. */
+/** A dropdown of parameters. A native select is used because it handles eighty options well, even on a phone. */
 function KnobSelect({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode {
   return (
     <SelectField

@@ -17,7 +17,7 @@ import { FixedRows, VariedRows } from './knob-rows.tsx';
 interface SetupFormProps {
   readonly original: Experiment;
   readonly setup: Setup;
-  /** The field of the file that has an error. Its section of the form is highlighted. */
+  /** The experiment field that has an error, if any. Its section of the form is highlighted. */
   readonly wrongField: string | null;
   readonly onChange: (setup: Setup) => void;
 }
@@ -133,7 +133,7 @@ const CUSTOM_MEASURE: MeasureRow = { name: 'result', value: '', label: '', unit:
 
 function MeasureFields({ offered, measure, onChange }: MeasureProps): ReactNode {
   const position = offered.findIndex(({ value }) => value === measure.value);
-  // A predefined measure's label and unit would be wrong for another expression.
+  // Editing the expression clears a predefined measure's label and unit, which would no longer apply.
   const retype = (value: string): void =>
     onChange({ ...(offered[position]?.label === measure.label ? CUSTOM_MEASURE : measure), value });
   return (

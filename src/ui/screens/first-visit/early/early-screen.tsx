@@ -12,7 +12,7 @@ import { sameDataHeadline } from '../../../../projections/explanations/narrator/
 
 /** The live page chooses its layout by script. Here every layout is rendered, and a media query shows one (early.css). */
 const LAYOUTS = ['wide', 'tight', 'phone'] as const;
-/** A URL that asks for a different number of stores does not get this screen. */
+/** The default number of stores. The static screen is skipped if the URL asks for a different number. */
 const STORES = 3;
 
 function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): ReactNode {

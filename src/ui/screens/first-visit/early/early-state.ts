@@ -1,4 +1,5 @@
-// Reads the state of the static first screen, which the script in index.html records in `data-early`.
+// Reads the state of the static placeholder that is shown before the app loads. A script in index.html records it in
+// `data-early`.
 
 const { dataset } = document.documentElement;
 

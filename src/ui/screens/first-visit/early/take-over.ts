@@ -9,7 +9,8 @@ import { wallClock } from '../../../clock/wall-clock.ts';
 
 /** Calls `render` once there is something to draw, and then performs any action that the user requested in the meantime. */
 export async function takeOver(live: Live, render: () => void): Promise<void> {
-  // This resolves once the cluster is open and the page has its records. If it cannot open, the live page says why.
+  // Resolves once the cluster is open and its records have reached the page. Errors are ignored, because the app reports
+  // them itself.
   const opened = live.session.exportRecording().catch(() => undefined);
   await Promise.race([opened, blocked(live)]);
   // Wait for any press to end, because a press that starts on one button and ends on its replacement is not a click.
@@ -22,11 +23,12 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   if (hadFocus) document.querySelector<HTMLElement>('.big-next')?.focus();
   if (!wasPressed) return;
   const killed = opened.then(() => killLeader(live));
-  // The notice that explains the wait is loaded only once this function has returned.
+  // Stop waiting if the database is blocked, because the notice that explains the delay can load only after this function
+  // returns.
   await Promise.race([killed, blocked(live)]);
 }
 
-/** Resolves if the browser keeps the page waiting for a database. */
+/** Resolves when the session has to wait for the browser to open a database. */
 const blocked = ({ session }: Live): Promise<void> =>
   new Promise((resolve) => {
     const check = (): void => {

@@ -10,7 +10,7 @@ import type { Size } from '../../../components/use-size.ts';
 
 const GAP = 8;
 const NARROWEST_CLIENT = 136;
-/** Without PD beside it, a client that filled its line would look like a title. */
+/** The maximum width of a lone client's card. At full width it would look like a title. */
 const WIDEST_ALONE = 348;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
@@ -18,7 +18,7 @@ const STEP_GAP = 4;
 export const actorHeight = ({ width, height }: Size): number =>
   height < 560 || isNarrow(width) ? 60 : 76;
 
-/** The cards fill lines across `area`, whose height is that of the whole picture. */
+/** Places the client and PD cards in rows across `area`. The height of `area` is that of the whole picture. */
 export function planActors(
   { clients, pd }: Pick<Overview, 'clients' | 'pd'>,
   area: Box,

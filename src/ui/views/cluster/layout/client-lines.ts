@@ -11,8 +11,8 @@ import type { DrawnCluster, PictureLine } from './lines.ts';
 import { steppedPath, curveThrough, topOf } from './routes.ts';
 
 /**
- * Returns the stores to connect a client to. This is the store that it asked last, if that store is on its side of any
- * partition. Otherwise it is the leader on the client's side.
+ * Returns the stores to draw a client's line to: the store that it asked last, if no partition separates them, or else
+ * the leaders on its side.
  */
 function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: DrawnCluster): NodeId[] {
   const { groups, groupedBy, rows, stripes } = overview;
@@ -83,7 +83,7 @@ export function waitLines({
       if (kind === 'served') {
         // Omit a line that would cross PD's card, because it would suggest that the read went through PD.
         if (card.y + 2 * card.height < plan.laneY) return [];
-        // The usual link to the ring's top store is too short to notice, so that store gets a different route.
+        // Use a different route to the ring's top store, because the usual link is too short to notice.
         const isOnTop = plan.stores.every((each) => boxIn(boxes, each).y >= store.y);
         const lane = isOnTop ? steppedPath(from, plan.laneY, topOf(store)) : link;
         return { ...look, mark: kind, lane, isDashed: false };

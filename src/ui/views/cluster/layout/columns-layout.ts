@@ -32,16 +32,16 @@ const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 const THREAD = 28;
 const STRIPE = { usual: 12, thickest: 52 };
 const BOTTOM_MARGIN = 10;
-/** A minor store gets this fraction of an even share of the width. */
+/** A de-emphasized (minor) store gets this fraction of the usual column width. */
 const MINOR = 0.5;
 const NARROWEST_MINOR = 92;
-/** With more stripes than this, the stripes need as much space as possible. */
+/** With more rows than this, fewer of them are opened, to leave more space for the collapsed ones (stripes). */
 const MANY = 12;
 
 /** The column widths. The space saved on minor stores goes to the others. */
 export function widthsOf(overview: Overview, even: number): number[] {
   const { groups, minor = [] } = overview;
-  // The cards in a program's picture are short, so two keys must fit side by side.
+  // The picture of an external program has short cards, so they must be wide enough for two keys side by side.
   const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;
@@ -50,7 +50,10 @@ export function widthsOf(overview: Overview, even: number): number[] {
   return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }
 
-/** A program's picture uses columns with a tall lane, because a ring leaves no room for the request labels. */
+/**
+ * Checks whether the picture shows an external program's requests. It then uses columns, because a ring has no room for
+ * their labels.
+ */
 export const isAboutRequests = ({ clients, topic }: Overview): boolean =>
   topic !== 'answers' && clients.some(({ name }) => name !== undefined);
 
@@ -106,7 +109,7 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const narrow = isNarrow(size.width);
   const spread = ((groupedBy === 'zone' && size.spreadZones) || spreadStores)(overview, size);
   const { actors, caption, column, gutter } = spread;
-  // A split or a transfer needs both of its rows in view, so a phone drops the spacing between them.
+  // On a phone, tighten the spacing so that both rows of a split or transfer stay in view.
   const isTight =
     narrow &&
     (overview.topic || overview.minor ? rows.length > 1 : rows.length === 2 && size.height < 380);
@@ -135,7 +138,7 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   };
 }
 
-/** Stripes get their usual thickness, but never more than half of the space. */
+/** Returns the total height for the collapsed rows: their usual thickness, capped at about half of the space. */
 const stripesHeight = (count: number, room: number): number =>
   Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
 
@@ -143,7 +146,8 @@ const stripesHeight = (count: number, room: number): number =>
 export function rowsThatFit(overview: Overview, size: LayoutSpace): number {
   const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
-  // Two rows always stay open, because a split or a transfer needs both. An async commit's lists need three.
+  // Always keep two rows open, because a split or transfer involves two. Lessons on locks need three, for async commit's
+  // key lists.
   const always = overview.topic === 'locks' ? 3 : 2;
   if (count <= always || count * (lowest + THREAD + name) <= room) return count;
   const row = (count > MANY ? CARD.usual : lowest) + THREAD + name;
@@ -176,7 +180,7 @@ export function placeRows(
   return { boxes, stores, bottom: y };
 }
 
-/** `rows` are the visible rows, which are a subset while the key axis is zoomed. */
+/** Lays out the picture in columns. `rows` are the visible rows, which are only a subset while zoomed in. */
 export function planColumns(
   overview: Overview,
   size: LayoutSpace,

@@ -18,7 +18,10 @@ export interface Glide {
   readonly ends: Boxes;
   /** The cards that are not in the new layout. They are drawn empty until they disappear. */
   readonly leaving: readonly CardModel[];
-  /** The Regions whose leader changed stores. No handover is shown across a cut, or from a store that still thinks it leads. */
+  /**
+   * The Regions that get a leader handover animation. It is skipped if the old leader is cut off or still thinks that it
+   * leads.
+   */
   readonly elected: readonly RegionId[];
 }
 
@@ -43,7 +46,10 @@ export function rescaled(boxes: Boxes, from: PicturePlacement, to: PicturePlacem
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
 
-/** `from` has the boxes currently on screen, which may be in the middle of another glide. */
+/**
+ * Computes the transition between two layouts. `from` has the boxes now on screen, which may be partway through another
+ * transition.
+ */
 export function glideBetween(from: Layout, to: Layout): Glide {
   const starts = new Map(from.boxes);
   const ends = new Map(to.boxes);
@@ -55,13 +61,13 @@ export function glideBetween(from: Layout, to: Layout): Glide {
     for (const { space, key, bound } of card.parts.flatMap(({ tiles }) => tiles)) {
       const tile = idOf.tile(card.store, bound);
       if (starts.has(tile)) continue;
-      // A key that changes between raw and transactional keeps its tile.
+      // If a key changed between raw and transactional, animate from its old tile.
       const other = idOf.tile(card.store, boundOf(space === 'raw' ? 'txn' : 'raw', key));
       const before = ends.has(other) ? undefined : starts.get(other);
       starts.set(tile, before ?? newTileStart(boxIn(ends, tile), end, start));
     }
   }
-  // A card that has split turns into its halves, so it is not leaving.
+  // Find the cards that disappear. A card that split does not count, because it turns into its two halves.
   const leaving = from.cards.filter(
     (card) => !ends.has(idOf.card(card)) && relativesOf(card, to).length < 2,
   );
@@ -77,7 +83,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
 
 /** The boxes after the fraction `part` of the glide's duration. */
 export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
-  // A glide starts at full speed, so that it does not stall when the next layout interrupts it.
+  // Ease out but not in, so that the motion does not stall when a new layout interrupts it.
   const eased = Math.sin((part * Math.PI) / 2);
   return new Map([...ends].map(([id, end]) => [id, boxBetween(starts.get(id) ?? end, end, eased)]));
 }
@@ -103,7 +109,7 @@ function counterpart(card: CardModel, own: Layout, other: Layout): Box {
     : { ...box, y: box.y + box.height / 2, height: 0 };
 }
 
-/** A card splits between two tiles, or between two lines of tiles if it has several. */
+/** Returns the part of `whole`'s box that holds `card`'s keys. The cut falls between two tiles, or between two rows of tiles. */
 function shareOf(card: CardModel, whole: CardModel, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));

@@ -11,7 +11,10 @@ import type { Overview } from '../../../../projections/pictures/cluster/overview
 
 export type Boxes = ReadonlyMap<string, Box>;
 
-/** A node's box has the node's own id. For a store, that is its whole container. */
+/**
+ * Builds the ids of the layout's boxes. A node's box simply uses the node's own id. For a store, that box is its whole
+ * container.
+ */
 export const idOf = {
   pd: 'planner',
   row: (startKey: Bytes): string => `row/${startKey}`,
@@ -55,7 +58,7 @@ export interface PicturePlan {
   readonly hasLongKeys?: boolean;
   /** Whether some tiles should be large, in which case they take priority over a labeled log. */
   readonly hasLargeTiles?: boolean;
-  /** The picture scrolls if it needs more room than it has. */
+  /** The picture's size. It scrolls if this exceeds the available space. */
   readonly width: number;
   readonly height: number;
   /** The boxes of the nodes and the rows. */
@@ -73,7 +76,10 @@ export interface PicturePlan {
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
   /** The top of a store's card in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
-  /** Set if the ring is drawn as two stacks. Unless a partition separates them, the width is 0 and they share one lane. */
+  /**
+   * Set if the ring is drawn as two stacks, and describes the gap between them. Its width is 0 unless a network partition
+   * separates them.
+   */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
 }
 

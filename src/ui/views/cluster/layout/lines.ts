@@ -79,7 +79,10 @@ export function pictureLinesOf(
   return [...threads(drawn), ...labeled.toReversed()];
 }
 
-/** A thread is solid between running replicas on the same side of a partition, and dashed elsewhere. */
+/**
+ * Returns the lines that join each Region's replicas. They are solid between running replicas on the same side of a
+ * partition, and otherwise dashed.
+ */
 function threads({ overview, rows, layout: { plan, cards }, routes }: DrawnCluster): PictureLine[] {
   if (plan.shape === 'ring') return [];
   const { sides = [plan.stores] } = overview;

@@ -1,4 +1,4 @@
-// Chooses which of the cluster picture's rows are open when not all of them fit.
+// Chooses which Region rows of the cluster picture are expanded (open) when there is not room for all of them.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 
@@ -26,7 +26,7 @@ export function nextOpenRows(before: OpenRowMap, options: OpenRowOptions): OpenR
   const candidates = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
   const next = [...candidates].filter((row) => exists.has(row)).slice(0, room);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
-  // A row that is open only to fill the space can close immediately.
+  // Only chosen or eventful rows get a minimum time open. A row that merely fills spare space can close at once.
   const isNew = (row: Bytes): boolean =>
     before.get(row) ?? (chosen.includes(row) || eventful.includes(row));
   return new Map(next.map((row) => [row, isNew(row)]));

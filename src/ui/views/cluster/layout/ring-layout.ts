@@ -54,7 +54,7 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     overview.groupedBy === 'side'
       ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
       : null;
-  // A single client goes directly above the top store, so that the reader sees its answer first.
+  // Put a single client directly above the top store, so that the reader sees the client's response first.
   const isAbove = hasAnswers && overview.clients.length === 1 && !overview.pd;
   const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
   const actors = parted ?? planActors(overview, line);

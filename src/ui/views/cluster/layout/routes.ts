@@ -14,7 +14,7 @@ import { boundingBox } from './glide.ts';
 import { boxIn, CAPTION, clamp, idOf, LABEL_HEIGHT, RING_FOOTER } from './layout.ts';
 
 export interface Routes {
-  /** Returns null if an end is not drawn, or if the message belongs to a row that is not open. */
+  /** Returns a message's path, or null if either node is not drawn or its Region's row is collapsed. */
   readonly between: (from: NodeId, to: NodeId, region: RegionId | null) => Lane | null;
   /** The path of the link itself. Between columns, it is an arc over their headers. */
   readonly link: (from: NodeId, to: NodeId) => Lane | null;
@@ -30,7 +30,7 @@ export const labelWidth = (words: string, hasArrow: boolean): number =>
 export const pathOf = (lane: Lane): string =>
   `M${lane.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 
-/** Each round doubles the points and cuts the corners, which approaches a B-spline. */
+/** Smooths a path by cutting its corners. Each round doubles the points, and the result approaches a B-spline. */
 export function curveThrough(points: Lane, rounds = 3): Lane {
   if (rounds === 0) return points;
   const finer = points.flatMap((from, i) => {
@@ -54,7 +54,7 @@ export const steppedPath = (from: Point, y: number, to: Point): Lane => [
 export const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });
 const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
 
-/** A row's name is beside or above the row, or below the stores in a ring. */
+/** Returns the box for a row's name: beside or above the row or, in the ring layout, below the stores. */
 export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
   if (plan.shape === 'ring') {
     const { x, y, height } = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
@@ -85,7 +85,10 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   ];
   const anchorOf = (node: NodeId): Point => (isStore(node) ? topOf : bottomOf)(boxIn(boxes, node));
 
-  /** A stack's messages travel between it and the tear (the gap between stacks). This is that path for a message to `other`. */
+  /**
+   * Returns the first leg of a message's path to `other` when the stores form two stacks: from `node` into the gap (tear)
+   * between them.
+   */
   function toTear(node: NodeId, other: NodeId): Lane {
     const middle = plan.width / 2;
     const centre = centreOf(boxIn(boxes, isStore(node) ? node : other));
@@ -111,7 +114,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       const obstacles = others.map((store) => boxIn(boxes, store));
       const lane = laneBetween(a, b, obstacles);
       if (lane.length === 2 || isStore(from) === isStore(to)) return lane;
-      // A request follows the clients' lane and comes down from above, if that avoids a detour between the stores.
+      // Route a client's request above the stores and then straight down, if no other store is in the way.
       const { x, y } = anchorOf(isStore(from) ? from : to);
       const isOpen = !obstacles.some((box) =>
         overlaps(box, { x: x - 4, y: 0, width: 8, height: y }),

@@ -14,7 +14,7 @@ const GAP = 2;
 /** The height that the line for a pending split needs for its label. */
 export const CUT_HEIGHT = 30;
 
-/** The range of card heights, if the topic needs a different one than usual. */
+/** Returns the range of card heights for a lesson topic, or null to use the default. */
 export function cardHeights(
   topic: TopicName | undefined,
   rows: number,
@@ -40,11 +40,14 @@ export function topicGrid(
   return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 2 * perLine : 0 };
 }
 
-/** Large tiles stack vertically before they share a line, because their details need the width. */
+/** Returns how many large tiles go in each row. They are stacked where possible, because their details need the width. */
 export const largePerLine = ({ height }: Size, count: number): number =>
   Math.ceil(count / Math.max(1, Math.floor((height + GAP) / LARGE.height)));
 
-/** A card is full at `limit` keys, and any more are squeezed in. The keys after a pending split start a new line. */
+/**
+ * Lays out small key tiles so that `limit` keys fill the card; more are squeezed in. Keys after a pending split start a
+ * new row.
+ */
 export function smallTiles(
   area: Box,
   tiles: readonly TileModel[],

@@ -18,7 +18,7 @@ import {
   type ColumnWidths,
 } from './layout.ts';
 
-/** Five stores and the gaps between three zones still fit a phone. */
+/** The minimum column width, chosen so that five stores in three zones fit on a phone. */
 const NARROWEST_COLUMN = 60;
 const NEAR = 5;
 /** A wide gap has room for a horizontal label. In a narrow one, the label is vertical. */
@@ -32,7 +32,7 @@ interface Placed extends StoreGroup {
   readonly width: number;
 }
 
-/** The gaps share a part of the width, in proportion to their network delays. */
+/** Returns the widths of the gaps between adjacent zones. A longer network delay gets a wider gap. */
 function gapsOf({ zoneLinks = [], heads, hasDelaysOnArcs }: Overview, width: number): number[] {
   const delays = zoneLinks.filter(({ from, to }) => to === from + 1).map(({ delay }) => delay);
   const isRoomy = width > 200 + 90 * heads.length + GAP.wide * delays.length;
@@ -96,7 +96,10 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   };
 }
 
-/** The lines fill from the bottom, so that the first clients' requests cross no other card. */
+/**
+ * Places each zone's clients and PD members. Rows fill from the bottom, so that the first clients' requests cross no
+ * other card.
+ */
 function actorsInside(zones: readonly Placed[], top: number, height: number): ActorsPlan {
   const perLine = ({ actors = [], width }: Placed): number =>
     clamp(1, Math.floor(width / ACTOR.narrowest), actors.length);

@@ -16,7 +16,7 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './store-frames.tsx';
 
-/** A narrower card, as in a zone on a phone, omits its static labels. */
+/** Cards narrower than this omit their static labels. */
 const ROOMY = 116;
 
 export const Actors = ({
@@ -45,7 +45,7 @@ interface ClientProps {
 
 function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const { node, name = node, status, doing, steps } = client;
-  // On a phone, one card is too small for two touch targets.
+  // On a phone, do not make the transaction a separate button, because the card is too small for two touch targets.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const invites = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;

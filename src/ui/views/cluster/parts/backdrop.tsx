@@ -15,7 +15,7 @@ import type { DrawnCluster } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { styleOf } from './place.ts';
 
-/** While a question is still to come, showing what a side can do or which write is doomed would give away the answer. */
+/** Checks whether the lesson still has a question ahead. The picture then hides spoilers, such as which writes are doomed. */
 export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
   scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
 
@@ -59,7 +59,7 @@ export function Sides({ overview, layout: { plan, boxes } }: DrawnCluster): Reac
 }
 
 function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
-  // The messages of each side travel in the outer quarters of the gap.
+  // Keep the drawn gap narrow, because each side's messages travel in the outer quarters of the space.
   const half = gap.width >= 240 ? 36 : 2;
   const middle = gap.x + gap.width / 2;
   const edge = (x: number): Point[] =>
@@ -70,7 +70,7 @@ function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactN
       <svg className="cluster-layer" aria-hidden="true">
         <path className="cluster-tear" d={`${pathOf(outline)}Z`} data-mark="tear" />
       </svg>
-      {/* If the tear ends below the clients, some of them may reach both sides. */}
+      {/* Show the label only if the partition also divides the clients. Otherwise some of them may reach both sides. */}
       {half > 2 && top === 0 && (
         <p className="tear-words" style={styleOf({ ...gap, x: middle - 30, width: 60 })}>
           <Icon name="close" />

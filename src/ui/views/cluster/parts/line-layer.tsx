@@ -1,5 +1,5 @@
-// Draws the cluster picture's threads, links and waits, with their labels. Links can be clicked here; keyboard users
-// select them in the Links panel.
+// Draws the cluster picture's lines and their labels: replica groups, network links and what clients wait for. Links are
+// clickable; keyboard users have the Links panel instead.
 
 import type { ReactNode } from 'react';
 import { centreOf } from '../../../drawing/geometry.ts';

@@ -1,4 +1,4 @@
-// Draws the messages in flight, in both layouts. A message's position depends only on the moment shown.
+// Draws the messages in flight in the cluster picture. A message's position depends only on the virtual time shown.
 
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -70,7 +70,8 @@ export function MessageLayer({
     const all = (visibility.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        // CheckLeader and reports to PD have no line to travel on, and in a lesson they would look like specks.
+        // In lessons, hide CheckLeader and routine reports to PD. They have no line to travel along, and would look like
+        // specks.
         !(
           isInScene &&
           (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
@@ -79,7 +80,8 @@ export function MessageLayer({
         (visibility.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
-    // While time runs, ticks bypass React. Once it stops, they can be selected like any other message.
+    // While time runs, routine messages (ticks) are animated outside React. When it is paused, they become selectable
+    // like any other message.
     routine.current = all.filter(isTick);
     const drawn = (visibility.playing ? all.filter((flight) => !isTick(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))

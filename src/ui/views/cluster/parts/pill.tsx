@@ -9,7 +9,7 @@ import { labelWidth } from '../layout/routes.ts';
 
 interface Props {
   readonly words: string;
-  /** A message has an arrow that points from the start of its lane to the end. */
+  /** The path of a labeled message. If given, the label includes an arrow that shows its direction. */
   readonly lane?: Lane | undefined;
 }
 

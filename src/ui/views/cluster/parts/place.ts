@@ -11,6 +11,9 @@ export const styleOf = ({ x, y, width, height }: Box, origin?: Point): CSSProper
   height,
 });
 
-/** The `data-names` value, which lessons use to highlight an entity. A name with a space would read as two, so it is dropped. */
+/**
+ * Builds the `data-names` attribute, by which lessons highlight an entity. It is space-separated, so names containing a
+ * space are dropped.
+ */
 export const namesOf = (...names: readonly (string | false)[]): string =>
   names.filter((name) => name !== false && !/\s/.test(name)).join(' ');

@@ -23,7 +23,7 @@ export interface CardStyle {
   readonly hasNumbers: boolean;
   readonly hasTimer: boolean;
   readonly hasLogMarks: boolean;
-  /** The encoded keys that are selected, and that the hovered “Split here” action targets. */
+  /** The selected key, and the key that a hovered “Split here” action targets. Both are encoded. */
   readonly selectedKey: Bytes | null;
   readonly aimedKey: Bytes | null;
 }
@@ -38,7 +38,7 @@ export interface CardProps extends CardStyle {
   /** In a ring, the width of the header that the store's name takes up. */
   readonly indent: number;
   readonly isSelected: boolean;
-  /** With reduced motion, an outline replaces the glide animation. */
+  /** Whether to outline a new card, which replaces the transition if the user prefers reduced motion. */
   readonly isOutlined: boolean;
 }
 
@@ -96,7 +96,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
       </div>
       {tiles.map((tile, i) => (
         <ReplicaKey
-          // A key that changes its kind keeps its element. Only a card with several parts can have duplicate keys.
+          // Leave the key space out of the React key, so that a tile survives a switch between raw and transactional. The
+          // suffix tells duplicates apart.
           key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}

@@ -22,7 +22,7 @@ import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
 import type * as Faces from './topic-faces.tsx';
 
-/** The topic-specific tile contents, which load after the first screen and are null until then. */
+/** Provides the special tile contents that some lesson topics use. Null until they load, after the first screen. */
 export const TopicFaces = createContext<typeof Faces | null>(null);
 
 interface Props {

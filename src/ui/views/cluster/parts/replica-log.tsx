@@ -41,7 +41,7 @@ export function ReplicaLog({ store, cells, height }: Props): ReactNode {
           state={isDoomed ? 'undone' : state}
           data-setup={isSetup}
           data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
-          // A long label such as “compact the log” takes room from the short ones.
+          // Give longer labels, such as “compact the log”, a larger share of the width.
           style={isNamed ? { flexGrow: Math.max(7, lengthInLetters(label)) } : undefined}
           label={isNamed && (state === 'compacted' ? '…' : label)}
           note={isNumbered && state !== 'missing' && t('entry {index}', { index })}

@@ -7,7 +7,10 @@ import { boxIn } from '../layout/layout.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
 import { styleOf } from './place.ts';
 
-/** A snapshot's arrow stays until the snapshot is installed. It replaces the move's arrow, because the two share a path. */
+/**
+ * Returns the arrows for snapshots and replica moves. They share a path, so a snapshot's arrow replaces the move's until
+ * it is installed.
+ */
 export function moveLines({
   overview,
   rows,

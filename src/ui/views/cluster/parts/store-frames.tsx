@@ -50,18 +50,21 @@ export function StoreFrames({ overview, layout: { plan, boxes, cards } }: DrawnC
   );
 }
 
-/** A reader can count this many rows at a glance. */
+/**
+ * With up to this many rows, a store's replicas can be counted at a glance, so its header shows no meter and usually no
+ * count.
+ */
 const FEW_ROWS = 3;
 
 export interface PlacedStoreHeader {
   readonly node: NodeId;
   readonly remark: Remark | null;
-  /** The number of the Why step that happens on this store. */
+  /** The number of the “Why?” explanation's current step, if it happens on this store. */
   readonly step: number | null;
   readonly box: Box;
 }
 
-/** `costs` has what the active tool would cost on each store. */
+/** Lays out the stores' headers. `costs` says what using the active fault tool on each store would cause. */
 export function useStoreHeaders(
   { overview, layout }: DrawnCluster,
   costs: Readonly<Record<NodeId, Remark>>,
@@ -94,7 +97,7 @@ export function useStoreHeaders(
       words: fitting(wordings, 13, store.width - 60),
       tone: 'plain',
     };
-    // A challenge may ask the user to find the lying disk.
+    // Hide a lying disk in a challenge, where finding it may be the task.
     const isSecret = isChallenge && own?.kind === 'lying';
     // A store's own fault is more informative than a note that losing it would cost nothing.
     const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];

@@ -59,7 +59,7 @@ export function Stripes(props: Props): ReactNode {
   const closed = closedRows(props);
   const painted = useRef<unknown>(null);
   const [density, setDensity] = useState(devicePixelRatio);
-  // Presentation mode scales the picture by its own factor, and the picture's size changes with that factor.
+  // Measure the canvas's real scale when its size changes, because presentation mode scales the picture with CSS.
   useLayoutEffect(() => {
     const drawn = canvas.current?.getBoundingClientRect();
     const factor = drawn && (drawn.width + drawn.height) / (width + height);

@@ -41,9 +41,9 @@ export function Timer({
     if (bar.current === null || label.current === null) return;
     const replica = source.world.replicas[store]?.[region];
     const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
-    // A candidate is already asking for votes, and its header shows the count.
+    // Show no countdown text for a candidate, which is already asking for votes and shows their count instead.
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
-    // After a note, a bare time would seem to belong to that note.
+    // Allow an unlabeled time only if the card has no notes, or it would seem to belong to the last note.
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
     setText(label.current, words);
     const { share = 0, kind = '' } = time ?? {};

@@ -23,7 +23,10 @@ interface Props {
   readonly box: Box;
 }
 
-/** Numbered keys differ at the end, so that part is shown. Other names show their start, by which they are sorted. */
+/**
+ * Renders a small tile with only the key's name. Numbered keys are shortened to their end, where they differ, and others
+ * to their start.
+ */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
@@ -39,7 +42,7 @@ export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   );
 }
 
-/** A shorter tile has no room for a reader's finding, which then goes above it. */
+/** The tile height needed to show what a reader found when it checked the key. On a shorter tile, that text goes above. */
 const WITH_CHECK = 84;
 
 const Check = ({ tile: { check, print }, box }: Props): ReactNode =>

@@ -19,7 +19,7 @@ import { BRIDGE, GAP } from '../layout/zones-layout.ts';
 import type * as Menus from './zone-menu.tsx';
 import { styleOf } from './place.ts';
 
-/** The menu is available once the picture's tools have loaded. */
+/** Provides the zone menu component. Null until the picture's tools have loaded. */
 export const ZoneTools = createContext<typeof Menus | null>(null);
 
 /** The padding between a frame and its contents. */
@@ -99,7 +99,10 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
   readonly isCut?: boolean;
 }
 
-/** In a lesson, the label is a button only if the step has a handle for it or the challenge allows cutting. */
+/**
+ * Renders a zone's name or a link's delay. In a lesson it is clickable only if the step lets the user toggle the link, or
+ * the challenge allows partitions.
+ */
 function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const tools = useContext(ZoneTools);
   const isDetached = useDetached() !== null;

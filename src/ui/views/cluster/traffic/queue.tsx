@@ -25,7 +25,7 @@ export const LONG = 10;
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
 const LINE_HEIGHT = 14;
-/** Below this pitch, an outlined square would look like a faint dot, so it is filled. */
+/** Below this spacing, squares are filled, because an outlined one would look like a faint dot. */
 const OUTLINED = 10;
 /** How far a count beside its pile may extend past its queue. The last store's count extends into the margin. */
 const OVERHANG = 14;
@@ -55,7 +55,10 @@ interface QueueLayout {
   readonly place: CSSProperties;
 }
 
-/** Both counts fit beside a pile, but only the larger one fits above it. A key's label may take two lines. */
+/**
+ * Lays out a queue's pile and its two counts (queued, and waiting for a key). If they do not fit beside the pile, only
+ * the larger goes above it.
+ */
 function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): QueueLayout {
   const count = queued + keyWaits.count;
   const middle = box.width / 2;
@@ -114,9 +117,9 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
       <TrafficWhy
         className="store-pile"
         says={t('{store}: {waits}', { store: nodeName(store), waits })}
-        // A tool must be able to click the link that runs through the pile.
+        // While a fault tool is active, the pile is not a button, so that clicks reach the link behind it.
         isPlain={hasTool || points.length === 0}
-        // A short queue comes and goes, so it gets no tab stop.
+        // Leave short queues out of the tab order, because they keep appearing and disappearing.
         tabIndex={isLabeled ? 0 : -1}
       >
         <svg aria-hidden="true">

@@ -28,9 +28,9 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   const shortest = rates.at(-1) ?? '';
   const beside = (words: string): number =>
     inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
-  // The color already shows the role, so the rate wins if only one of them fits.
+  // If the role and the rate do not both fit, drop the role, because the card's color already shows it.
   const last = shortest === '' ? role : '';
-  // A short row has no room for the label on the snapshot's arrow.
+  // In a short row, mention an incoming snapshot on the card, because its arrow has no room for a label.
   const details =
     snapshotFrom && !isHigh
       ? [t('Snapshot from {store}', { store: nodeName(snapshotFrom) }), t('snapshot')]

@@ -21,12 +21,12 @@ import { Skipped } from './skipped.tsx';
 const RATE_STEP = 10;
 /** A rate set with the arrow keys is applied after this long without a key press. */
 const KEYS_DEBOUNCE_MS = 600;
-/** The picture shows a command's effect within this time. */
+/** How long to wait for a change to show up in the cluster before discarding the optimistic value. */
 const SHOWN_MS = 1000;
 
 interface Props extends TrafficSender {
   readonly load: Load;
-  /** If this is 0, the controls open in a bottom sheet. */
+  /** The number of lines available for the controls. If it is 0, they open in a bottom sheet. */
   readonly lines: number;
 }
 
@@ -119,7 +119,7 @@ interface RateProps {
 
 function Rate({ rate, change, children }: RateProps): ReactNode {
   const [held, setHeld] = useState<number | null>(null);
-  // A release can come before the last move has been rendered.
+  // Keep the latest value in a ref, because the pointer can be released before its last move has rendered.
   const newest = useRef<number | null>(null);
   const cancelRest = useRef<Cancel>(undefined);
   useEffect(() => () => cancelRest.current?.(), []);
@@ -190,7 +190,7 @@ function Choices({ load, change }: { readonly load: Load; readonly change: Chang
         {choice('keys', 'growing', t('growing keys'))}
         {choice('keys', 'one', t('one key'))}
       </div>
-      {/* This group keeps its space for writes too, so that no button moves under the pointer. */}
+      {/* Reserve this group's space even when there are no reads, so that buttons do not shift under the pointer. */}
       <div role="group" aria-label={t('Who serves reads')} data-unused={reads === 0 || undefined}>
         {choice('path', 'leader', t('leader'))}
         {choice('path', 'any', t('all replicas'))}

@@ -21,7 +21,7 @@ import {
   type LayoutSpace,
 } from '../layout/layout.ts';
 
-/** A pill fits in a lane or under a row of this height. */
+/** The vertical space that a message label (pill) needs. */
 export const PILL_LANE = LABEL_HEIGHT + 4;
 const ROW = { lowest: 26, usual: 35, withLane: 60 + PILL_LANE, highest: 120 + PILL_LANE };
 const TOUCH_TARGET = 44;
@@ -44,7 +44,7 @@ export const queueId = (store: NodeId): string => `queue/${store}`;
 function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: LayoutSpace): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
-  // A picture without controls belongs to a lesson, which has already decided whether to include PD.
+  // Always show PD in a picture without controls. That is a lesson's picture, and the lesson has chosen to include it.
   const isRelevant =
     (!canSteer && pd !== null) ||
     clients.some(({ steps }) => steps.length > 0) ||
@@ -91,7 +91,8 @@ function frameOf(overview: Overview, size: LayoutSpace) {
       : spreadStores(overview, size, narrow ? TOUCH_TARGET : undefined);
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
-  // Beside a lesson's text, a phone keeps only enough room for a queue's count.
+  // The space for messages above the queues. In a very short picture, such as a lesson on a phone, it fits only a queue's
+  // count.
   const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const footer = 6 + (hasCosts ? NOTE : 4);
@@ -115,7 +116,10 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   };
 }
 
-/** All rows are open if they fit. Otherwise only the `chosen` ones open, so that no row moves on its own. */
+/**
+ * Returns how many rows to expand: all if they fit, and otherwise only the `chosen` ones, so that rows never move on
+ * their own.
+ */
 export function rowsThatFit(overview: Overview, size: LayoutSpace, chosen: number): number {
   const { room, name } = frameOf(overview, size);
   const count = overview.rows.length;
@@ -176,7 +180,7 @@ export interface Pile {
   readonly height: number;
 }
 
-/** The dots shrink as the queue grows. Once the smallest size fills the space, only the count shows the rest. */
+/** Lays out a queue as a pile of dots, which shrink as it grows. Dots that do not fit even at the smallest size are omitted. */
 export function pileOf(count: number, width: number, height: number): Pile {
   const holds = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch);
   const pitch = [13, 10, 8, 6, 5, 4].find((each) => holds(each) >= count) ?? 3;

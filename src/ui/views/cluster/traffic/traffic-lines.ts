@@ -13,7 +13,7 @@ export const trafficLines: typeof pictureLinesOf = (usual, ...rest) => {
   return [...feedLines(drawn), ...pictureLinesOf(drawn, ...rest)];
 };
 
-/** These routes are only for lines. Messages keep the usual paths, where they cover no rate. */
+/** Returns the routes for static lines under traffic. Messages keep the usual routes, which avoid the rate labels. */
 function trafficRoutes({ overview, rows, layout, routes: usual }: DrawnCluster): Routes {
   const { plan, boxes } = layout;
   const sender = overview.traffic?.sender?.client;

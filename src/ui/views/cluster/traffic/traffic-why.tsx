@@ -1,5 +1,5 @@
-// Turns a traffic statistic into a button that opens Why to ask where the time goes. Where Why is unavailable, it stays
-// plain text.
+// Turns a traffic statistic into a button that opens a “Why?” explanation of where the time goes. Where that panel is
+// unavailable, it is plain text.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -8,7 +8,7 @@ import { useLive } from '../../../state/cluster/live.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useIsFixed } from '../parts/row-name.tsx';
 
-/** Presentation mode has no Why panel, except in a challenge, which keeps its usual screen. */
+/** Checks whether the “Why?” panel is available. Presentation mode has it only in challenges, which keep their usual screen. */
 function useHasWhy(): boolean {
   const isPresent = useRoute(({ present }) => present === true);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
@@ -25,7 +25,7 @@ interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'tit
 export function TrafficWhy({ className, says, isPlain, tabIndex, ...shared }: Props): ReactNode {
   const live = useLive();
   if (!useHasWhy() || isPlain) return <span className={className} {...shared} />;
-  // An embed has no Why, so import it lazily.
+  // Import this lazily, so that embeds, which have no “Why?” panel, never load it.
   const ask = async (): Promise<void> =>
     (await import('../../../actions/open-why.ts')).askWhy(live, { type: 'traffic' });
   return (

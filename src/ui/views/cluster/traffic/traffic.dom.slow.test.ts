@@ -60,7 +60,7 @@ test('an overloaded leader has the only queue, and its followers are half busy w
   ]);
   expect(page.texts('.store-bar [data-full]')).toEqual(['100%']);
   expect(page.texts('.store-queue')).toEqual([expect.stringMatching(/^\d+ wait/), '', '']);
-  // Jitter can move an answer into a neighboring second.
+  // Allow 9 to 11, because jitter can shift a response into a neighboring second.
   expect(page.texts('.replica-rate')).toEqual([
     expect.stringMatching(/^serves (9|10|11) a second/),
     'copies 10 a second',
@@ -71,7 +71,7 @@ test('an overloaded leader has the only queue, and its followers are half busy w
   expect(page.texts('.region-crumb, .replica-rate')).toEqual(['Region 1']);
 });
 
-/** The picture measures its own element, and not the window. */
+/** Makes new elements report a phone's width, because the picture measures its own element rather than the window. */
 function narrowElements({ document }: Window): void {
   const create = document.createElement.bind(document);
   document.createElement = (tag: string) =>

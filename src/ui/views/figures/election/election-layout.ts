@@ -26,7 +26,7 @@ import {
   type ElectionProps,
 } from './election-bars.ts';
 
-/** A handle, and the instant that each of its values represents. */
+/** A draggable handle, with a function that maps each of its values to a time. */
 interface ElectionHandle {
   readonly held: HandleRef;
   readonly store: NodeId;
@@ -61,7 +61,7 @@ export interface ElectionLayout {
   readonly stacks: Box;
 }
 
-/** In a wide panel, the votes that a lone candidate did not get are listed beside its stack instead of below it. */
+/** Checks whether the panel is wide enough to list a lone candidate's missing votes beside its stack instead of below it. */
 export const hasListBeside = (
   { facts, room }: ElectionProps,
   { candidacies }: VoteRound,
@@ -72,7 +72,10 @@ const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
 /** Time reserved for the election that follows a store's return, so that the axis need not grow during a drag. */
 const AFTER_RETURN: Micros = 2_600_000;
-/** With PreVote no election follows, only the client's write. */
+/**
+ * The time reserved after a store's return if PreVote is on. It is shorter, because only the client's write follows and
+ * no election.
+ */
 const AFTER_QUIET_RETURN: Micros = 700_000;
 const SHORTEST: Micros = 2_000_000;
 
@@ -113,7 +116,7 @@ function deadlinesOf(props: ElectionProps, grips: readonly ElectionHandle[]): De
   });
 }
 
-/** The axis covers every position of every handle, so that it stays still during a drag. */
+/** Returns the end of the time axis. It covers every handle's full range, so that the axis does not change during a drag. */
 function endOf(
   { facts }: ElectionProps,
   grips: readonly ElectionHandle[],
@@ -132,7 +135,7 @@ function endOf(
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
 }
 
-/** The axis counts from the start of the first timer, so that this timer ends above its own length. */
+/** Returns the axis's zero point: the start of the first timer, so that the axis reads that timer's length where it ends. */
 function zeroOf({ facts }: ElectionProps): Micros {
   const waits = facts.stores.flatMap(({ spans }) =>
     spans.filter(({ kind, from, to }) => kind === 'wait' && to - from >= MIN_WAIT),
@@ -155,7 +158,8 @@ export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): Na
 function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const { facts, room, narrow } = props;
   const count = Math.max(1, facts.stores.length);
-  // The lanes stay where they are when a drag makes the only round disappear.
+  // Reserve space for the ballots whenever there are handles, so that the lanes do not move if a drag makes the only
+  // round disappear.
   const mayOpen = props.handles.length > 0 && !facts.show.includes('no-ballots');
   const hasStacks = facts.opened.length > 0 || mayOpen;
   const at = (part: number) => {

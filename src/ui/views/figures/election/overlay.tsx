@@ -61,7 +61,7 @@ function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   });
 }
 
-/** The note beside the first timer to expire, which says by how much it won. */
+/** Returns the note that says how much earlier the first election timer expired than the next one would have. */
 function leadNote(
   props: ElectionProps,
   layout: ElectionLayout,

@@ -1,5 +1,5 @@
-// Draws the lower half of the Freshness figure: keys and replicas over the last few seconds, or the durations of the
-// reads.
+// Draws the lower half of the Freshness figure, which explains stale and follower reads. It shows keys and replicas over
+// the last few seconds, or how long each read took.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -47,7 +47,7 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
     );
     const labels = [t('{time}: {way} and back', { time, way: route }), `${time} · ${route}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
-    // On a phone, a marked bar's large font would leave no room for the route.
+    // Do not emphasize the bar on a phone, where the larger font would leave no room for the route.
     const bar = {
       key: kind,
       from: 0,
@@ -81,7 +81,8 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
 
 const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row[] =>
   keys.map(({ name, versions, lockedFrom, isRolledBack }, row) => {
-    // A pessimistic transaction may have begun before the newest version.
+    // End the values where the lock starts, but not before the newest version, which a pessimistic transaction may
+    // predate.
     const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
     const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
     const bars = versions.map(({ from, value }, i): LaneBar => {
@@ -103,7 +104,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
   });
 
-/** A leader can answer beyond its safe timestamp, because the client retries a refused stale read as an ordinary one. */
+/** Returns the stores that served a stale read after it was refused and the client retried it as an ordinary read. */
 const fallbackStores = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
   isSecret || read === null || read.refusedAt === null ? [] : read.servedBy;
 
@@ -173,7 +174,7 @@ function Past(props: Props): ReactNode {
     top,
     width: width - 8,
     narrow,
-    // A client's estimate of the time lags a little, so its oldest read needs a margin.
+    // Extend the axis slightly, because a client's estimate of the time lags and its oldest read could fall off the edge.
     from: now - (steps + 0.15) * step * SECOND,
     to: now,
     nameWidth: narrow ? 48 : 112,

@@ -1,4 +1,5 @@
-// Renders the Freshness figure, with the cluster picture above its lanes if the stage is tall enough for both.
+// Renders the Freshness figure, which explains stale and follower reads. The cluster picture goes above it if there is
+// enough height.
 
 import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -35,7 +36,7 @@ const arrowsOf = ({ follower, leader }: NonNullable<FreshnessFacts['detour']>): 
 export function FreshnessView(props: ViewProps): ReactNode {
   const { width, height, phone } = props;
   const lesson = useLessonOptions();
-  // The live cluster follows a handle only after it stops moving, so use the tried run to keep both halves consistent.
+  // Draw the cluster from the same trial run as the lanes, because the live cluster catches up only after the drag stops.
   const run = useTriedRun();
   const tried = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
   const facts = useFacts(FRESHNESS, useFigureOptions('freshness')) as FreshnessFacts;

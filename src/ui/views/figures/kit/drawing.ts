@@ -11,7 +11,7 @@ export interface HandleRef extends HandleState<HandleValue> {
   /** The two parts of the handle's `on`. For example, `timer:s1` has the place `timer` and is `of` `s1`. */
   readonly place: string | null;
   readonly of: string | null;
-  /** The instant at which the user's variation diverges from the lesson's history. */
+  /** The time at which a run changed by this handle diverges from the lesson's original run. */
   readonly fork: Micros;
 }
 
@@ -33,7 +33,7 @@ export interface DrawingProps<Facts> {
 
 export const minFontSize = (narrow: boolean): number => (narrow ? 12 : 14);
 
-/** The instant that a handle sets, if its values are milliseconds after its fork. */
+/** Converts a handle's value, in milliseconds after its `fork` time, to an absolute time. */
 export const instantOf = ({ fork }: HandleRef, value: HandleValue | null): Micros =>
   fork + 1000 * Number(value);
 

@@ -20,7 +20,7 @@ export interface LaneBar extends LaneInterval {
   /** The `key` style draws a key tile, which has a padlock if its hue is `lock`. */
   readonly look: TileStyle | 'key';
   readonly isPrimary?: boolean;
-  /** Wordings from the longest to the shortest. */
+  /** Alternative labels, from longest to shortest. */
   readonly labels: readonly string[];
   readonly refs?: readonly string[];
   /** A marked bar fills the height of its lane and has the largest font. */
@@ -75,14 +75,14 @@ export interface LanesLayout {
   readonly bottom: number;
 }
 
-/** The end of an axis that holds this much time. It grows in steps, so that bars do not shrink in every frame. */
+/** Returns the end of a time axis, rounded up to a tick, so that the bars do not rescale in every frame as time advances. */
 export function axisEnd(from: Micros, to: Micros): Micros {
   const span = Math.max(1000, to - from);
   const step = tickStep(0, span, 8);
   return from + Math.ceil(span / step) * step;
 }
 
-/** The length that a cut is compressed to. */
+/** The duration that a compressed interval (cut) takes up on the axis. */
 const CUT_TO: Micros = 500_000;
 
 /** The amount of time that the cuts remove from the axis before an instant. */

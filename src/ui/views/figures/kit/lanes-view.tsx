@@ -15,7 +15,7 @@ import { NameCard } from './name-card.tsx';
 import { Notes, placeNotes, type NoteRequest } from './notes.tsx';
 import { Line, HtmlBox, Markable, Tile } from './primitives.tsx';
 
-/** The labels of the bars come from `labelLanes`. */
+/** Draws each lane's name and bars. The bars' labels are placed separately, by `labelLanes`. */
 export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): ReactNode {
   return lanes.map(({ key, named, card, isMarked, bars }) => (
     <g key={key} data-lane={key}>

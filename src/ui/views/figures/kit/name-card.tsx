@@ -21,7 +21,7 @@ export interface NameCardData {
   readonly refs: readonly string[];
 }
 
-/** A figure's card tells only these four states apart by color. Its status word says the rest. */
+/** Maps a status to one of the four card styles that figures use. The card's text gives the exact status. */
 export function cardLook(status: string): ReplicaStatus {
   if (status === 'down' || status === 'destroyed') return 'down';
   if (asksForVotes(status)) return 'candidate';

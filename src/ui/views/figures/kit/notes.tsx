@@ -9,10 +9,10 @@ import { minFontSize } from './drawing.ts';
 import { Label, Markable } from './primitives.tsx';
 
 interface TextStyle {
-  /** Text without a hue is muted. Every hue except `cloth` is bold. */
+  /** The text's color. Text without one is muted, and any color except the neutral `cloth` is also bold. */
   readonly hue?: Hue;
   readonly refs?: readonly string[];
-  /** Marked notes are placed first, and prefer a shorter wording to a smaller font. */
+  /** Whether the lesson highlights this note. Such notes are placed first, and are shortened before their font shrinks. */
   readonly isMarked?: boolean;
   readonly isCentered?: boolean;
   /** Whether the text is on a solid tile of its hue. */

@@ -18,9 +18,9 @@ import { highlightOnHover, useMarks } from '../../../state/selection/marks-store
 import type { FigureHandle } from './drawing.ts';
 
 interface FigureSvgProps extends Size {
-  /** Screen readers get the figure's text form in place of the drawing. */
+  /** The drawing. It is hidden from screen readers, which get the figure's text version instead. */
   readonly children?: ReactNode;
-  /** Handles lie above the drawing, where screen readers find them. */
+  /** Draggable handles. They are rendered outside the SVG, so that screen readers can reach them. */
   readonly handles?: readonly FigureHandle[];
   readonly narrow?: boolean;
 }
@@ -76,7 +76,7 @@ export const HtmlMarkable = ({
 );
 
 interface HtmlBoxProps {
-  /** With these it is also a `Markable`. */
+  /** The names by which a lesson can highlight this box (see `Markable`). */
   readonly refs?: readonly string[];
   readonly box: Box;
   /** The font size. */
@@ -110,7 +110,7 @@ interface LabelProps extends Point {
   readonly size: number;
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** Text with a hue has that color, unless it is `on` a solid tile of the hue. */
+  /** Text uses its hue's color, unless it is `on` a solid tile of that hue. */
   readonly ink?: 'on' | 'muted' | undefined;
   readonly hue?: Hue | undefined;
 }

@@ -1,4 +1,4 @@
-// Draws a handle that has no position in the figure as a slider with a stop for each value.
+// Draws a slider, with a stop for each value, for a lesson parameter (handle) that has no natural place in the figure.
 
 import { handleSize } from '../../../drawing/handle.tsx';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
@@ -20,7 +20,7 @@ export function Track({
   const widest = Math.max(
     ...held.values.map((value) => handleSize(held.label(value), narrow).width),
   );
-  // The pill must not cover the stop at the other end, even if there are only two.
+  // Make the track long enough that the thumb never covers the stop at the other end, even with only two values.
   const wanted = Math.max(widest / 2 + 60, 90 * (held.values.length - 1));
   const length = Math.max(60, Math.min(width - widest - 4, wanted));
   const xOf = (i: number): number =>

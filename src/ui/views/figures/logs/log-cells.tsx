@@ -164,7 +164,8 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
   const compacted = cells.findLastIndex((cell) => cell?.kind === 'compacted');
   const free = cells.findLastIndex((cell) => cell !== null) + 1;
   const tile = (face: CellContent, left: number, right: number, id: string) => {
-    // A marked column is already the largest, so only a mark on fewer cells needs an outline.
+    // Outline a cell only for highlights that are specific to it, not for a whole column, term or log. A highlighted
+    // column is already drawn larger.
     const own = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
     return (
       <WordBox

@@ -16,7 +16,7 @@ import { CenteredLabel, LabeledTile, Markable, Tile } from '../kit/primitives.ts
 import { boxOver } from './logs-layout.ts';
 import type { LogsContext } from './logs-context.ts';
 
-/** The band is drawn under the rows, and the line at its end over them. */
+/** Draws the band for the committed entries behind `children` (the rows), and the commit line in front of them. */
 export function CommitBand({ sheet, children }: { sheet: LogsContext; children: ReactNode }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
@@ -60,11 +60,11 @@ function Majority({
     grown(boxOver(layout, [at, top], [at, bottom]), rowGap / 2 - 1),
   );
   const [first] = boxes;
-  // The tab needs free space above the outline, and “a majority” would understate an entry that every replica has.
+  // Show the “a majority” label only if there is room above the outline, and not if every replica has the entry.
   const top = runs[0]?.[0] ?? 0;
   const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
   const hasTab = isFree && outcome.disks.length < facts.voters && !isSecret;
-  // Beside a read, an outline without its tab would explain nothing.
+  // When a read is shown, omit an outline that has no label, because it would explain nothing.
   if (facts.read !== null && !hasTab) return null;
   const words = t('a majority');
   const size = minFontSize(narrow);
@@ -108,7 +108,7 @@ function ColumnFooter({
   const most = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
   const disks = fitted(counts, [minFontSize(narrow), most], room);
   const { subject } = facts;
-  // After a recovery no row has the lost write anymore, so the footer names it.
+  // Name a lost write in the footer, because after a recovery it is no longer in any row.
   const lost =
     subject?.kind === 'lost' && subject.entry.index === outcome.entry.index ? subject : null;
   const words = lost
@@ -152,7 +152,8 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsContext }) {
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
     const name = fitted(names, [minFontSize(narrow), most], box.width - 8);
-    // Outlining every committed entry would highlight none of them.
+    // Outline the majority only for the entry under discussion, because outlining every committed entry would highlight
+    // none.
     const isOpen = outcome?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
     const isInQuestion =

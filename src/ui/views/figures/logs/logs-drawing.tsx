@@ -70,7 +70,7 @@ function LogRow(props: {
   );
 }
 
-/** Only one side panel fits beside the logs, and a handle takes priority. */
+/** Chooses the panel beside the logs. Only one fits, and interactive panels take priority. */
 function sideOf(
   { facts, handles, isSecret }: DrawingProps<LogsFacts>,
   copy: CopyHandlePlan | null,
@@ -108,7 +108,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[])
   return { columns, copy, needs };
 }
 
-/** Shows as many columns as stay readable. Beside a link or a handle, a phone has room for only two. */
+/** Returns the layout with the most columns that are still readable. With a link or copy panel, a phone fits only two. */
 function bestPlan(props: DrawingProps<LogsFacts>) {
   const { columns, fewColumns } = props.facts;
   const all = planFor(props, columns);

@@ -1,4 +1,4 @@
-// The handles of the Logs figure: an entry to drop on a follower, and a store's power switch.
+// The draggable controls (handles) of the Logs figure: an entry to drop on a follower, and a store's power switch.
 
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -52,7 +52,7 @@ export function DropTargets({ sheet, copy }: { sheet: LogsContext; copy: CopyHan
   const source = boxOver(layout, [copy.column, copy.source]);
   const home = homeOf(sheet, copy);
   const isBetween = copy.home === copy.source + 1;
-  // The arrow never crosses a row that already has the entry.
+  // End the arrow at the handle if reaching the target would cross a row that already has the entry.
   const end = first === copy.source + 2 ? boxOver(layout, [copy.column, first]).y : home.y;
   return (
     <>

@@ -35,7 +35,7 @@ export interface LogsLayout extends Size {
   readonly narrow: boolean;
   /** The y of the title's center, or null if there is not enough height for a title. */
   readonly title: number | null;
-  /** The commit point's tab. The headings and the majority's tab follow below it. */
+  /** The strip for the “Committed” label, above the column headings. */
   readonly tab: Band;
   readonly heading: number;
   readonly rows: readonly Band[];

@@ -13,7 +13,7 @@ import { minFontSize } from '../kit/drawing.ts';
 import { Ballot, CenteredLabel, Label, Markable, Tile } from '../kit/primitives.tsx';
 import type { LogsContext } from './logs-context.ts';
 
-/** The ballots of all rows line up, with a wider gap where a majority is reached. */
+/** Computes the ballots' positions, which are the same in every row. A wider gap marks the majority threshold. */
 function ballotsOf({ facts: { voters, needed }, layout: { side, narrow } }: LogsContext) {
   const [pad, gap, divide] = narrow ? [4, 2, 4] : [10, 4, 6];
   const pitch = Math.min(narrow ? 22 : 48, (side.width - 2 * pad - divide + gap) / voters);

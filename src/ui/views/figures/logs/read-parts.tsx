@@ -25,7 +25,7 @@ interface Props {
   readonly read: NewestRead;
 }
 
-/** Each store has its own commit index, which is the one that a read there depends on. */
+/** Draws each store's own commit index, which is the one that a read on that store depends on. */
 export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): ReactNode =>
   read.stores.map(({ store, commit }, at) => {
     const last = columns.findLastIndex(({ to }) => to <= commit);
@@ -35,7 +35,7 @@ export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): React
     return <Tile key={store} {...line} hue="commit" look="solid" radius={3} />;
   });
 
-/** If there is room, the reading client is drawn beside the data that it asks for. */
+/** Draws the value in each store's data and, if there is room, the client that is reading it. */
 export function DataColumn({ sheet, data }: { sheet: LogsContext; data: StoreData }): ReactNode {
   const { read } = sheet.facts;
   const { layout, isMarked } = sheet;

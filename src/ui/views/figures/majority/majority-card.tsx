@@ -75,7 +75,7 @@ function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   const action = actionOf(card, held);
   if (!held.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
-  // The card changes only after the cluster responds, so a second click before then would repeat the command.
+  // Ignore a repeated click. The card updates only after the cluster responds, so it would send the command twice.
   const press = (): void => void (held.value === action || held.move(action));
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>
@@ -84,7 +84,10 @@ function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   );
 }
 
-/** Text that does not fit is omitted, since the card's style and the figure's text version say the same. */
+/**
+ * Renders a store's card. Text that does not fit is omitted, because the card's style and the figure's text version
+ * convey it too.
+ */
 export function MajorityCard(props: Props): ReactNode {
   const { facts, card, width, size, isMarked, handles } = props;
   const ref = `store:${card.store}`;

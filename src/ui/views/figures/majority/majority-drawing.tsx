@@ -47,8 +47,8 @@ const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number,
 const gridSpan = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
 
 /**
- * An outline is shaped like a comb, with a band for its label and a tooth around each run of its cards. This way the
- * cards never move, however they are grouped.
+ * Outlines a group of stores that need not be adjacent. It is shaped like a comb, with a tooth around each run of cards,
+ * so that cards never have to move.
  */
 function Comb({
   facts,

@@ -92,7 +92,10 @@ export function Stacks(props: Props): ReactNode {
   );
 }
 
-/** The pill follows the drag until the cluster responds. After that, it shows the actual number of voters. */
+/**
+ * Returns the value for the slider's thumb (pill): the dragged value until the cluster responds, and then the actual
+ * number of voters.
+ */
 function pillOf({ targets, count }: MajorityFacts, { value }: HandleRef): HandleValue {
   const now = count?.voters.length ?? 0;
   return value === null || targets.includes(Number(value)) ? now : value;
@@ -109,13 +112,13 @@ function Slider({
 }: Props & { held: HandleRef; column: number; width: number }): ReactNode {
   const value = pillOf(facts, held);
   const askedAt = useRef<MajorityFacts | null>(null);
-  // A pill that has snapped back is still being dragged, and must not request the same number repeatedly.
+  // Avoid requesting the same number repeatedly, which would happen if the thumb snaps back during a drag.
   const move = (to: HandleValue): void => {
     if (to === held.value && (facts.isChangeBlocked || askedAt.current === facts)) return;
     askedAt.current = facts;
     held.move(to);
   };
-  // A pill that would cover the next stop shows only the number.
+  // Show only the number if the full label would cover the next stop.
   const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
   const handle = {
     held: { ...held, value, label: fits ? held.label : String, move },

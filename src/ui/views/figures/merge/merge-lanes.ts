@@ -66,7 +66,7 @@ export function clientLanes(
       isMarked: false,
       height,
       gap,
-      // The space below is for the attempts.
+      // Keep labels beside the bars, because the space below them is for the request arrows.
       sides: ['right', 'left'],
       bars: own.flatMap((operation) =>
         barsOf(operation, now, isMarked(ref) && operation === own.at(-1)),

@@ -45,11 +45,11 @@ const MEASURES = {
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-/** Inside its Region, a tile thinner than `inside` would look like a bar and crowd the text around it. */
+/** Row heights. Below `inside`, keys are drawn outside their Region, because so thin a tile would look like a bar. */
 const ROW = { least: 20, inside: 32, most: 72 };
 const HEAD = { least: 42, most: 104 };
 
-/** The axis extends past the present until the newest box has room for its name. */
+/** Returns the end of the time axis, which extends past the present far enough to fit the newest Region's name. */
 function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const { from, to, boxes } = facts;
   const newest = Math.max(from, ...boxes.map((box) => box.from));
@@ -65,7 +65,7 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   return from + Math.max((last - from) / share, (newest - from) / before);
 }
 
-/** A store's name highlights the Regions that it leads only if the figure shows leaders. */
+/** Returns the names by which a lesson can highlight a box. The leader's store is included only if the figure shows leaders. */
 function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] {
   const { region, origin, leader } = box;
   const isFirst = boxes.find((each) => each.region === region) === box;
@@ -85,7 +85,7 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
 const rowOf = ({ rows }: MergeFacts, { of }: HandleRef): number =>
   rows.findLastIndex(({ key }) => key !== null && key < (of ?? '')) + 1;
 
-/** The rows get a comfortable height first, and the text above them gets the rest. */
+/** Divides the height: first enough for the key rows to be comfortable, and the rest for the text above them. */
 function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof MEASURES.wide) {
   const { pad } = measures;
   const held = handles.filter(({ place }) => place !== 'start').map((each) => rowOf(facts, each));

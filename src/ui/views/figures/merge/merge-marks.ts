@@ -46,7 +46,7 @@ export interface OutcomeBadge extends Point {
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
   readonly endings: readonly OutcomeBadge[];
-  /** The arrow from the frozen source to the target that it finds has changed. */
+  /** The arrow from the frozen source Region to the target, drawn when the source finds that the target has changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
   /** The arrow from the source to the target that it should merge into. */
   readonly join: Stroke | null;
@@ -58,7 +58,7 @@ export interface MergeMarks {
 export const boxAt = ({ boxes }: MergeLayout, region: RegionId, at: Micros) =>
   boxes.findLast((box) => box.region === region && box.from <= at && at < (box.to ?? Infinity));
 
-/** A band takes the lower part of a tall row, and leaves the rest for labels. */
+/** Returns the box for a lock or lease band. In a tall row it takes the lower part, leaving room for labels. */
 function bandIn({ rows, ground, head }: MergeLayout, row: number): Box {
   const box = rows[row]?.box ?? ground;
   const height = head > 0 ? box.height : Math.min(box.height, 30);
@@ -113,7 +113,7 @@ function keyTiles(
   const pad = narrow ? 3 : 10;
   return boxes.flatMap(({ box, origin, first, last }) =>
     rows.slice(first, origin === 'frozen' ? first : last + 1).flatMap((row) => {
-      // In a Region with several rows, “no keys” would seem to apply to all of them.
+      // Skip an empty row in a Region with several rows, where “no keys” would seem to describe the whole Region.
       if (row.count === 0 && last > first) return [];
       const covers = bands
         .filter((band) => band.box.y === row.box.y)
@@ -137,7 +137,8 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand
     const gap = { x: ground.x, y, width: ground.width, height };
     const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
     return own.flatMap((attempt): AttemptStroke[] => {
-      // An arrow for a stale read would either give away its cause or point at the wrong Region.
+      // Skip attempts before the axis. Also hide a stale read during a question, because its arrow would either give away
+      // the cause or point at the wrong Region.
       if (attempt.at < facts.from || (isSecret && attempt === facts.breach)) return [];
       const x = clients.x(attempt.at);
       const shared = { attempt, gap, from: { x, y } };

@@ -149,7 +149,7 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
       isCentered: true,
       spots: inside(area),
     });
-  // The epochs before and after a change are drawn on either side of it.
+  // Put each epoch label next to the change, so that the old and new epochs face each other.
   const edge = { x: each.to === null ? area.x : area.x + area.width, y: area.y + area.height };
   addNote({ ...epochWords(props, each), spots: inside(area, edge) });
   addNote({
@@ -193,7 +193,7 @@ function answerWords(layout: MergeLayout, { answer, region, at }: RequestAttempt
   return answer === 'NotLeader' ? t('not the leader') : t('rejected');
 }
 
-/** A run of identical responses is labeled only once. */
+/** Returns the labels for the responses to requests. Consecutive identical responses get only one. */
 function answerNotes(
   { narrow, isMarked }: MergeProps,
   layout: MergeLayout,

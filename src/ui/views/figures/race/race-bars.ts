@@ -31,14 +31,14 @@ export interface Caption {
   readonly from: Micros;
   readonly to: Micros;
   readonly hue: Hue;
-  /** Wordings from the longest to the shortest. */
+  /** Alternative labels, from longest to shortest. */
   readonly labels: readonly string[];
   readonly ref: string;
   /** Whether a frame surrounds the interval and its label. */
   readonly isFramed?: boolean;
 }
 
-/** An unfinished stage is drawn at least `least` long, so that it has room for its label. */
+/** A round, with the minimum length (`least`) at which to draw an unfinished stage so that its label fits. */
 export type DrawnRound = RaceRound & { readonly least: Micros };
 
 const spanOf = (
@@ -160,7 +160,7 @@ export function keyBars(
   round: RaceRound,
   isMarked: IsMarked,
 ): LaneBar[] {
-  // The primary matters only once a commit is sent to it.
+  // Label the primary key only once a commit has been sent, because until then it makes no difference.
   const namesPrimary =
     round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
   const lockRef = `lock:${textOf(key)}`;
@@ -255,8 +255,8 @@ export function captionsOf(
       labels: stampWords(stamp),
       ref: 'mark:timestamps',
     }));
-  // A commit's bar shows what it writes. Before that, a buffered write takes no time, so it gets a caption instead of a
-  // bar.
+  // Give a buffered write a caption, because it takes no time and so has no bar. Once it is prewritten, that bar shows
+  // it.
   for (const { steps, stages, writes } of attempts) {
     const at = steps.find(({ isBuffered }) => isBuffered)?.at;
     if (at !== undefined && !stages.some(({ does }) => does === 'prewrite' || does === 'one-phase'))

@@ -60,7 +60,7 @@ type Row =
   | { readonly client: ClientLane; readonly captions: Caption[] }
   | { readonly key: KeyLane };
 
-/** Each height grows from its minimum to its maximum as the space grows. */
+/** The minimum and maximum of each height. The actual values are interpolated to fit the available space. */
 const HEIGHTS = {
   title: [24, 64],
   client: [24, 104],
@@ -93,7 +93,10 @@ function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
 
-/** The last lane keeps room for captions, so that the axis does not jump when the first one appears. */
+/**
+ * Returns which gap goes below a row. The last lane reserves room for captions, so that the axis does not jump when the
+ * first one appears.
+ */
 function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
   const hasCaptions = rows.some((each) => 'captions' in each && each.captions.length > 0);
@@ -125,10 +128,10 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
   return { rounds, height: Math.max(room.height, least) };
 }
 
-/** Half of a handle extends above the axis. */
+/** The extra space above the axis, for the top half of a handle. */
 const AXIS_LEAD = 18;
 const SHORTEST_AXIS: Micros = 800_000;
-/** A longer interval in which nothing changes is compressed, so that the rest stays readable. */
+/** Idle intervals longer than this are compressed, so that the rest stays readable. */
 const LONGEST: Micros = 1_000_000;
 
 /** While a round is in progress, this fraction of the axis lies after the present. */
@@ -202,7 +205,7 @@ function laneOf(
 /** The padding between a frame and its bars. */
 const FRAME = 4;
 
-/** A frame extends into the gap below its lane if its caption fits there. Any other caption goes below its interval. */
+/** Places a caption inside its frame, which then extends below the lane, or else below its interval. */
 function placeCaption(
   caption: Caption,
   lane: PlacedLane,
@@ -222,7 +225,7 @@ function placeCaption(
         beside(box, 'below'),
         inside({ ...row, x: row.x - 90, width: width + 180 }, { x: x(to), y: row.y }, 60),
       );
-  // The largest font would leave room only for the shortest wording.
+  // Skip the largest font, which would leave room only for the shortest label.
   const sizes = sizesOf(narrow, isMarked).filter((size) => size <= 22);
   const request: NoteRequest = {
     texts: labels,

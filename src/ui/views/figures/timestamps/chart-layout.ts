@@ -1,5 +1,5 @@
-// Lays out the chart in the Timestamps figure. Its value axis is vertical, so that a timestamp above the bound is drawn
-// above it.
+// Lays out the chart of PD's timestamps in the Timestamps figure. Values run vertically, so that a timestamp above the
+// saved bound is also drawn above it.
 
 import { pairs, scaleLinear, type ScaleLinear } from 'd3';
 import type {
@@ -85,7 +85,7 @@ function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): S
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
     const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
-    // One millisecond is less than a pixel, but a timestamp above the bound must be visibly above it.
+    // Nudge a timestamp that exceeds the bound visibly above it, because the difference of 1 ms is less than a pixel.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
     const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';
@@ -114,7 +114,10 @@ function startOf({ facts, oracle, x, top }: StampChartProps, y: Scale): Takeover
   };
 }
 
-/** Each position uses the scale that the chart would have with that clock value, so the handle stays under the pointer. */
+/**
+ * Positions the handle for the new leader's clock. Each position uses the scale that its value would produce, so that the
+ * handle stays under the pointer.
+ */
 function pillOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['pill'] {
   const { held, oracle, narrow, bottom } = props;
   if (held === undefined || start === null) return null;

@@ -22,7 +22,7 @@ const LABELED = 8;
 
 const dotBox = (dot: StampDot): Box => around(dot, dot.radius);
 
-/** A store has no lane below the chart, so its name would refer to nothing visible. */
+/** Names the receiver of a timestamp. Stores are just “a store”, because they have no lane in this figure. */
 const receiverOf = ({ stamp }: StampDot): string =>
   parseNodeId(stamp.to)?.kind === 'store' ? t('a store') : nodeName(stamp.to);
 
@@ -151,7 +151,7 @@ export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
     ...(start === null ? [] : takeoverNotes(props, start, plot)),
     ...fallen,
     ...dots
-      // A takeover is about the timestamps on its two sides.
+      // During a leader change, label only the timestamps just before and after it.
       .filter(({ refs }) => start === null || refs.length > 0)
       .slice(-LABELED)
       .toReversed()

@@ -99,7 +99,7 @@ function refsOf({ node, role }: LaneNode): string[] {
   return [role === 'client' ? `client:${node}` : `store:${node}`];
 }
 
-/** A mark refers to the newest span of its kind, preferring one on a highlighted store. */
+/** Checks whether a lesson's highlight refers to this span: the newest of its kind, preferring one on a highlighted store. */
 function isNamed({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
   const same = facts.spans.filter(({ kind }) => kind === span.kind);
   const pointedAt = same.filter(({ node }) => isMarked(`store:${node}`));
@@ -190,7 +190,7 @@ function laneOf(props: LanesProps, party: LaneNode): FigureLane {
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
   const lease = awaitedLease(props)?.lease;
-  // After that lease, its caption replaces the “down” bar.
+  // Drop the bars after that lease, because its caption takes the place of the “down” bar.
   const end = lease?.node === node ? lease.from : Infinity;
   const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
   return {
@@ -216,7 +216,7 @@ function badgesOf({ facts, narrow, isMarked }: LanesProps, layout: LanesLayout):
     const [hue, icon] = BADGES[kind];
     const refs = badges.some((each) => each.instant.kind === kind) ? [] : [`mark:${kind}`];
     const radius = (narrow ? 9 : 12) + (refs.some(isMarked) ? 4 : 0);
-    // A cut sits on the edge of the lane, because the leader's bar continues beneath it.
+    // Put a network cut's badge on the lane's edge, so that it does not hide the leader's bar.
     const spot = { x: layout.x(at), y: kind === 'cut' ? lane.card.y : lane.y };
     const isHidden = badges.some(
       (other) => Math.hypot(other.x - spot.x, other.y - spot.y) < other.radius + radius - 4,
@@ -230,7 +230,10 @@ function badgesOf({ facts, narrow, isMarked }: LanesProps, layout: LanesLayout):
 const isRestartOf = (death: LaneInstant, { node, kind, at }: LaneInstant): boolean =>
   node === death.node && kind === 'restart' && at - death.at < SHORT_WAIT;
 
-/** An arrow that crossed other lanes would hide their bars, so only adjacent lanes get one. */
+/**
+ * Returns arrows from stores to the clients that they answered. Only adjacent lanes get one, because it would hide any
+ * bars that it crossed.
+ */
 function answersOf({ facts }: LanesProps, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
   return facts.operations.flatMap((operation) => {
     const [store, client] = [operation.store, operation.client].map((node) =>

@@ -22,11 +22,11 @@ const AFTERMATH: Micros = 1_200_000;
 
 function participantsOf({ facts, handles, isMarked }: Props): LaneNode[] {
   const { servers, clients, spans, oracle } = facts;
-  // The first client goes next to the first store, which is where lessons begin.
+  // Put the first client next to the first store, because lessons start with those two.
   if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
   const isBusy = ({ node }: LaneNode): boolean => spans.some((span) => span.node === node);
   const members = servers.filter((each) => isMarked('pd') || isBusy(each) || isMarked(each.node));
-  // A step that is only about the jump gives the clients' space to the chart.
+  // If the step is only about the new leader's timestamp jump, omit the clients to give the chart more space.
   const refs = facts.operations.flatMap(({ kind, client }) => [`mark:${kind}`, `client:${client}`]);
   const isNeeded = refs.some(isMarked) || handles.some(({ place }) => place === 'time');
   return isMarked('mark:jump') && !isNeeded ? members : [...members, ...clients];
@@ -34,7 +34,7 @@ function participantsOf({ facts, handles, isMarked }: Props): LaneNode[] {
 
 function endOf({ facts, narrow, isMarked }: Props, moment: HandleRef | undefined): Micros {
   const { from, now, spans, oracle } = facts;
-  // A marked read needs room for its label after it. A label before it would make the read seem earlier.
+  // Leave room for a highlighted read's label on its right. On the left, it would make the read look earlier.
   const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
   const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
   const last = Math.max(from + MIN_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
