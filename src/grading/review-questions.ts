@@ -67,7 +67,7 @@ export function questionWords({ task, played, answers }: ReviewedQuestion): Ques
   const index = scene.script.findIndex(({ id }) => id === played.id);
   const step = must(scene.script[index], 'the step that asks');
   const before = scene.script[index - 1];
-  const told = before && stepWords(scene, { texts: before, bound: played.bound });
+  const wording = before && stepWords(scene, { texts: before, bound: played.bound });
   const say = sceneTextRenderer(scene, played.boundAfter);
   const lines = asked.lines.map((line, i) => {
     const note = step.ask?.options[i]?.note;
@@ -76,7 +76,7 @@ export function questionWords({ task, played, answers }: ReviewedQuestion): Ques
   return {
     ...asked,
     lines,
-    context: told ? paragraph([told.title, told.say]) : '',
+    context: wording ? paragraph([wording.title, wording.say]) : '',
     explanation: paragraph([step.title && say(step.title), say(step.say)]),
     principle: step.ask?.rule ? say(step.ask.rule) : null,
   };

@@ -92,16 +92,16 @@ export class RecordOutbox {
     const news: ConductorEvent = { news: 'records', batch, reached: this.#reached, rushes };
     const settled = this.settle();
     if (settled === null && this.sent === null) return this.#post(news);
-    const told = Promise.all([this.sent, settled]).then(
+    const sent = Promise.all([this.sent, settled]).then(
       () => {
         // After a reset, the batch belongs to the previous history and is dropped.
         if (this.#waiting.delete(news)) this.#post(news);
-        if (this.sent === told) this.sent = null;
+        if (this.sent === sent) this.sent = null;
       },
       // Drop the batch if storing it failed, because the page must never see records that were not stored.
       () => undefined,
     );
     this.#waiting.add(news);
-    this.sent = told;
+    this.sent = sent;
   }
 }

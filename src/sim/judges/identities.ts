@@ -29,7 +29,7 @@ export function epochMonotonic(): Judge {
       'raftstore/snapshot-installed',
       'network/sent',
     ],
-    memory: { known, told: sent },
+    memory: { known, sent },
     find({ event, id }) {
       if (event.type === 'network/sent') {
         const { message } = event;

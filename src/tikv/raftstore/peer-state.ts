@@ -391,7 +391,7 @@ export abstract class PeerState {
    */
   protected learnFromTombstone(answer: RaftMessage): void {
     const { raw, region, options } = this;
-    this.stale.told(answer.regionEpoch.confVer, answer.checkPeers ?? []);
+    this.stale.notePeers(answer.regionEpoch.confVer, answer.checkPeers ?? []);
     if (learnRemoval(answer, { raft: raw.raft, region }, options.broken.rules)) this.handleReady();
   }
 

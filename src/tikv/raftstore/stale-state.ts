@@ -72,12 +72,12 @@ export class StaleCheck {
 
   /** Returns the other peers that this peer can ask whether it is still a member. */
   others(me: Peer, { epoch, peers }: Region): Peer[] {
-    this.told(epoch.confVer, peers);
+    this.notePeers(epoch.confVer, peers);
     return this.#peers.filter(({ id }) => id !== me.id);
   }
 
   /** Records the members that a removed peer reported for this `conf_ver`. (on_check_stale_peer_response) */
-  told(confVer: number, peers: readonly Peer[]): void {
+  notePeers(confVer: number, peers: readonly Peer[]): void {
     if (confVer <= this.#confVer) return;
     this.#confVer = confVer;
     this.#peers = peers;
