@@ -90,6 +90,7 @@ export type Notice = { readonly id: number } & (
   /** Replaying a link or recording gave different events than its author saw. `cluster` keeps the original recording. */
   | {
       readonly kind: 'link-differs' | 'recording-differs';
+      readonly otherBuild: boolean;
       readonly divergence: Divergence;
       readonly cluster: string;
     }
