@@ -67,6 +67,10 @@ export const bothWays = (a: NodeId | null, b: NodeId | null): LinkPattern[] => [
 export const hitsLink = ({ links }: CommandFault, { from, to }: LinkPattern): boolean =>
   links.some((link) => canBeSame(link.from, from) && canBeSame(link.to, to));
 
+/** Checks whether the fault acts on every link that this pattern selects. */
+export const coversLink = ({ links }: CommandFault, { from, to }: LinkPattern): boolean =>
+  links.some((link) => (link.from ?? from) === from && (link.to ?? to) === to);
+
 /** Whether the fault acts on this node or on one of its links. */
 export const hitsNode = (fault: CommandFault, node: NodeId): boolean =>
   fault.kind === 'power-cut' ||

@@ -13,6 +13,7 @@ import { lastElection, leaderLost } from '../causes/elections.ts';
 import type { WhyClaim } from '../answer/claims.ts';
 import { faultOf, nodesOf } from '../../../../sim/commands/all.ts';
 import {
+  coversLink,
   hitsLink,
   targetsOf,
   type CommandFault,
@@ -123,7 +124,8 @@ function ends(fault: CommandFault, later: CommandFault | null): boolean {
   if (later === null || fault.kind === 'rule') return false;
   const isRepair = later.kind === fault.kind && later.does !== 'break';
   if (!isRepair && !OVERWRITTEN_BY[fault.kind]?.includes(later.kind)) return false;
-  if (fault.links.length > 0 && !fault.links.some((link) => hitsLink(later, link))) return false;
+  // Changing one of a node's links does not end a fault that affects all of them.
+  if (fault.links.length > 0 && !fault.links.some((link) => coversLink(later, link))) return false;
   const targets = targetsOf(later);
   return targets.length === 0 || targetsOf(fault).every((node) => targets.includes(node));
 }
