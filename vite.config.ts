@@ -46,7 +46,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   root: 'src',
   publicDir: '../public',
   cacheDir: '../node_modules/.vite',
-  // Relative, so that the built page runs under any path of any host.
+  // Use a relative base, so that the built page works at any path on any host.
   base: './',
   plugins: [
     react(),
@@ -60,7 +60,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     embedFiles(fingerprint()),
   ],
   define: buildConstants(),
-  // Without this, Vite finds packages that only a worker imports too late, and reloads the page.
+  // Without this, Vite discovers worker-only packages too late and reloads the page.
   optimizeDeps: { include: ['idb', 'intl-messageformat', 'sorted-btree'] },
   build: {
     outDir: '../dist',
@@ -76,7 +76,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   test: {
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    // Outside CI, Vitest would write a missing snapshot and pass. Only `-u` may write one.
+    // Only `-u` may write snapshots. By default, outside CI, Vitest would write a missing one and pass.
     update: 'none',
     // Use every core. By default, Vitest leaves one free.
     maxWorkers: '100%',

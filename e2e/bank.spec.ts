@@ -45,7 +45,7 @@ const balances = (page: Page): Promise<string> =>
       .join(' '),
   );
 
-/** Opens the bank in a new cluster by clicking its button, and then runs at full speed. */
+/** Opens the bank in a new cluster from the command palette, and then runs at full speed. */
 async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
@@ -122,7 +122,7 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   await page.evaluate(() => window.lab.run('speed 1s'));
   const places = page.locator('.dying-place');
   const MOVES: Record<string, number> = { dropped: 0, undone: 0, finished: 30 };
-  // The page next offers to let the other client read, and to let the locks expire.
+  // The page then offers two buttons: one sends a reader, and the other waits for the locks to expire.
   const next = page.getByRole('button', {
     name: /^(Send a reader|Wait until the locks expire)/,
   });

@@ -19,7 +19,7 @@ const speedOf = (page: Page) => page.evaluate(() => window.lab.status().speed);
 
 test('a challenge that waits out its time counts down, and hurries by itself', async ({ page }) => {
   await attempt(page, 'stop-writes', []);
-  // Time advances only in frames, and this checks every frame, so it cannot miss the speedup.
+  // This polls on every frame, and virtual time only advances once per frame, so it cannot miss the speedup.
   const hurried = page.waitForFunction(() => Number(window.lab.status().speed) > 36_000);
   for (const line of NO_MAJORITY) await run(page, line);
   await expect(page.getByRole('timer')).toHaveText(/^If this lasts another \d\.\d\ss, you win\.$/);

@@ -137,7 +137,7 @@ test('clients and PD can be selected', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'Selection' })).toContainText('Placement driver');
   await sides.getByRole('button', { name: /^Client/ }).click();
   await expect(page.getByRole('button', { name: 'Send' })).toBeInViewport({ ratio: 1 });
-  // The timeline covers all Regions until one is focused.
+  // The timeline covers all Regions until the user focuses on one.
   await expect(page.locator('.deck')).toContainText('Elections');
   await press(page, 'Escape ]');
   await expect(page.locator('.deck')).not.toContainText('Elections');

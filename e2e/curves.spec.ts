@@ -1,4 +1,5 @@
-// Tests the timeline under a heavy load: its numbers, and navigating from a second to its trace and into the past.
+// Tests the timeline under heavy load: its numbers, and navigating from a one-second interval to its trace and into the
+// past.
 
 import { noticeBar, showView } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';

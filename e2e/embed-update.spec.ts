@@ -75,7 +75,7 @@ const button = (page: Page, name: RegExp) => embed(page).getByRole('button', { n
 const standsAt = (page: Page, step: number): Promise<void> =>
   expect(embed(page).locator(`[data-phase=standing][data-step="${step}"]`)).toBeVisible();
 
-/** The first step that shows a figure, and so has to download more scripts. */
+/** The first step that shows a figure, and therefore has to download more scripts. */
 const FIGURE = 2;
 
 /** Opens the step before the figure and waits for its downloads. Deploying during them would reload the embed too early. */
@@ -116,8 +116,8 @@ test('it does not reload offline, and only once if the old page comes back', asy
 }) => {
   const isList = (each: { url(): string }): boolean => each.url().endsWith('files.json');
   const failed = page.waitForEvent('requestfailed', isList);
-  // Hold back `files.json` until the click. Each failed download fetches it, so a late failure could detect the update
-  // first.
+  // Hold back `files.json` until the click. Every failed download fetches it to check for a new build, so a late failure
+  // could trigger the reload too early.
   let noteClick = (): void => undefined;
   const clicked = new Promise<void>((resolve) => (noteClick = resolve));
   await page.route('**/files.json', (route) =>
@@ -139,7 +139,7 @@ test('it does not reload offline, and only once if the old page comes back', asy
 
 test('a step that is playing is not lost', async ({ page, site }) => {
   await openBeforeFigure(page, site, 'scene=read-nearby&question=1');
-  // Cut off the worker, so that the reload always happens before the worker responds about the step.
+  // Drop all messages to the worker, so that the step is still playing when the page reloads.
   await frameOf(page).evaluate(() => void (Worker.prototype.postMessage = () => undefined));
   site.state = 'new';
   await page.getByRole('button', { name: 'Next' }).click();

@@ -12,9 +12,9 @@ import { expect, freshTest, type Frame, type Page } from './support/test.ts';
 const BUDGET_KB = 750;
 
 interface Article {
-  /** Shows an article with these embeds. Each address is what follows `?embed`. */
+  /** Shows an article with these embeds. Each address is the part of the URL after `?embed`. */
   open(...addresses: string[]): Promise<[Frame, ...Frame[]]>;
-  /** The total size that Loom's server has sent, including headers, once it has been idle for a while. */
+  /** Waits until Loom's server has been idle for a while, and returns the total size sent, including headers. */
   sentKb(): Promise<number>;
 }
 
@@ -153,7 +153,7 @@ test('a lesson shows an answer with its question, plays, scrubs and starts over 
   await expect(frame.locator('.figure')).toBeVisible();
 });
 
-/** Sends the events of a click that ends before the next frame, in the browser's order. */
+/** Simulates a click that ends before the next frame, dispatching its events in the same order as the browser. */
 async function clickWithinFrame(slider: HTMLInputElement, share: number): Promise<void> {
   slider.valueAsNumber = share;
   for (const type of ['input', 'pointerup', 'change']) {
@@ -190,7 +190,7 @@ test('a moment takes every click on its slider, and replays from its first actio
   await expect(playhead).toHaveAttribute('aria-valuetext', /^Action 1 of 2/);
   expect(await hashNow()).toBe(hash);
 
-  // After the reader's own kill, Pause and Play stop and start time.
+  // After the reader kills a store, Pause and Play control the live simulation.
   await kill(frame);
   await button(frame, 'Pause').click();
   await button(frame, 'Play').click();

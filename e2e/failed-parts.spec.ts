@@ -19,7 +19,7 @@ const IN_MEMORY = '?bench&storage=memory&host=one';
 const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 
-/** Returns 503 for files whose names start with one of `names`. The test can change the returned set to unblock them. */
+/** Returns 503 for files whose names start with one of `names`. To unblock a file, remove it from the returned set. */
 async function refuse(page: Page, names: readonly string[]): Promise<Set<string>> {
   const refused = new Set(names);
   await page.route('**/assets/*', (route) => {
@@ -165,7 +165,7 @@ test.describe('on a first visit', () => {
       await button(page, 'Back to your cluster').click();
     }
     const hash = await page.evaluate(() => window.lab.hash());
-    // From now on, each file is served after it has failed once.
+    // From now on, each blocked file fails once and is then served normally.
     for (const name of failed) refused.delete(name);
     page.on('response', (answer) => refused.delete(basename(answer.url())));
     await page.evaluate(

@@ -1,4 +1,4 @@
-// Tests that the page's file inputs read files in the forms that people save them. Parsing each kind is tested in Node.
+// Tests that the page's file inputs accept files the way people actually save them. The parsers are tested in Node.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
-// Tests the first screen that is prerendered in the HTML: who sees it, how the live page takes over, and what is
-// downloaded until then.
+// Tests the prerendered first screen: who sees it, how the live page takes over, and what is downloaded before it does.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -150,7 +149,7 @@ const stylesOf = (page: Page): Promise<string[]> =>
 test('a kill needs only the first files, which stay within their budget @ci', async ({ page }) => {
   const asked = new Set<string>();
   page.on('request', (request) => asked.add(new URL(request.url()).pathname));
-  // Block these files, because all later downloads wait for them.
+  // Hold back these files. All later downloads wait for them, so only the first screen's files get loaded.
   const next = /\.css$|\/soon-/;
   const release = await hold(page, next);
   await page.goto('/index.html');

@@ -1,5 +1,5 @@
-// Tests each action on a store, a link, a message or the data, through every control that the page has for it, and the
-// action bar's behavior.
+// Tests each action on a store, link, message or data item through every control that offers it. Also tests the action
+// bar.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
@@ -128,7 +128,7 @@ const cutSquare: PerformAction = async (page) => {
   await page.keyboard.press('x');
 };
 
-/** Reaches an action on the link between two stores through its bar, its menu, and the stores' number keys. */
+/** The ways to trigger an action on the link between two stores: its toolbar, its menu, and the stores' number keys. */
 const onLink = (label: string, key: string): InputMethods => ({
   button: async (page) => {
     await lane(page, 's1-s2').dispatchEvent('click');
@@ -281,7 +281,7 @@ const ofRow =
   (page, message) =>
     fromContextMenu(page, messageRowOf(page, message), word);
 
-/** Holds or releases a kind of message, starting from a heartbeat from the leader to S1. */
+/** Holds or releases all messages of one kind, using the list row for a heartbeat from the leader to S1. */
 function ofAKind(word: string): Required<InputMethods> {
   const row = async (page: Page) => {
     await messageInList(page, word.startsWith('Release') ? 'held' : 'flying');

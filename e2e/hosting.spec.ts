@@ -1,4 +1,4 @@
-// Tests hosting Loom in a folder of a teacher's site: beside other files, across a redeployment, and without a secure
+// Tests hosting Loom in a folder on a teacher's site: next to other files, across a redeployment, and without a secure
 // context.
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -139,8 +139,8 @@ for (const [host, refused, words] of [
 test('a tab works on when the next service worker activates under it', async ({ page, site }) => {
   await open(page, folderOf(site));
   await controlled(page);
-  // Stopping a service worker, as this test does below, aborts the requests that it is answering. So the page first loads
-  // what it would fetch in the background.
+  // Load the page's background downloads up front. This test later stops the service worker, which would abort any
+  // request in flight.
   const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
   const scripts = files
     .filter((name) => /^assets\/.*\.js$/.test(name))
@@ -158,10 +158,10 @@ test('a tab works on when the next service worker activates under it', async ({ 
     await registration.update();
     return { registration, controller };
   });
-  // If the page fetches anything just as the next worker is installed, Chromium lets that worker wait until the old one has
-  // stopped. A worker that a debugger is attached to does not stop by itself, so the test stops it.
+  // If the page fetches anything just as the new service worker is installed, Chromium keeps that worker waiting until
+  // the old one stops. A worker never stops on its own while a debugger is attached, so the test stops it.
   const devtools = await page.context().newCDPSession(page);
-  // Only the old worker may be stopped, because the next one may be activating by then.
+  // Stop only the old worker, because the new one may already be activating.
   const ids: number[] = [];
   devtools.on('ServiceWorker.workerVersionUpdated', ({ versions }) =>
     ids.push(...versions.map(({ versionId }) => Number(versionId))),

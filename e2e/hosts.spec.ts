@@ -26,7 +26,7 @@ test.describe.configure({ timeout: 480_000 });
 
 const STEPS = countOf('LOOM_STEPS', 100);
 
-/** Plays the recording to its end on the page, at each pace for a while, and returns the final hash. */
+/** Plays the recording to its end in the page, switching between playback speeds, and returns the final hash. */
 async function followed(page: Page, { recording }: HashedRecording, rng: Rng): Promise<string> {
   const end = (recording.end?.at ?? 0) / 1000;
   const opened = await page.evaluate(async (data) => {
@@ -37,7 +37,7 @@ async function followed(page: Page, { recording }: HashedRecording, rng: Rng): P
   await page.evaluate(
     async ({ end, first, steps }) => {
       const { lab } = window;
-      // Time stops by itself at the recording's end, and only there.
+      // Time stops automatically at the end of the recording, and nowhere else.
       const runOn = async (speed: number | 'max', until: number) => {
         if ((await lab.now()) === end) return;
         await lab.play(speed);
@@ -56,7 +56,7 @@ async function followed(page: Page, { recording }: HashedRecording, rng: Rng): P
   return page.evaluate(() => window.lab.hash());
 }
 
-/** Checks in Node first that the recording contains the intended records, and that a replay gives its hash. */
+/** First checks in Node that the recording produces the intended records, and that a replay gives the same hash. */
 async function eventful(
   recorded: HashedRecording,
   types: readonly string[],

@@ -19,7 +19,7 @@ import { settled } from './support/settled.ts';
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);
 
-/** Waits until these are the newest commands of the recording. */
+/** Waits until the recording ends with these commands. */
 const recorded = (page: Page, ...lines: (string | RegExp)[]): Promise<void> =>
   expect
     .poll(async () => (await commands(page)).slice(-lines.length).map(printCommand))
@@ -32,7 +32,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
 
 test('a run by keyboard alone', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
-  // Time: stop, one step, slower, faster.
+  // Use the time controls: stop, step once, slow down and speed up.
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   const before = await page.evaluate(() => window.lab.now());
@@ -224,7 +224,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await back.press('Enter');
   await expect(back).toBeHidden();
 
-  // In the Keys view, a replica's name says which store and Region it belongs to.
+  // In the Keys view, a replica's accessible name includes its store and Region.
   await showView(page, 'Keys');
   await expect(page.locator('[data-cell="s1 1"]')).toHaveAccessibleName('Store 1, Region 1');
 

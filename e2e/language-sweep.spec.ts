@@ -32,7 +32,7 @@ async function checkOverlay(page: Page, state: ScreenState, look: Look): Promise
   await page.keyboard.press('Escape');
 }
 
-/** Opens each state in turn, and calls `look` while it shows. */
+/** Opens each state in turn, and calls `look` while it is on screen. */
 async function walk(
   reader: LocalizedPage,
   states: readonly ScreenState[],

@@ -1,4 +1,4 @@
-// Tests the page's language: how it is chosen, what a change leaves intact, and when it is downloaded.
+// Tests the page's language: how it is chosen, what survives a language switch, and when a translation is downloaded.
 
 import { readTranslations } from '../src/scripts/translation-files.mjs';
 import { BLANK, openLoom, reload, run, waitForPhase } from './support/live-page.ts';
@@ -74,7 +74,7 @@ test('the control and the address choose the language, and the cluster does not 
   expect(await refusal(page)).toMatch(HAN);
   await context.setOffline(false);
 
-  // The URL's language wins on every screen, without replacing the stored choice.
+  // The language in the URL takes precedence on every screen, but does not overwrite the stored preference.
   await page.goto('/?course&host=one&lang=en');
   await button(page, 'Workbench').click();
   await expect(page).toHaveURL(/\?bench.*lang=en/);

@@ -32,7 +32,7 @@ function kindOf({ script, picture, challenge }: SceneSource): string {
   return challenge === undefined ? last : `${last} in a challenge`;
 }
 
-/** How many steps come before the middle question. Only the course's own lessons and challenges are checked there. */
+/** The number of steps before the middle question. Undefined for scenes outside the course, which skip that check. */
 function stepsBeforeQuestion(scene: SceneSource): number | undefined {
   if (!SCENES.includes(scene) && !CHALLENGES.includes(scene)) return undefined;
   const asked = scene.script.flatMap(({ ask }, i) => (ask === undefined ? [] : i));

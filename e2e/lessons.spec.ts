@@ -104,7 +104,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.getByRole('button', { name: 'Cut' }).click();
   await page.locator('.cluster-picture [data-message]').first().click({ force: true });
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
-  // Only the actions of the current history count, and the script cannot be changed.
+  // Only actions in the current history count toward the limit, and the script cannot be changed.
   await page.keyboard.press('Control+z');
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await page.getByRole('button', { name: 'Redo' }).click();

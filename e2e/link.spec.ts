@@ -1,5 +1,5 @@
-// Tests links to a moment: creating one, opening it in another browser and in the same tab, and links that are damaged or
-// have a different format or history.
+// Tests links to a moment in a run: creating one, opening it in another browser or the same tab, and handling links that
+// are damaged or have a different format or history.
 
 import { expect, test, type Page } from './support/test.ts';
 import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
@@ -120,7 +120,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   expect(at).toBeLessThan((await place(page)).now * 1000 - 1_900_000);
   expect([upTo(count), upTo(count - 1), upTo(count - 2)]).toContain(read.moment.hash);
 
-  // The console's `share` command reports the same moment, although the console refuses to act in the past.
+  // The console's `share` command links to the same moment, even though the console refuses to act in the past.
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
   const line = page.getByRole('combobox', { name: 'Command' });

@@ -1,5 +1,5 @@
-// Tests Region merges in the page: started by mouse, shown store by store in the cluster picture, and scheduled by PD in
-// the hundreds.
+// Tests Region merges in the page: starting one with the mouse, showing it store by store in the cluster picture, and
+// letting PD schedule hundreds.
 
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { expect, test, type Page } from './support/test.ts';

@@ -1,5 +1,5 @@
-// Tests the “When was it decided?” screen, from opening it (by “Why?”, the palette or a link) to its result and the runs
-// behind it.
+// Tests the “When was it decided?” screen: opening it from “Why?”, the palette or a link, its result, and the runs behind
+// that result.
 
 import { readFileSync } from 'node:fs';
 import type { ClusterLab } from '../src/lab/lab.ts';

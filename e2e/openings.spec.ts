@@ -1,5 +1,5 @@
-// Tests by mouse, keyboard and touch that each chapter's naive design (its opening) fails, that TiKV (its closing) does
-// not, and that both are then shown side by side.
+// Tests that each chapter's opening scene shows a naive design failing, that its closing scene shows TiKV succeeding, and
+// that the two then appear side by side. It covers mouse, keyboard and touch.
 
 import { must } from '../src/base/assert.ts';
 import { OPENINGS } from '../src/lessons/openings/all.ts';
@@ -14,8 +14,8 @@ import { expect, test, type Page } from './support/test.ts';
 const FAST = 'host=one&storage=memory';
 
 /**
- * For each chapter, a failure condition that holds after its opening but not after its closing. The last two chapters
- * close with transaction schedules instead.
+ * For each chapter, a failure condition that is true after its opening scene but not after its closing scene. The last
+ * two chapters end with transaction schedules instead.
  */
 const HARMS: Readonly<Partial<Record<Chapter['id'], string>>> = {
   leaders: "client('c1').last.value != '100' || !client('c1').last.ok",

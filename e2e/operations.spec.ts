@@ -73,7 +73,7 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText(
     'keeps leaders off S2',
   );
-  // While the Kill tool is active, a store's header shows the cost of killing it instead.
+  // While the Kill tool is active, each store's header shows the cost of killing that store.
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByRole('button', { name: /^S2,/ })).toContainText('evicted');
   await send('kill s1');

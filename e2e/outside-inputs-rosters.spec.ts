@@ -1,5 +1,5 @@
-// Tests external roster files against their expected results, on the command line and in the page. `LOOM_INPUTS` names
-// their folder. Without it, there is nothing to test.
+// Checks external roster files against their expected results, on the command line and in the page. Set `LOOM_INPUTS` to
+// their folder, or nothing is tested.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ const folder = process.env['LOOM_INPUTS'];
 interface Right {
   /** Each row's name and score. */
   readonly scores: readonly string[];
-  /** The only column that changes in the returned table, from its heading down. */
+  /** The one column that changes in the exported table, starting with its heading. */
   readonly column?: readonly string[];
   readonly note?: RegExp;
 }

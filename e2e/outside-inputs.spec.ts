@@ -1,5 +1,5 @@
-// Tests external files against their expected results, on the command line and in the page. `LOOM_INPUTS` names their
-// folder. Without it, there is nothing to test.
+// Checks external files against their expected results, on the command line and in the page. Set `LOOM_INPUTS` to their
+// folder, or nothing is tested.
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
@@ -129,7 +129,7 @@ if (folder !== undefined) {
         await expect(page.getByText('Läden').first()).toBeVisible();
       }
       if (name === 'bind-order.yaml') {
-        // A custom lesson's URL is also its link.
+        // A custom lesson's URL doubles as a shareable link.
         await expect(page).toHaveURL(/#s=1\./);
         await page.reload();
         await expect(page.locator('.lesson-say')).toContainText(/leads term \d/);

@@ -1,5 +1,5 @@
-// Tests `window.lab` against the contract in lab/client/page-api.ts: its results, that awaited calls are exact while time
-// is stopped, and that every method rejects bad input with a message and without side effects.
+// Tests `window.lab` against the contract in lab/client/page-api.ts. Methods must return the right results, be
+// deterministic when awaited with time stopped, and reject bad input with a message and no side effects.
 
 import { expect, test, type Page } from './support/test.ts';
 import { complete, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
@@ -167,7 +167,7 @@ test('bad input is refused in words, and only accepted commands are recorded @ci
     await window.lab.run('restart s1');
     await window.lab.run('kil s1');
   });
-  // Programs rely on these shapes, and a mistyped method must not seem to exist.
+  // External programs rely on these result shapes, and a misspelled method name must be undefined.
   const offered = await page.evaluate(async () => ({
     freshStart: await window.lab.clusters.freshStart(),
     mistyped: typeof Reflect.get(window.lab.clusters, 'freshStrat'),

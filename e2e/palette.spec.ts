@@ -234,7 +234,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
   await button(page, 'Course').click();
   await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
-  // The manual's index loads after the lessons, and its definition of the term is then ranked above them.
+  // The manual's index loads after the lessons. Once it does, its definition of the term ranks above them.
   await expect(highlighted(page)).toContainText('A transaction that can lock a key');
   await expect(palette(page)).toContainText('Lock first, or check at the end?');
   await shoot(page, 'palette-course');

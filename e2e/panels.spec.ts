@@ -1,4 +1,4 @@
-// Tests the side panels and the drawer by mouse and keyboard, and which of their state the browser remembers.
+// Tests the side panels and the drawer by mouse and keyboard, and which parts of their state the browser remembers.
 
 import type { Locator, Page } from 'playwright/test';
 import { fromPanels, showView, sidePanel, story } from './support/bench.ts';

@@ -79,7 +79,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   const inBlock = (number: number) =>
     page.getByRole('list', { name: `Block ${number}` }).getByRole('listitem');
   await expect(inBlock(3)).toHaveText([/^6Is a write safe/, /^7Stop all writes/]);
-  // The focus follows the task into the block above, so the second press moves it again.
+  // The focus follows the task into the block above, so a second key press moves the same task again.
   await button(page, /^Move “Is a write safe.* up$/).press('Enter');
   await page.keyboard.press('Enter');
   await page.getByLabel('Block of “Who can be elected?”').selectOption('Block 1');
@@ -89,7 +89,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await page.getByLabel('A prediction in a lesson').selectOption('Only if it is right');
   expect(await axeFindings(page)).toEqual([]);
 
-  // Edits survive opening another plan in between.
+  // Edits are kept when the teacher opens another plan and comes back.
   await page.goBack();
   await page.getByRole('combobox', { name: 'Week' }).selectOption('Week 2: The log');
   await inPlan(page, 'Six weeks', 'Edit the assignment').click();

@@ -41,7 +41,7 @@ const setHidden = (page: Page, isHidden: boolean): Promise<void> =>
     isHidden ? 'hidden' : 'visible',
   );
 
-/** Writes through the store that PD names, and tries again as a client library would. */
+/** Writes to the store that PD routes the key to, retrying as a client library would. */
 const writerOf =
   (client: GrpcTestClient) =>
   (key: string, value = 'v'): Promise<void> =>
@@ -106,8 +106,8 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
       .first()
       .focus();
     for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-    // Accept either request. A Region lookup is grouped with the put only if that follows within 200 ms, which a busy
-    // machine can miss.
+    // Accept either request. A Region lookup is grouped with the put only if the put follows within 200 ms, and a busy
+    // machine can take longer.
     const firstRequest = page.getByRole('treeitem', { selected: true, level: 2 });
     await expect(firstRequest).toContainText(/GetRegion|RawPut/);
     await expect(page.getByText('The cluster keeps running.').first()).toBeVisible();

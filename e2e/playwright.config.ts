@@ -1,7 +1,8 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
-// Replaces Playwright's TypeScript compiler, which takes 20 seconds instead of two on the engine in a fresh clone.
+// Replaces Playwright's TypeScript compiler, which needs 20 seconds to compile the engine in a fresh clone. This one
+// needs two.
 import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);

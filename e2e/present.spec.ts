@@ -1,5 +1,5 @@
-// Tests presentation mode. Everything on the projector must be large enough for the back row, complete and uncovered, and
-// a presentation clicker must be able to drive it.
+// Tests presentation mode. Everything on the projector must be fully visible and readable from the back row, and a
+// presentation clicker must be able to control it.
 
 import { whoCanWin } from '../src/lessons/scenes/who-can-win.ts';
 import { expect, test, type Page } from './support/test.ts';

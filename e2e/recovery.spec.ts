@@ -43,7 +43,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(view.getByRole('gridcell', { name: /was on disk/ })).toHaveCount(6);
   await expect(button(/^ann, /)).toHaveText([/100/, /60/, /60/]);
   await expect(view.getByText('lost', { exact: true })).toHaveCount(4);
-  // The “lost” label must be below its key, because above it would cover the card's header.
+  // The “lost” label must appear below its key. Above the key, it would cover the card's header.
   const [tag, key] = await Promise.all(
     [view.getByText('lost', { exact: true }).first(), button(/^ann, /).nth(1)].map((it) =>
       it.boundingBox(),
@@ -54,7 +54,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   expect(await axeFindings(page, view)).toEqual([]);
   await shoot(page, 'recovery');
 
-  // A paused survivor holds the recovery up, however fast time runs.
+  // A paused survivor blocks the recovery, no matter how fast time runs.
   await run(page, 'pause s1');
   await expect(view).toContainText('S1 cannot answer PD');
   await button('Recover and lose two writes').click();

@@ -1,6 +1,6 @@
-// Tests that no acknowledged write is lost across reloads at random moments under load, unexpected worker terminations,
-// and kills and restarts. Each time, replaying the exported recording in Node must give the disks that IndexedDB holds.
-// LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS set the counts, and LOOM_SEED chooses the moments.
+// Tests that no acknowledged write is lost to random reloads under load, unexpected worker terminations, or kills and
+// restarts. Each time, replaying the exported recording in Node must reproduce the disks in IndexedDB. LOOM_RELOADS,
+// LOOM_TERMINATIONS and LOOM_KILLS set the counts, and LOOM_SEED seeds the timing.
 
 // Use `freshTest` for the browser's normal frame rate, because these tests pick their timing by counting frames.
 import { expect, freshTest as test, type Page } from './support/test.ts';
@@ -129,7 +129,7 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
   expect((await page.evaluate(() => window.lab.status())).cluster?.id).toBe(cluster?.id);
 
-  // After a second crash right away, the page asks the user, and other clusters can be opened.
+  // If a second crash follows immediately, the page asks the user what to do and offers to open other clusters.
   await crash();
   await page.waitForFunction(() => window.lab.status().phase.name === 'failed');
   await page.getByRole('button', { name: 'Open', exact: true }).click();

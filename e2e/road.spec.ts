@@ -147,7 +147,7 @@ test('the road leads through a chapter’s opening, stops and closing, and remem
   await expect(button(page, /^Continue with stop 3/)).toBeVisible();
 });
 
-/** The progress that release 6949fdee stored after three lessons, whose steps have since changed. */
+/** Progress data saved by release 6949fdee after three lessons. The steps of those lessons have since changed. */
 const RELEASED_PROGRESS =
   '{"lessons":{"elect":{"answered":["runs-out","leads"],"done":true},"lose-the-leader":{"answered":["elected","read"],"done":true},"power-cut":{"answered":["dark"],"done":true}},"challenges":{},"missed":{"elect":1,"lose-the-leader":1,"power-cut":1},"last":"power-cut"}';
 

@@ -58,7 +58,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
   expect(
     await page.evaluate(async () => [await window.lab.hash(), await window.lab.export()]),
   ).toEqual(before);
-  // The user's cluster continues, and it is still the stored one.
+  // The user's cluster still runs, and it is still the only one in storage.
   const clusters = await page.evaluate(() => window.lab.clusters.list());
   expect(clusters.clusters).toHaveLength(1);
   expect(await page.evaluate(() => window.lab.until('op(1).ended'))).toMatchObject({ met: true });
@@ -140,7 +140,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await waitForStep(page, 2);
   expect(await hash(page)).toBe(before);
 
-  // A command that bypasses the page is detected at the next step.
+  // If a command bypasses the UI, the lesson detects the interference at its next step.
   await run(page, 'kill s3');
   await next(page).click();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
@@ -153,7 +153,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
   await showView(page, 'Cluster');
-  // A hovered link must not be red like a link that is cut.
+  // A hovered link must not turn red, because red marks a cut link.
   const lane = page.locator('.wire[data-link=s2-s3]');
   const red = await page.evaluate(() => {
     const probe = document.createElement('i');

@@ -1,5 +1,5 @@
-// Tests what replaces or accompanies the picture in unusual session states. There must always be a page and a way to
-// continue.
+// Tests what the page shows in unusual session states, instead of or next to the picture. It must never be blank or a
+// dead end.
 
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';

@@ -1,4 +1,4 @@
-// Checks that the ring picture, drawn from its journal, is complete and readable at every size, without a scrollbar.
+// Checks that the ring picture, drawn from a journal, is fully visible and readable at every size, without a scrollbar.
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';

@@ -218,7 +218,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await expect(answers(page).getByRole('button', { name: 'put', exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // Keys that transactions wrote count as keys too.
+  // Keys written by transactions get tiles too, just like raw keys.
   for (const line of ['begin', 'put ann 1', 'put zoe 1', 'commit', 'wait 1s']) await run(line);
   await expect(page.locator('[data-mark=leader] .key-tile')).toHaveText(['ann1', 'zoe1']);
 
@@ -241,7 +241,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);
   await run('stop');
 
-  // Right-click a replica in the whole cluster, and a store.
+  // In the whole-cluster view, right-click a replica and then a store.
   await run('split joe');
   await run('wait 4s');
   const replica = page.getByRole('gridcell', { name: /^Store 2, Region 1,/ });

@@ -187,7 +187,7 @@ test('an assignment’s lesson, an open true story and a puzzle give no rule awa
   await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
   await expect(page).toHaveURL(/#a=/);
 
-  // Load the page again, so that it can learn of the assignment only from storage, as a second tab would.
+  // Reload the page, so that it has to read the assignment from storage, as a second tab would.
   await openStopped(page, `?scene=who-can-win&step=5${REST}`);
   await button(page, 'Show the rule').click();
   await button(page, 'Open the exercise').click();

@@ -1,4 +1,4 @@
-// Tests the single-file build: a student's offline tour of it, and how a teacher gets it.
+// Tests the single-file build: how a student uses it offline, and how a teacher gets it.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -19,7 +19,7 @@ test.use({ fewerFrames: true, storageState: { cookies: [], origins: [] } });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
-/** Collects the page's errors, policy violations, and requests for anything outside its file. */
+/** Collects the page's errors, CSP violations, and requests for anything outside the HTML file. */
 function problemsOf(page: Page): string[] {
   const problems: string[] = [];
   page.on('pageerror', ({ message }) => problems.push(message));

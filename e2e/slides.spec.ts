@@ -67,7 +67,7 @@ const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void>
   },
 });
 
-/** With `data-src`, reveal.js unloads the frame whenever its slide is left. */
+/** With `data-src`, reveal.js unloads the iframe whenever the user leaves its slide. */
 const iframe = (query: string, source = 'src'): string =>
   example('?embed').replace(/src="(.*)\?.*"/, `${source}="$1?${query}"`);
 
@@ -247,7 +247,7 @@ for (const kind of ['embed', 'present&storage=memory'])
     await openDeck(iframe(`${kind}&schedule=w1(x)+c1`, 'data-src'));
     const press = (key: string) => page.keyboard.press(key);
     const shows = (text: string) => expect(frame(page).getByText(text)).toBeVisible();
-    // Wait for reveal.js to unload the iframe. If the slide is reopened sooner, the blank page can load last and stay.
+    // Wait for reveal.js to unload the iframe. If the slide reopens sooner, `about:blank` can load last and replace Loom.
     const unloaded = () => expect.poll(() => page.frames()[1]?.url()).toBe('about:blank');
     await press('PageDown');
     await shows('What will each step get?');

@@ -32,7 +32,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
     await page.getByRole('dialog').getByRole('button', { name: entry }).click();
     return readFile(await (await download).path(), 'utf8');
   };
-  /** Saves the SVG and renders it in an `<img>`, which has no access to the page's styles, as it would appear anywhere else. */
+  /** Saves the SVG and renders it in an `<img>`. Without the page's styles, it looks the way it would anywhere else. */
   const savedSvg = async (name: string) => {
     const svg = await save(/SVG/);
     expect(svg).not.toMatch(/var\(--|foreignObject|class=/);

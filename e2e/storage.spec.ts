@@ -31,7 +31,7 @@ interface Tampering {
   readonly change: { store?: string; key?: IDBValidKey; value?: unknown; version?: number };
 }
 
-/** Puts a row into one of Loom's databases, or opens it at a given version, while Loom is not running on the page. */
+/** Writes a row to one of Loom's databases, or opens it at a given version. It leaves Loom's page first. */
 async function tamper(page: Page, name: string, change: Tampering['change']): Promise<void> {
   await page.goto('/favicon.svg');
   await page.evaluate(
@@ -141,7 +141,7 @@ test('a history that cannot be run again is left behind, and every write stays',
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 
-  // A recording that starts from disks behaves like any other: it survives a reload, and replays in Node.
+  // A recording that starts from saved disk contents works like any other: it survives a reload, and replays in Node.
   expect((await reload(page)).notices).toEqual([]);
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get bob')).toMatchObject({ result: { value: '1' } });
@@ -218,7 +218,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 150_000 });
   await written(page, '?host=one&seed=21');
   const kinds = async () => {
-    // This write completes only once there is space again.
+    // This write completes only after storage space becomes available.
     await page.evaluate((value) => void window.lab.run(`put big ${value}`), 'x'.repeat(10_000));
     const { notices } = await page.evaluate(() => window.lab.status());
     return notices.map(({ kind }) => kind);

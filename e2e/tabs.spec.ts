@@ -109,7 +109,7 @@ test('the bank fits 1024 by 730', async ({ page }) => {
   await openLoom(page, '?bank&host=one&storage=memory');
   const menu = page.locator('main').getByRole('button', { name: /^Accounts/ });
   const drawer = page.getByRole('button', { name: 'Legend' });
-  // Compare bounding boxes, because Playwright's trial click would scroll until it succeeds and hide an overlap.
+  // Compare bounding boxes. Playwright's trial click would scroll until it succeeds, which could mask an overlap.
   const left = await menu.boundingBox();
   const right = await drawer.boundingBox();
   expect.soft(left && left.x + left.width).toBeLessThanOrEqual(right?.x ?? 0);

@@ -134,7 +134,7 @@ test('a handout has the cluster as a table, and fits one sheet with or without i
   const sheet = page.getByRole('article', { name: 'Who can be elected?' });
   await expect(sheet.getByText('2. Who will be the next leader?')).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
-  // A4 without its margins, at 96 pixels an inch.
+  // The printable area of an A4 page, at 96 pixels per inch.
   await page.setViewportSize({ width: 688, height: 900 });
   await page.emulateMedia({ media: 'print' });
   const height = () => sheet.evaluate((element) => element.scrollHeight);

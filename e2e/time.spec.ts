@@ -30,7 +30,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   const now = await playScript(page);
   const hash = await page.evaluate(() => window.lab.hash());
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
-  // A paused page requests no frames, so the drag below also has to wake it.
+  // Wait until the paused page stops requesting frames, to test that the drag below wakes it up.
   await expect.poll(() => framesInHalfASecond(page)).toBe(0);
   const timeline = await page.getByTestId('timeline').boundingBox();
   const handle = await page.getByRole('slider', { name: 'Playhead' }).boundingBox();
@@ -116,7 +116,7 @@ test('N runs to the next event that is looked for, Shift N looks back at the one
   await page.locator('body').press('n');
   await expect(candidate).toHaveCount(1);
   await expect(leader).toHaveCount(0);
-  // Each press stops at the next campaign or victory, until there is a leader.
+  // Each press runs until a store starts or wins an election. Repeat until there is a leader.
   for (let i = 0; i < 6 && (await leader.count()) === 0; i++) {
     const before = await clockOf(page);
     await page.keyboard.press('n');
@@ -212,7 +212,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await expect(page.getByRole('button', { name: '2 faults' })).toBeVisible();
   await expect(status).toContainText('Undone: heal; restart s3.');
 
-  // The notice that the cluster is only in memory is still listed, until it is dismissed.
+  // The notice about in-memory storage stays listed until it is dismissed.
   await status.getByRole('button', { name: '1 notice' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close this notice' }).click();
   await expect(status.getByRole('button', { name: '1 notice' })).toBeHidden();

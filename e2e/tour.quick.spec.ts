@@ -40,7 +40,7 @@ test('data outlasts the leader’s death, a split and a reload', async ({ page }
     await run(page, 'put zoe 30');
     expect(await complete(page, 'commit t1')).toMatchObject({ status: 'ok' });
     await page.getByRole('button', { name: 'Workbench' }).click();
-    // The dead store has missed the split, so its one card spans both Regions.
+    // The dead store missed the split, so it still has a single card that spans both Regions.
     await expect(page.locator('.cluster-picture .replica-card')).toHaveCount(5);
   });
 

@@ -1,4 +1,4 @@
-// Tests the Traffic view with real workers and disks: entering and leaving it, and the clicks that lead from a calm
+// Tests the Traffic view with real workers and disks: entering and leaving it, and the clicks that take a lightly loaded
 // cluster to a hot Region.
 
 import type { Locator } from 'playwright/test';
@@ -120,7 +120,7 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   await click(button(page, 'More traffic'), 8);
   await expect(headline).toHaveText('One leader cannot keep up.');
   expect.soft(await axeFindings(page)).toEqual([]);
-  // The link to the leader crosses the middle of its queue, and must not intercept this click.
+  // The network link to the leader is drawn across the leader's queue, and must not intercept this click.
   await page.getByRole('button', { name: /^S\d: \d\d wait.*where does the time go/ }).click();
   await expect(sidePanel(page).getByRole('img', { name: /goes: S\d’s queue/ })).toBeVisible();
   await button(page, 'Close Why').click();

@@ -31,8 +31,8 @@ const CONFLICT = [
 ];
 
 /**
- * Commits a transaction and then causes a conflict. Counting the two clicks that open the tab, they take 6 and 14 clicks
- * in total.
+ * Commits a transaction and then causes a conflict. Including the two clicks that open the tab, the commit comes after 6
+ * clicks and the conflict after 14.
  */
 async function commitThenConflict(
   page: Page,

@@ -3,7 +3,7 @@
 import { BLANK, complete, openLoom, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test } from './support/test.ts';
 
-/** Rewrites of the simulation worker's script that make a worker hang, without responding or reporting an error. */
+/** Ways to rewrite the simulation worker's script so that a worker hangs, without responding or reporting an error. */
 const SILENCED = {
   conductor: () => '',
   // Stub `Worker` in the parent, because Playwright cannot intercept the script of a nested worker.

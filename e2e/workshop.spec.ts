@@ -1,5 +1,5 @@
-// Tests a teaching plan's slides: a full run with a presentation clicker, keeping the position, the countdown, and how a
-// class joins.
+// Tests a teaching plan's slides: a full run with a presentation clicker, remembering the current slide, the countdown,
+// and how a class joins.
 
 import { join } from 'node:path';
 import { decodeQR } from 'qr/decode.js';
@@ -217,7 +217,7 @@ test('a class file presents the assignment that it carries, even with 30 tasks',
 }) => {
   const tasks = ITEMS.flatMap((item) => taskAt(item) ?? []).slice(0, 30);
   const edited = { ...RAFT, tasks: tasks.map((task) => ({ ...task, block: 2 })) };
-  // The edit has removed the first block.
+  // The edit moved every task to the second block, so this URL names a slide that no longer exists.
   await page.goto(`${await fileWith(edited)}${CHEAP}&slides=raft-90&slide=practice-1`);
   await expect(page).toHaveURL(/slide=welcome/);
   await button(page, /Do tasks 1–30, then stop/).click();

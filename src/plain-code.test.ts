@@ -1,4 +1,4 @@
-// Rejects two ways of packing code into fewer lines, which the linter has no rule for.
+// Rejects two ways of cramming code into fewer lines that the linter has no rule for.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ function packedIn(path: string, source: string): string[] {
     VariableDeclarator(node) {
       const values = bare(node.init);
       if (node.id.type !== 'ArrayPattern' || values?.type !== 'ArrayExpression') return;
-      // Allow an array with a spread, because the destructuring then really selects from a list.
+      // Allow an array literal with a spread, because the destructuring then picks items from a real list.
       if (values.elements.every((value) => value?.type !== 'SpreadElement'))
         report(node, 'declare each variable by itself');
     },

@@ -14,7 +14,7 @@ const FOLDERS = readdirSync(src, { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && !UNSHIPPED.includes(entry.name))
   .map(({ name }) => name);
 
-/** Phrases, and what to write instead. */
+/** Banned phrases, and what to write instead. */
 const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   [/\bshall\b/i, 'will, must'],
   [/\banew\b/i, 'again'],

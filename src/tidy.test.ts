@@ -122,7 +122,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
   },
 };
 
-/** The level of each folder in tikv. An import stays in its folder or goes to a lower level. */
+/** The level of each folder in tikv. A file may import only from its own folder or a lower level. */
 const CHAPTERS: Record<string, number> = {
   node: 5,
   client: 4,
@@ -140,7 +140,7 @@ const CHAPTERS: Record<string, number> = {
 const listedIn = (readme: string, link: RegExp): string[] =>
   [...readFileSync(join(root, readme), 'utf8').matchAll(link)].map(([, name = '']) => name);
 
-/** The layers whose folders are ordered, each with its folders from the top down, as a README lists them. */
+/** For layers whose folders are ordered, the folders from top to bottom, as listed in a README. */
 const FOLDERS: Record<string, string[]> = {
   ui: listedIn('src/README.md', /\]\(ui\/(\w+)\)/g),
   projections: listedIn('src/projections/README.md', /^\| \[`\w+`\]\((\w+)\)/gm),
@@ -160,7 +160,7 @@ const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
 const isTestData = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
 
-/** Every file under `folder`, as a path from the root. */
+/** Every file under `folder`, as a path relative to the project root. */
 const pathsIn = (folder: string): string[] =>
   filesUnder(join(root, folder)).map((path) => `${folder}/${path}`);
 
@@ -173,7 +173,7 @@ function read(path: string): string {
   return text;
 }
 
-/** Everything that a source imports: by statement, lazily, as a type, or by URL, as workers are. */
+/** Lists everything that a source file imports, including dynamic imports, type imports and worker URLs. */
 function importsOf(source: string): string[] {
   const forms = [
     /^\s*(?:import|export)\s[^'"`;]*?\bfrom\s*['"]([^'"]+)['"]/gm,
@@ -261,7 +261,7 @@ function findCycle(uses: Map<string, Set<string>>): string[] {
   return [...uses.keys()].toSorted().flatMap((folder) => visit(folder, []));
 }
 
-/** Lines that are neither blank nor comment. */
+/** Counts the lines that are neither blank nor comments. */
 function codeLines(source: string): number {
   let inComment = false;
   return source.split('\n').filter((line) => {
@@ -278,7 +278,7 @@ function codeLines(source: string): number {
   }).length;
 }
 
-/** The lines of a source that hold only a comment. */
+/** Returns a source file's comment-only lines. */
 const commentsOf = (source: string) => source.match(/^\s*(\/\/|\/?\*).*/gm)?.join('\n') ?? '';
 
 /** The anchors of a Markdown file's headings, such as `#total-order`. */

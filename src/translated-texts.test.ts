@@ -1,4 +1,4 @@
-// Checks that every language translates exactly the current texts of the built-in lessons and experiments.
+// Checks that each language translates all current texts of the built-in lessons and experiments, and no others.
 
 import { expect, test } from 'vitest';
 import { builtInTexts } from './lessons/built-in-texts.ts';

@@ -44,7 +44,7 @@ test('takes have one hash at any pace, and as many frames on a slow computer', a
     return { hash: await demo.hash(), frames: take.frames };
   };
   const first = await play(5, 0);
-  // Without the speedup, the idle 20 seconds alone would take 1,500 frames.
+  // Without fast-forwarding, the 20 idle seconds alone would take 1,500 frames.
   expect(first.frames).toBeLessThan(200);
   expect(await play(5, 30)).toEqual(first);
   expect(await play(Infinity, 0)).toEqual({ ...first, frames: 0 });

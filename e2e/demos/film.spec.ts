@@ -80,7 +80,7 @@ test('a demo can show every picture of a lesson, also inside another lesson', as
   for (const line of ['stop', 'wait 3s', 'put bob 1', 'begin', 'put ann 70', 'commit', 'wait 1s'])
     await demo.run(line);
   await expect(demo.view('program')).rejects.toThrow("needs a program's calls");
-  // End with a single read, because only standalone requests show their response in large type.
+  // End with a plain read, because the `answers` picture shows large responses only for requests outside a transaction.
   for (const line of [OUTSIDE.example, 'wait 1s', 'get bob']) await demo.run(line);
   for (const name of PICTURES) await show(name);
 

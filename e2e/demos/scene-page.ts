@@ -19,7 +19,7 @@ export class ScenePage {
     this.verdict = page.locator('.picture-verdict');
   }
 
-  /** Opens the scene by its link, played up to this step. */
+  /** Opens the scene by URL, at the given step. */
   async open(id: string, step = 1): Promise<void> {
     this.#id = id;
     await this.page.goto(`/?scene=${id}&step=${step}&host=one&storage=memory`);

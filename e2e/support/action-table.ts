@@ -20,7 +20,7 @@ export interface InputMethods {
 }
 
 export interface TestedAction extends InputMethods {
-  /** The action's name in same-line.ts. Any name will do if `lines` gives the expected console lines. */
+  /** The action's name in same-line.ts. It can be any name if `lines` lists the expected console lines. */
   readonly name: string;
   readonly lines?: readonly string[];
   /** Whether the action needs the Links panel to be open. */
@@ -29,7 +29,7 @@ export interface TestedAction extends InputMethods {
   readonly wait?: string;
   /** Fields of an event that the journal must contain afterward. `MESSAGE` is a placeholder for the `sent` field. */
   readonly event?: Partial<Record<string, unknown>> & { readonly type: LoomEvent['type'] };
-  /** An element that must then be visible. */
+  /** An element that must be visible after the action. */
   readonly look?: (page: Page, message: string) => Locator;
 }
 
@@ -47,7 +47,7 @@ function waysOf(action: TestedAction, turn: number, share: InputCoverage): (keyo
   return ways.filter((_, i) => (i === turn % ways.length) === (share === 'one'));
 }
 
-/** Performs every action with the selected input methods, each time from the same instant. */
+/** Performs every action with the selected input methods, always starting from the same point in virtual time. */
 export async function doEach(
   page: Page,
   actions: readonly TestedAction[],

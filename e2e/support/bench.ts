@@ -32,7 +32,7 @@ export const menuEntry = (page: Page, name: Name): Locator =>
   (['menuitem', 'menuitemcheckbox', 'menuitemradio'] as const)
     .map((role) =>
       page.getByRole(role, {
-        // An item's name may end in its shortcut or a remark.
+        // An item's name may be followed by a shortcut or a note, so match only the start.
         name: typeof name === 'string' ? RegExp(`^${name.replace(/[.?()]/g, '\\$&')}`) : name,
       }),
     )

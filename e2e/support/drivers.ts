@@ -14,7 +14,7 @@ export interface Driver {
   evaluate(expression: string): Promise<unknown>;
 }
 
-/** `home` is an empty folder. Every process started is added to `groups`, for the caller to end. */
+/** `home` is an empty folder. Each new process group is added to `groups`, so that the caller can kill it. */
 export type Launch = (home: string, groups: number[]) => Promise<Driver>;
 
 const COMMAND_MS = 60_000;

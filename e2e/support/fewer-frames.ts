@@ -2,8 +2,8 @@
 // of a core while it is paused.
 
 /**
- * Runs in the page, and limits it to about 10 frames a second, like a slow machine. The cluster moves just as fast,
- * because its pace follows the clock. Frames are not delayed when a test is probably waiting for them: after input, in
+ * Runs in the page, and limits it to about 10 frames a second, like a slow machine. The simulation runs just as fast,
+ * because it follows the wall clock. Frames are not delayed when a test is probably waiting for them: after input, in
  * `settled`, after an update from a stopped cluster, and at full speed.
  */
 export function drawFewerFrames(): void {

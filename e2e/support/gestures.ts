@@ -1,4 +1,4 @@
-// Simulates user input, such as opening a menu or pressing keys, and reads what the recording then contains.
+// Simulates user input, such as opening a menu or pressing keys, and reads the commands that it adds to the recording.
 
 import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
@@ -41,7 +41,7 @@ export async function messageInList(
 export const messageRowOf = (page: Page, message: string) =>
   page.locator(`.message-row[data-message="${message}"]`);
 
-/** Presses keys while no field has the focus. */
+/** Blurs the focused element, and then presses the keys. */
 export async function press(page: Page, keys: string): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   for (const key of keys.split(' ')) {

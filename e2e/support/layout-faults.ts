@@ -1,5 +1,5 @@
-// Detects layout problems by measuring the page. Playwright sends `layoutFaults` to the browser as text, so it may use
-// nothing from outside its own body.
+// Detects layout problems by measuring the page. Playwright sends `layoutFaults` to the browser as text, so it cannot
+// reference anything outside its own body.
 
 export type LayoutFaultKind =
   | 'overlapping cards'
@@ -82,7 +82,7 @@ export function layoutFaults(): LayoutFault[] {
     return found;
   }
 
-  /** Returns the ancestor that clips part of this box so that scrolling cannot reveal it, if any. */
+  /** Returns the ancestor, if any, that clips this box in a way that scrolling cannot fix. */
   function cutBy(box: Rect, within: Element | null): Element | undefined {
     let { left, top, right, bottom } = box;
     for (const { by, box: edge, x, y } of clipsOf(within)) {
@@ -133,7 +133,7 @@ export function layoutFaults(): LayoutFault[] {
     return lines;
   }
 
-  /** Counts the sticky elements from `element` up. Text may scroll under a stickier element, such as a table's corner cell. */
+  /** Counts sticky elements among `element` and its ancestors. Text may scroll under an element with a higher count. */
   function stickiness(element: Element | null): number {
     if (element === null) return 0;
     return Number(styleOf(element).position === 'sticky') + stickiness(element.parentElement);
@@ -169,7 +169,7 @@ export function layoutFaults(): LayoutFault[] {
     return [...cut, ...piled, ...covered];
   }
 
-  /** The element that covers this one at its middle or near either end. The parts of one drawing may overlap each other. */
+  /** Returns the element that covers this one at its center or near either end. Overlaps within a drawing are ignored. */
   function coverOf(element: Element): Element | undefined {
     const box = seenPart(boxOf(element), element.parentElement);
     if (width(box) <= 0 || height(box) <= 0) return element.parentElement ?? element;
@@ -201,7 +201,7 @@ export function layoutFaults(): LayoutFault[] {
     }
     const unscrolled = clips;
     clips = new Map();
-    // Clear `data-covered` by hand. The page does so on scroll, but gets that event only after this function returns.
+    // Clear `data-covered` manually. The page clears it on scroll, but that event fires only after this function returns.
     const isLifted =
       element.hasAttribute('data-covered') && before.some(({ by, top }) => by.scrollTop !== top);
     if (isLifted) element.removeAttribute('data-covered');
@@ -217,8 +217,7 @@ export function layoutFaults(): LayoutFault[] {
       const box = boxOf(control);
       // Skip controls without a usable box: network links are thin lines, and inline terms may wrap across two lines.
       if (width(box) < 2 || height(box) < 2 || control.getClientRects().length > 1) return [];
-      // For SVG controls and sliders, check the enclosing card or the center, because the hit area exceeds the visible
-      // shape.
+      // For SVG controls and sliders, check only the center, because the hit area is larger than the visible shape.
       const x = (box.left + box.right) / 2;
       const y = (box.top + box.bottom) / 2;
       const isLoose = control instanceof SVGElement || control.matches('[role=slider]');

@@ -12,7 +12,7 @@ import { SETTLE_TIMEOUT_MS } from './settled.ts';
 /** Waits until the lesson is between two steps. If a step has failed, it throws the page's error text. */
 export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   const failure = await within.locator('.lesson').evaluate(async (column, ms) => {
-    // Loop, because the page can also settle in the middle of a step. Looping in the page saves a round trip per frame.
+    // Loop, because the page can also go idle in the middle of a step. Looping in the page saves a round trip per frame.
     do {
       dispatchEvent(new Event('awaited'));
       await window.loomTest!.settled(AbortSignal.timeout(ms));
@@ -22,10 +22,7 @@ export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   if (failure !== null) throw new Error(failure);
 }
 
-/**
- * Presses Next, or the step's action, after each step until the lesson pauses and shows `goal`. Any question before that
- * is skipped.
- */
+/** Advances step by step until the lesson pauses and shows `goal`, skipping any questions along the way. */
 export async function playUntil(within: Page | FrameLocator, goal: Locator): Promise<void> {
   const lesson = within.locator('.lesson');
   // A step that is already running was started at reading speed, so speed it up.
@@ -38,7 +35,7 @@ export async function playUntil(within: Page | FrameLocator, goal: Locator): Pro
   }
 }
 
-/** Expects the page to show the lesson's text for this step, or for its last one, ignoring the values that are filled in. */
+/** Expects the page to show the text of this step (by default, the last), ignoring interpolated values. */
 export async function expectWordsOf(page: Page, lesson: string, step?: string): Promise<void> {
   const { script } = must(
     SCRIPTED.find(({ id }) => id === lesson),

@@ -23,7 +23,7 @@ export async function openLoom(page: Page, query = '', phase = 'running'): Promi
   return waitForPhase(page, phase);
 }
 
-/** A file on Loom's origin that runs no code, from which a test can prepare storage. */
+/** A URL on Loom's origin that runs no code. A test can open it to set up storage. */
 export const BLANK = '/favicon.svg';
 
 /** Opens the page with the simulation paused from the first frame, because animating it takes a whole core. */
@@ -34,7 +34,7 @@ export async function openStopped(page: Page, query = ''): Promise<SessionState>
 }
 
 export async function waitForPhase(page: Page, phase: string): Promise<SessionState> {
-  // Check and read the status atomically, because a lesson that is opening replaces the cluster right afterward.
+  // Check and return the status in one call, because an opening lesson may replace the cluster between two calls.
   const found = await page.waitForFunction(
     (wanted) => {
       const status = window.lab?.status();

@@ -1,5 +1,5 @@
 // Checks the highlights in each lesson step. Whatever a step highlights must be marked in both its picture and its text.
-// Every picture except the cluster view must also show a verdict (a summary line), unless a question is open.
+// Every picture except the cluster view must also show a one-line summary, unless a question is open.
 
 import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';
 import { expect, type Page } from './test.ts';

@@ -19,7 +19,7 @@ export interface HashedRecording {
 const cluster = { stores: 3, clients: 1, settings: {} };
 const STORES = ['s1', 's2', 's3'];
 
-/** Three kills with restarts, a pause, a partition, losses and fifty writes, in about eight seconds of virtual time. */
+/** Records about eight virtual seconds: three kills and restarts, a pause, a partition, message loss and 50 writes. */
 export async function eventfulRecording(seed: number): Promise<HashedRecording> {
   const conductor = await Conductor.start({ seed, cluster, hosts: memoryHosts() });
   const rng = newRng(seed, 'eventful');
@@ -72,7 +72,10 @@ async function runScript(
   return { recording: conductor.recording(), hash: conductor.hash() };
 }
 
-/** Traffic overflows the queues, and a killed store loses its queue. Some requests are still waiting at the end. */
+/**
+ * Records traffic that overflows the queues, and a kill that drops a store's queue. Some requests are still pending at
+ * the end.
+ */
 export async function busyRecording(seed: number): Promise<HashedRecording> {
   const settings = { 'cpu.request-time': 20, 'cpu.queue-limit': 8 };
   const conductor = await Conductor.start({
@@ -207,6 +210,6 @@ export async function replayInNode(recording: Recording): Promise<{
   return { hash: conductor.hash(), disks: Object.fromEntries(disks), records };
 }
 
-/** Reads a count from an environment variable, with a small default. testing.md lists the large counts. */
+/** Reads a count from an environment variable, with a small default. testing.md lists the values for longer runs. */
 export const countOf = (variable: string, few: number): number =>
   Number(process.env[variable] ?? few);

@@ -55,7 +55,7 @@ export async function fitsEverySize(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Lists the texts that are drawn smaller than 12 px, with their sizes. */
+/** Lists the text rendered smaller than 12 px, with its size. */
 export function smallTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
@@ -75,7 +75,7 @@ export function smallTexts(page: Page): Promise<string[]> {
   });
 }
 
-/** Lists the texts on the stage that overlap each other. */
+/** Lists overlapping text in the picture. */
 export function overlappingTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];

@@ -33,7 +33,7 @@ export interface ScreenState {
 
 export interface Screen {
   readonly name: string;
-  /** The first state loads the page. */
+  /** The screen's states, in order. Opening the first one loads the page. */
   readonly states: readonly ScreenState[];
 }
 
@@ -136,7 +136,8 @@ const HOMEWORK: readonly ScreenState[] = [
   {
     name: 'the gradebook',
     async open(reader) {
-      // In this class of six, one student submits a classmate's file as is, and another submits one under their own name.
+      // In this class of six, one student submits a classmate's file unchanged, and another submits a copy under their
+      // own name.
       const students = await generateClass(WEEK, { size: 6, every: 1 });
       reader.names.push(...students.map(({ name }) => name));
       await load('teachers=gradebook')(reader);

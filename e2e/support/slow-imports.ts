@@ -1,4 +1,4 @@
-// With LOOM_SLOW_IMPORTS=SEED, each lazy import takes up to 400 ms longer. That exposes a test that races the page's code.
+// With LOOM_SLOW_IMPORTS=SEED, each lazy import takes up to 400 ms longer, to expose tests that race with code loading.
 
 import type { BrowserContext } from 'playwright/test';
 

@@ -16,7 +16,7 @@ export const SIZES = [
   { width: 390, height: 844 },
 ] as const;
 
-/** A screen state: the buttons that reach it from the previous state, and an element that is visible once it is open. */
+/** A screen state: the buttons to press to get there from the previous state, and an element that shows it is open. */
 interface Panel {
   readonly name: string;
   readonly press: readonly string[];

@@ -94,7 +94,7 @@ export const freshTest = base.extend<{ fewerFrames: boolean }, { tabs: Map<strin
   fewerFrames: [false, { option: true }],
   context: async ({ context, serviceWorkers, fewerFrames }, give) => {
     if (fewerFrames) await context.addInitScript(drawFewerFrames);
-    // Only the tests of offline mode allow service workers.
+    // Only the offline tests allow service workers. Disable prefetching for all others.
     if (serviceWorkers !== 'allow') await context.addInitScript(loadOnDemand);
     await slowDownImports(context);
     await give(context);

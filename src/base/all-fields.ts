@@ -1,4 +1,5 @@
-// Types for code that handles an object field by field, so that a field added later is a compile error instead of a silent loss.
+// Types for code that handles an object field by field, so that a newly added field causes a compile error instead of
+// being silently dropped.
 
 /** Unlike `keyof`, this includes the fields that only some members of a union have. */
 type Field<T> = T extends unknown ? keyof T : never;

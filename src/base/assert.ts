@@ -22,6 +22,6 @@ export function assertNever(value: never): never {
   throw new AssertionFailed(`unexpected: ${JSON.stringify(value)}`);
 }
 
-/** The message of whatever was thrown. */
+/** Returns the error message for any thrown value. */
 export const errorText = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);

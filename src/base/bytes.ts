@@ -84,7 +84,7 @@ export function u32Bytes(value: number): Bytes {
   return String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);
 }
 
-/** The keys with `from` ≤ key < `to`. An empty `to` means no end. */
+/** The keys with `from` ≤ key < `to`. An empty `to` means no upper bound. */
 export interface BytesRange {
   readonly from: Bytes;
   readonly to: Bytes;

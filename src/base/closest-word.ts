@@ -1,6 +1,6 @@
 // Finds the known word that is closest to a mistyped one, for "Did you mean …?" hints.
 
-/** Returns the closest of `words`, if its edit distance is at most about a third of the typed length. */
+/** Returns the closest of `words`, if its edit distance is at most about a third of the typed word's length. */
 export function closestWord(typed: string, words: Iterable<string>): string | null {
   const limit = typed.length <= 3 ? 1 : typed.length <= 7 ? 2 : 3;
   const wanted = typed.toLowerCase();

@@ -29,7 +29,7 @@ const BUDGET_ALONE = 200;
 const COST_ALONE = 1 / 1000;
 /** The number of list items or characters that one step can process. */
 const PER_STEP = 100;
-/** The maximum length of a string that an expression can build, which stops repeated doubling. */
+/** The maximum length of a string that an expression can build. This stops a string from being doubled over and over. */
 const LONGEST_TEXT = 100_000;
 
 /** The placeholders that `join` writes for items other than strings and numbers. They are values, not UI messages. */
@@ -185,7 +185,7 @@ class Evaluator {
   }
 
   #predicate(arrow: ArrowExpression): PredicateArg {
-    // Capture the scope now, because the predicate may be called after evaluation has left it.
+    // Capture the scope now, because the predicate may be called after the evaluator has left this scope.
     const outer = this.#parameter;
     const test = (value: Value): Value => {
       const before = this.#parameter;
@@ -232,7 +232,7 @@ class Evaluator {
 
   #join(node: Expression, of: readonly Value[], between: string): string {
     const parts = of.map((item) => JOINED[kindOf(item)] ?? `${item as string | number}`);
-    // Check the length first, because building a string beyond the JavaScript engine's limit throws.
+    // Check the length first, because the JavaScript engine throws if a string exceeds its maximum length.
     this.#checkLength(
       node,
       parts.reduce((sum, part) => sum + part.length + between.length, 0),

@@ -1,9 +1,9 @@
-// Defines the errors that an expression or a user-written rule can have, as data. Their messages are in
+// Defines the possible errors in an expression or a user-written rule, as data. Their messages are in
 // `projections/topics/wording`.
 
 export type ValueKind = 'nothing' | 'list' | 'text' | 'number' | 'boolean' | 'record';
 
-/** An unknown word, the known ones, and the closest one if any is close. */
+/** An unknown word, the list of known words, and the closest match, if any. */
 interface UnknownWord {
   readonly name: string;
   readonly known: readonly string[];
@@ -87,7 +87,7 @@ type RuleMistake =
       readonly type: 'not-numeric';
       readonly operator: string;
       readonly found: RuleType;
-      /** The operand is a comparison itself, as in `a < b < c`. */
+      /** The operand is itself a comparison, as in `a < b < c`. */
       readonly isChain: boolean;
     }
   | { readonly type: 'mixed-types'; readonly left: RuleType; readonly right: RuleType };

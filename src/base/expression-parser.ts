@@ -79,7 +79,7 @@ class Parser {
   readonly #vocabulary: Vocabulary;
   #next = 0;
   #depth = 0;
-  /** The enclosing arrow functions' parameters, and whether each function still depends only on its own. */
+  /** The enclosing arrow functions. One is `closed` as long as it uses nothing but its own parameter. */
   readonly #arrows: { parameter: string; closed: boolean }[] = [];
 
   constructor(tokens: readonly ExpressionToken[], vocabulary: Vocabulary) {
@@ -234,7 +234,7 @@ class Parser {
     if (this.#isSign('(')) return this.#call(token);
     const depth = this.#arrows.findLastIndex((arrow) => arrow.parameter === text);
     if (depth >= 0) {
-      // Arrow functions nested inside the one that declares this parameter now capture it, so they are not closed.
+      // Any arrow function nested inside the one that declares this parameter now depends on an outer variable.
       for (const arrow of this.#arrows.slice(depth + 1)) arrow.closed = false;
       return { type: 'name', name: text, from, to };
     }

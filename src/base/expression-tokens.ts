@@ -111,7 +111,7 @@ function nextToken(
   if (word !== null) {
     const place = { from, to: from + word.length };
     const typed = text.slice(from, place.to);
-    // Reject full-width letters in a name, because other code substitutes names in the original text by exact match.
+    // Reject full-width letters in a name, because code that substitutes values for names needs an exact match.
     return typed === word
       ? { type: 'word', text: word, ...place }
       : { ...place, mistake: { type: 'wrong-sign', written: typed, meant: word } };
@@ -137,7 +137,10 @@ function nextToken(
   return { from, to, mistake: { type: 'foreign-text', text: rest } };
 }
 
-/** Reads a string in curly quotes. Quotes around the whole expression, left over from YAML or a shell, are an error. */
+/**
+ * Reads a string in curly quotes. It is an error if they enclose the whole expression, as quotes meant for YAML or a
+ * shell would.
+ */
 function curly(text: string, from: number): ExpressionToken | ExpressionProblem {
   const [all = '', single, double] =
     /^(?:[‘’‚](.*?)[‘’'](?!\p{L})|[“”„](.*?)[“”"])/u.exec(text.slice(from)) ?? [];

@@ -13,7 +13,7 @@ export type Value =
   | readonly Value[]
   | { readonly [field: string]: Value };
 
-/** A mistake in the characters `from` to `to` (exclusive) of the text. */
+/** An error in the expression text, spanning the characters from `from` up to but not including `to`. */
 export interface ExpressionProblem {
   readonly from: number;
   readonly to: number;
@@ -96,7 +96,7 @@ export const METHODS = {
 } as const;
 export type MethodName = keyof typeof METHODS;
 
-/** An arrow function, in the form in which it is passed to the vocabulary's functions. */
+/** An arrow function, as it is passed to the vocabulary's functions. */
 export interface PredicateArg {
   readonly closed: boolean;
   /** The arrow function's syntax node. Its identity is stable, so it can be used as a cache key. */

@@ -1,5 +1,5 @@
-// Hashes plain data to 31 bits, for the fingerprint of the event journal. An object's hash is based on the sum of its
-// fields' hashes, so field order does not matter, and code that knows the fields can skip looking up their names.
+// Hashes plain data to 31 bits, for the event journal's fingerprint. An object's hash is based on the sum of its field
+// hashes, so field order does not matter, and code that knows an object's shape can precompute the name hashes.
 
 import { unitAt } from './hash.ts';
 
@@ -21,7 +21,7 @@ export const mix = (a: FieldHash, b: FieldHash): FieldHash => {
 
 export const ofBoolean = (value: boolean): FieldHash => (value ? 3 : 2);
 
-/** The hash of an object whose fields add up to `sum`. */
+/** Returns an object's hash, given the sum of its field hashes. */
 export const ofFields = (sum: number): FieldHash => mix(OBJECT, sum | 0);
 
 export const ofInteger = (value: number, place: string): FieldHash =>

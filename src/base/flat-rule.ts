@@ -49,7 +49,7 @@ export function compileRule(text: string, types: FactTypes): CompileResult {
   }
 }
 
-/** Parses a text that `compileRule` has already accepted, so every name in it is known to be a fact. */
+/** Parses a rule that `compileRule` has already accepted, so every name in it can be assumed to be a valid input. */
 export function parseCheckedRule(text: string): FlatRule {
   const read = readTokens(text);
   const names = (read.ok ? read.tokens : [])

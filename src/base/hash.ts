@@ -1,7 +1,7 @@
-// Computes fingerprints of data, disks and links. Fingerprints are stored, so the algorithm must never change: two 32-bit
-// lanes over a canonical encoding of plain data. Keys are in code-unit order, and integers and strings are tagged and
-// length-prefixed. `undefined`, fractions and anything else that is not plain data are rejected. The hash is not
-// cryptographic.
+// Computes fingerprints of data, disks and links. Fingerprints are stored, so the algorithm must never change. It feeds a
+// canonical encoding of plain data into two 32-bit lanes. Keys are in code-unit order, and integers and strings are
+// tagged and length-prefixed. `undefined`, fractions and anything else that is not plain data are rejected. The hash is
+// not cryptographic.
 
 const { imul } = Math;
 
@@ -42,7 +42,7 @@ export function hashWords(hash: Hash, words: Int32Array): void {
   hash.b = b;
 }
 
-/** A faster `value.charCodeAt(i)`, which V8 looks up on every call once it has seen several string representations. */
+/** A faster `value.charCodeAt(i)`. Once V8 has seen several string representations, it looks that method up on every call. */
 export const unitAt = (value: string, i: number): number =>
   String.prototype.charCodeAt.call(value, i);
 

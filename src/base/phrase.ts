@@ -1,8 +1,8 @@
-// Defines a translatable message with its values, as plain data. The layers below `language` produce these, so that the
-// page can display them in the user's language. (messages.md#what-stays-english)
+// Defines a phrase: a translatable message and its values, as plain data. The layers below `language` produce phrases, so
+// that the page can display them in the user's language. (messages.md#what-stays-english)
 
 export interface Phrase {
-  /** An ICU message with only simple placeholders, because `englishOf` supports no others. */
+  /** An ICU message. It may use only simple placeholders, because `englishOf` supports nothing else. */
   readonly message: string;
   readonly values: Readonly<Record<string, string | number | Phrase>>;
 }
@@ -16,7 +16,7 @@ export const phrase = (message: string, values: Phrase['values'] = {}): Phrase =
   values,
 });
 
-/** Formats a phrase in English, for programs. For users, call `worded` from `language/translate.ts`. */
+/** Formats a phrase in English, for machine-readable output. For users, call `worded` from `language/translate.ts`. */
 export const englishOf = ({ message, values }: Phrase): string =>
   message.replace(CONTEXT, '').replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name];

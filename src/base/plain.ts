@@ -49,7 +49,7 @@ export function deepFreeze<T>(value: T): T {
   return value;
 }
 
-/** Equality of plain data, independent of the order of keys. */
+/** Compares plain data deeply, ignoring key order. */
 export function equalPlain(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;

@@ -1,5 +1,5 @@
-// Seeded random numbers. Each stream has one owner (a node's incarnation, a directed link, a disk or a workload), so
-// what one owner draws cannot depend on what others drew before. The generator is sfc32, by Chris Doty-Humphrey.
+// Seeded random numbers. Each stream has one owner (a node's incarnation, a directed link, a disk or a workload), so one
+// owner's draws never affect another's. The generator is sfc32, by Chris Doty-Humphrey.
 
 /** The state of one stream: plain data, saved and loaded with its owner. */
 export interface Rng {
@@ -25,7 +25,7 @@ export function newRng(seed: number, owner: string): Rng {
   return rng;
 }
 
-/** Hands out streams under one seed, and can restart all of them under another. */
+/** Creates random streams from one seed, and can reseed all of them at once. */
 export class RngStreams {
   #seed: number;
   readonly #byOwner = new Map<string, Rng>();
@@ -41,7 +41,7 @@ export class RngStreams {
     return rng;
   }
 
-  /** Reseeds the streams in place, so their owners need no notification. */
+  /** Reseeds the streams in place, so their owners do not need to be notified. */
   reseed(seed: number): void {
     this.#seed = seed;
     for (const [owner, rng] of this.#byOwner) Object.assign(rng, newRng(seed, owner));

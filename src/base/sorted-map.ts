@@ -4,7 +4,7 @@
 import BTreeModule from 'sorted-btree';
 import { compareBytes } from './bytes.ts';
 
-// The package is CommonJS, so its class is the default export in one loader and a field of that export in another.
+// The package is CommonJS, so depending on the loader, the class is either the default export or nested inside it.
 const BTree = (BTreeModule as unknown as { default?: typeof BTreeModule }).default ?? BTreeModule;
 
 export class SortedMap<V> {
@@ -65,7 +65,7 @@ export class SortedMap<V> {
     }
   }
 
-  /** Deletes the entries with `from` ≤ key < `to` (unbounded if null), and returns their number. */
+  /** Deletes the entries with `from` ≤ key < `to` (unbounded if null), and returns how many were deleted. */
   deleteRange(from: string, to: string | null): number {
     const keys: string[] = [];
     for (const [key] of this.range(from, to)) keys.push(key);

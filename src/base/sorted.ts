@@ -1,6 +1,6 @@
 // Helpers for sorting lists and for binary search.
 
-/** Counts the leading elements that satisfy `holds`, by binary search. No later element may satisfy it. */
+/** Counts the leading elements that satisfy `holds`, by binary search. All such elements must come first. */
 export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): number {
   let low = 0;
   let high = list.length;
@@ -16,14 +16,17 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
 export const quantile = (sorted: readonly number[], percent: number): number | null =>
   sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
 
-/** Returns `list` itself if it is sorted. Lists of peers and stores nearly always are, and sorting has a high fixed cost. */
+/**
+ * Returns a sorted copy, or `list` itself if already sorted. Peer and store lists usually are, and sorting has a high
+ * fixed cost.
+ */
 export function ensureSorted<T>(list: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < list.length; i++)
     if (compare(list[i - 1] as T, list[i] as T) > 0) return list.toSorted(compare);
   return list;
 }
 
-/** Sorts a few numbers, such as the ids of peers, and drops repeats. */
+/** Sorts a short list of numbers, such as peer ids, and removes duplicates. */
 export function ascending(numbers: Iterable<number>): number[] {
   const distinct: number[] = [];
   for (const each of numbers) if (!distinct.includes(each)) distinct.push(each);

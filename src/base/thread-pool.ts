@@ -1,5 +1,5 @@
 // Distributes jobs over a limited number of threads, which the host provides. A thread starts on first use and is then
-// reused, because a new one has to compile the engine before it is fast.
+// reused, because a new one is slow until it has compiled the engine.
 
 type JobTable = Readonly<Record<string, (job: never) => unknown>>;
 
@@ -28,7 +28,7 @@ export const thisThread = <Jobs extends JobTable>(jobs: Jobs): ThreadPool<Jobs> 
     end: () => undefined,
   }));
 
-/** The error with which `cancel` rejects unfinished jobs. */
+/** `cancel` rejects unfinished jobs with this error. */
 export class Canceled extends Error {
   override readonly name = 'Canceled';
 }

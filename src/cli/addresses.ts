@@ -1,4 +1,4 @@
-// Formats the message in which `loom serve` lists the URLs of the page.
+// Formats the list of URLs that `loom serve` prints.
 
 import type { Addresses } from '../package/server.ts';
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `loom` command of the installed package.
+// The entry point of the installed package's `loom` command.
 
 import '../scripts/closed-pipe.mjs';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';

@@ -1,5 +1,5 @@
-// Captures the frames of a `loom film` video. An exact demo (one whose script controls time) is captured frame by frame,
-// and any other whenever the browser paints.
+// Captures the frames of a `loom film` video. An exact demo (one whose script controls time) is captured frame by frame.
+// Other demos are captured whenever the browser paints.
 
 import type { CDPSession } from 'playwright';
 import type { DemoStage } from '../package/stage.ts';

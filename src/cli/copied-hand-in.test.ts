@@ -1,4 +1,4 @@
-// Tests that every gradebook export flags a copy when one student's Moodle folder holds a link signed by another.
+// Tests that every gradebook export flags a copy when a student's Moodle folder contains a link with someone else's name.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

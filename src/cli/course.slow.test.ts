@@ -169,7 +169,7 @@ test('a challenge that is won before the solution’s last line counts as solved
 
 test('a built-in challenge that fails with some seeds needs a fixed one, whatever the sample says', async () => {
   const unlucky = { 'lose-a-write': 'student 5', 'read-old': 'student 3' };
-  // `full-disk` is not played here, because its failure with the seed of `student 56` takes seconds to reproduce.
+  // `full-disk` fails with the seed for `student 56`, but is not played here because that takes several seconds.
   expect(LIBRARY.needFixedSeed).toEqual([...Object.keys(unlucky), 'full-disk']);
   for (const [challenge, name] of Object.entries(unlucky)) {
     const task = challengeOf(assignmentWith([{ challenge }]));

@@ -99,7 +99,7 @@ function rosterIn(file: string | undefined, names?: string, headings?: string): 
   return { students: [], table: null };
 }
 
-/** Exits if a task is not ready for a class. `print` receives every finding. */
+/** Exits if a task is not ready to be assigned. `print` receives every finding. */
 export async function checkTasks(
   assignment: Assignment,
   roster: readonly Student[],
@@ -258,7 +258,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
   const fill =
     back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
-  // Accept earlier revisions only for a built-in class plan, because a file may be an edited copy of one.
+  // Accept earlier revisions only for a built-in class plan. A file may have been edited, so they may not apply to it.
   const earlier = planNamed(name) === undefined ? [] : plannedRevisions(name).slice(0, -1);
   const book = await gradeClass(assignment, place, roster.students, {
     given: give.map(String),
@@ -279,7 +279,7 @@ const save = (file: string, table: string): Promise<void> =>
 
 function checkOutputs(flags: GradeFlags, isList: boolean): void {
   const { out, roster, return: back } = flags;
-  // The exit code differs between the two kinds of table, for compatibility with earlier releases.
+  // The exit code is 1 for a list of runs and 2 for a gradebook, for compatibility with earlier releases.
   for (const file of [out, back])
     if (file !== undefined && !existsSync(dirname(file)))
       throw new ExitError(

@@ -13,7 +13,7 @@ interface TrackedCommand {
   readonly record: number;
   readonly line: string;
   readonly what: Consequences;
-  /** Whether to print the command's own event line. It says more than what was typed, except for client operations. */
+  /** Whether to print the command's own event. It adds detail to what was typed, except for client operations. */
   readonly tellsOwn: boolean;
   /** The number of lines printed so far. */
   printed: number;

@@ -43,7 +43,7 @@ export function readOptions<const T extends Options>(
   return { ...values, name };
 }
 
-/** Runs work that can fail for reasons outside Loom, and reports such a failure without a stack trace. */
+/** Runs work that can fail for reasons outside Loom's control, and reports such a failure without a stack trace. */
 export async function orExit<T>(work: () => T | Promise<T>, what?: string): Promise<T> {
   try {
     return await work();

@@ -34,7 +34,7 @@ function readRange({ range, mermaid }: ExportOptions): Interval {
   return { from: from!, to: to! };
 }
 
-/** Writes the export files. They are opened right away, so that a bad path is reported before a long run. */
+/** Writes the export files. It opens them up front, so that a bad path is reported before a long run. */
 export class Exports {
   readonly #range: Interval;
   readonly #mermaid: { readonly file: number; readonly diagram: Diagram } | null = null;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { saveFilm } from './film-files.ts';
 
-/** Sets up a short film, and a folder that is the only entry in `PATH`. */
+/** Creates a short test film and a temporary folder, and sets `PATH` to that folder alone. */
 function studio() {
   const folder = mkdtempSync(join(tmpdir(), 'loom-film-'));
   vi.stubEnv('PATH', folder);

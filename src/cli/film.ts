@@ -138,7 +138,7 @@ function timetable({ chapters, captions }: Demo, length: number): string {
     .join('\n');
 }
 
-/** Parses `WxH`. Both sides must be even, because H.264 stores color in blocks of two by two pixels. */
+/** Parses `WxH`. Both dimensions must be even, because H.264 stores color in 2×2 pixel blocks. */
 function readSize(options: string): FilmSize {
   const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(options)?.map(Number) ?? [];
   if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
@@ -149,10 +149,10 @@ function readSize(options: string): FilmSize {
   );
 }
 
-/** A window height that fits the filmed page and gives a 16:9 window a whole-number width. */
+/** A height that is tall enough for the filmed page, and gives a whole-number width at 16:9. */
 const WINDOW_HEIGHT = 810;
 
-/** Picks a window size and pixel ratio so that a larger film keeps the same layout, and its text stays as readable. */
+/** Picks a window size and pixel ratio so that a film has the same layout and relative text size at any resolution. */
 function windowFor({ width, height }: FilmSize): { viewport: FilmSize; deviceScaleFactor: number } {
   const scale = Math.min(width / STAGE_SIZE.width, height / WINDOW_HEIGHT);
   const viewport = { width: Math.round(width / scale), height: Math.round(height / scale) };
@@ -191,7 +191,7 @@ export async function launchChromium(): Promise<Browser> {
   const named = process.env['LOOM_CHROMIUM'];
   if (executablePath === null && named)
     throw new ExitError(1, `LOOM_CHROMIUM names ${named}, and there is no such file.`);
-  // With no path, let Playwright choose, because it may have only its headless shell installed.
+  // If no path was found, let Playwright pick the browser, because only its headless shell may be installed.
   return chromium.launch(executablePath === null ? {} : { executablePath }).catch((error) => {
     const problem =
       executablePath === null

@@ -9,7 +9,7 @@ import { ExitError } from './exit-error.ts';
 export const GIVE_ADVICE =
   "To say whose a hand-in is, add --give 'FILE=STUDENT', with the student’s email address, ID or name in the table.";
 
-/** Resolves each `FILE=STUDENT` option against the gradebook as it stands before any manual assignment. */
+/** Resolves each `FILE=STUDENT` option against the gradebook, before any submission has been reassigned. */
 export function parseGiveOptions(
   given: readonly string[],
   { outcomes, roster }: Gradebook,

@@ -45,7 +45,7 @@ test('the manual lists the URL parameters that the page reads, and no others', (
     ...section('URL parameters').matchAll(/^\| `\??([a-z]+)[=`]/gm),
     ...section('Addresses').matchAll(/[?&]([a-z-]+)/g),
   ];
-  // Undocumented parameters: `still` is for the picture tests, and only Loom writes the others, into a submission's URL.
+  // These are undocumented. `still` is for the picture tests, and Loom itself adds the others to a submission's URL.
   const unlisted = ['still', 'run', 'rev', 'by', 'hints'];
   const known = [...read, ...early, ...ROUTE_PARAMETERS].filter(
     (name = '') => !unlisted.includes(name),

@@ -1,4 +1,4 @@
-// `npm run lab -- guides`: rewrites the generated parts of the manual from the tables in the code. It needs a checkout.
+// `npm run lab -- guides`: regenerates parts of the manual from the tables in the code. It needs a source checkout.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { ExitError } from './exit-error.ts';

@@ -81,7 +81,7 @@ test('--edition overrides a script’s header and a recording’s own edition', 
 });
 
 test('a script is told of editions if one can have stopped it, and an empty one gets a warning', async () => {
-  // Simulate a slow machine, so that a progress report falls due during startup, before any script line is running.
+  // Simulate a slow machine, so that a progress report is due during startup, before any script line is running.
   const later = performance.now() + 60_000;
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
@@ -329,7 +329,7 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
 });
 
-/** A sparse file that is larger than any string, so reading it would throw. */
+/** Writes a sparse file that exceeds the maximum string length, so reading it would throw. */
 function writeOversized(name: string): void {
   writeFileSync(file(name), '');
   truncateSync(file(name), 600 * 2 ** 20);

@@ -7,7 +7,7 @@ import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 
-/** Records operations as they end, because the cluster state keeps only each client's latest ones. */
+/** Records operations as they end, because the cluster state keeps only each client's most recent operations. */
 export class OperationLog {
   readonly #ended = new Map<number, string>();
 

@@ -1,4 +1,4 @@
-// `npm run pictures [-- NAME…]`: makes the manual's pictures and the README's animation, in a checkout.
+// `npm run pictures [-- NAME…]`: generates the manual's pictures and the README's animation. It needs a source checkout.
 
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { builtPage } from '../package/built-page.ts';

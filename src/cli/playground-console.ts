@@ -80,7 +80,7 @@ export class PlaygroundConsole {
     }
   }
 
-  /** Waits for `isDone`, but stops early if time is paused or the playground starts a new recording segment. */
+  /** Waits for `isDone`, but stops early if time is paused or the playground restarts its cluster for a new recording. */
   async #waitFor(isDone: () => boolean, within: Micros): Promise<boolean> {
     const playground = this.#playground;
     const { lab } = playground;
@@ -99,7 +99,7 @@ export class PlaygroundConsole {
 
   async #passInOrder(line: string): Promise<string | null> {
     const awaitEffect = this.#order.follow(this.#playground.lab, line);
-    // Do not wait for the response, because a request blocked on a lock may be released only by a later line.
+    // Do not wait for the response, because the request may be blocked on a lock that only a later line releases.
     const refusal = await this.#pass(line, false);
     const warning = refusal === null ? await awaitEffect() : null;
     if (warning !== null) say(warning);

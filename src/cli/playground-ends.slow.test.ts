@@ -1,4 +1,4 @@
-// Tests the file that `--save` leaves behind for each way that a playground's process can end.
+// Tests the file that `--save` leaves behind, for every way that the playground process can exit.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +15,7 @@ const VALUE = 'v'.repeat(50_000);
 
 let bundle = '';
 
-// Build a private bundle, because another test may be rebuilding the one for `npm run lab`.
+// Build a separate bundle, because another test may be rebuilding the one that `npm run lab` uses.
 beforeAll(async () => {
   bundle = mkdtempSync(join(tmpdir(), 'loom-'));
   await bundleForNode(['src/cli/bin.ts'], bundle);

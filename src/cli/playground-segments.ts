@@ -28,7 +28,7 @@ function numbered(file: string, number: number): string {
 
 type Saved = Omit<EndedSegment, 'number'>;
 
-/** Files are written in chunks of this size, so that the sockets are served in between. */
+/** Files are written in chunks of this size, so that sockets can be serviced between chunks. */
 const CHUNK_CHARACTERS = 128 * 1024;
 
 function* chunksOf({ recording, hash }: Saved): Generator<string> {
@@ -66,7 +66,7 @@ export class PlaygroundSegments {
   readonly #brokenIn: number[] = [];
   #judged = new RunChecker();
   #number = 1;
-  /** Checks and saves run one after another, in the background. */
+  /** A background queue that runs invariant checks and saves one at a time. */
   #background: Promise<unknown> = Promise.resolve();
 
   constructor(file: string | undefined) {

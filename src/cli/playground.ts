@@ -153,14 +153,14 @@ async function readInput(console: PlaygroundConsole): Promise<void> {
   }
 }
 
-/** Calls `quit` on a signal or output error. The listeners stay installed, so that a second one cannot interrupt the save. */
+/** Calls `quit` on a signal or output error. The listeners stay installed, so that a second signal cannot interrupt the save. */
 function onEnd(quit: () => void): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'])
     process.on(signal, quit);
   // Replace the error listener from closed-pipe.mjs, which would exit without saving.
   for (const stream of [process.stdout, process.stderr])
     stream.removeAllListeners('error').on('error', quit);
-  // Close hung-up terminals before exiting, because Node aborts if it cannot restore their modes.
+  // Close disconnected terminals before exiting, because Node aborts if it cannot restore their modes.
   for (const terminal of [0, 1, 2].filter(isatty))
     process.on('exit', () => isatty(terminal) || closeSync(terminal));
 }

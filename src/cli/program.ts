@@ -1,4 +1,5 @@
-// The common runner for command-line programs. It handles `--help`, exit codes, and errors without a stack trace.
+// The shared runner for command-line programs. It handles `--help` and exit codes, and prints errors without a stack
+// trace.
 
 import { ExitError } from './exit-error.ts';
 

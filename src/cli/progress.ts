@@ -1,4 +1,5 @@
-// Shows the progress of long work on the command line. It writes to standard error, so that results can still be piped.
+// Shows the progress of long-running work on the command line. It writes to standard error, so that results can still be
+// piped.
 
 /** Work that finishes sooner than this prints nothing. */
 const QUIET_MS = 2000;

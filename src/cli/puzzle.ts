@@ -51,7 +51,7 @@ const OPTIONS = {
 
 /** A puzzle's text is untrusted, so control characters must not reach the terminal. */
 const print = (...blocks: (string | null)[]): void =>
-  // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
+  // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
   say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
 
 function puzzleFrom(name: string): Puzzle {
@@ -126,7 +126,10 @@ async function runOf(plan: RunPlan, order: string): Promise<string> {
   return `${table}\n\n${verdict.headline}\n${verdict.reason}`.trimEnd();
 }
 
-/** Runs the puzzle's steps in this order and prints the result. Returns null if that breaks the puzzle, or else a message. */
+/**
+ * Runs the puzzle's steps in this order and prints the result. Returns null if the student has broken the puzzle, or else
+ * a failure message.
+ */
 async function tryOrder(puzzle: Puzzle, order: string): Promise<string | null> {
   const isBroken = await breaksPuzzle(puzzle, order);
   const run = await runOf(planOfPuzzle(puzzle), order);

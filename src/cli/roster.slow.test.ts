@@ -1,5 +1,5 @@
-// Tests that the roster matches each submission to a student, keeps students with the same name apart, and is fully
-// preserved in the exported table.
+// Tests that submissions are matched to roster students, that students with the same name are kept separate, and that the
+// exported table preserves the whole roster.
 
 // @ci
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -273,7 +273,7 @@ test('a number in quotes is named as the cause', () => {
   expect(assignmentWith([{ rule: '1' }])).toEqual(assignmentWith([{ rule: 1 }]));
 });
 
-/** Grades two submissions that are both signed Ann Lee, and returns the exported table and the summary. */
+/** Grades two submissions that both have the name Ann Lee, and returns the exported table and the summary. */
 async function grade(roster: string | Uint8Array, ...flags: string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'loom-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

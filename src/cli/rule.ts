@@ -79,7 +79,7 @@ function describe({ title, intro, prompt, facts, hints }: Exercise): void {
   if (hints[0] !== undefined) say(`Hint: ${hints[0]}`);
 }
 
-/** The text around a mistake, with the mistake underlined. */
+/** Returns the text around an error, with the error underlined. */
 function underlined(text: string, { from, to, mistake }: ExpressionProblem): string {
   const start = Math.max(0, from - 40);
   const shown = text.slice(start, start + 100).replaceAll(/[\s\p{C}]/gu, ' ');

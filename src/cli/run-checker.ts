@@ -36,8 +36,8 @@ export class RunChecker {
   }
 
   /**
-   * Returns the report's lines, and `broken` if a guarantee was violated. `fromEmpty` is false if the cluster started
-   * with data on its disks.
+   * Returns the report's lines, and whether a guarantee was violated. `fromEmpty` is false if the cluster started with
+   * data on its disks.
    */
   *words(
     fromEmpty: boolean,

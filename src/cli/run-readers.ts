@@ -36,10 +36,7 @@ export class RunReaders {
     this.exports = options.openExports?.();
   }
 
-  /**
-   * Resets the readers when the script switches histories. The trace may be a pipe, so it is appended to instead of
-   * restarted.
-   */
+  /** Resets the journal readers when the script switches histories. The trace is not reset, because it may be a pipe. */
   reset(): void {
     this.judged = new RunChecker();
     this.operations = new OperationLog();

@@ -1,5 +1,5 @@
-// `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the invariant checks'
-// verdict and the hash.
+// `loom run`: plays a script, a recording or a link without a browser, and prints the outcomes, the invariant check
+// results and the hash.
 
 import { closeSync } from 'node:fs';
 import { errorText } from '../base/assert.ts';
@@ -216,7 +216,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     if (printer === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
-      // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
+      // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
       say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));
       continue;
     }

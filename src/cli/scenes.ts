@@ -1,5 +1,5 @@
 // Implements `loom scene`, `loom check` and `npm run lab -- scenes`, which play and check scenes (lessons and challenges)
-// without a page.
+// without a browser.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkExercise } from '../exercises/check-exercise.ts';
@@ -60,7 +60,7 @@ const OPTIONS = {
   save: { type: 'string' },
 } as const;
 
-/** Implements `loom check`, which an author runs on these files before giving them to a class. */
+/** Implements `loom check`, which authors run on their files before giving them to a class. */
 export async function checkFiles(names: readonly string[]): Promise<void> {
   const usage = 'Write: check NAME|FILE…';
   if (names.length === 0 || names.some((name) => name.startsWith('-')))

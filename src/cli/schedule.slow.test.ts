@@ -1,4 +1,4 @@
-// Tests `loom schedule`, and the library functions for interleavings and crash points whose results it prints.
+// Tests `loom schedule`, and the library functions behind it that explore interleavings and crash points.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
-// `loom schedule`: plays a textbook transaction schedule, every order of its steps, or every crash in one of its commits.
+// `loom schedule`: runs a textbook transaction schedule as written, in every possible order, or with a crash at every
+// point of a commit.
 
 import { existsSync } from 'node:fs';
 import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
@@ -61,7 +62,7 @@ interface Report {
   readonly broken: readonly string[];
 }
 
-/** The minimum number of runs for which threads are worth their startup time. */
+/** The minimum number of runs that justifies the cost of starting threads. */
 const THREADED_MIN = 300;
 const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
   right: '.',
@@ -88,7 +89,7 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   const jobs = jobCount(given.jobs);
   const report = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
   const { data, blocks, broken } = await report(read, given, jobs);
-  // Replace non-breaking spaces, so that the output can be searched with ordinary ones.
+  // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
   say(given.json ? safeJson(data) : framed(name, read, blocks, given).replaceAll('\u00a0', ' '));
   if (broken.length > 0)
     throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
@@ -132,7 +133,7 @@ const safeJson = (data: unknown): string =>
     escapeControls(char) === char ? char : `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-/** Adds a header to the results. A built-in example also gets its story before them, and its explanation after. */
+/** Adds a header to the results. For a built-in example, it also adds the introduction and the closing explanation. */
 function framed(
   name: string,
   { plan }: ReadPlan,

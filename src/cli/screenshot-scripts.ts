@@ -1,11 +1,11 @@
-// The scripts that set up the page for each screenshot in the manual. The manual's alt texts describe what they show.
+// The scripts that set up the page for each screenshot in the manual. The manual's alt text describes each screenshot.
 
 import type { Locator } from 'playwright';
 import type { Demo } from '../package/demo.ts';
 import type { ViewName } from '../projections/pictures/views/names.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 
-/** Brings the page into the state that a screenshot shows, and returns the element to capture. */
+/** Puts the page in the right state for a screenshot, and returns the element to capture. */
 export type ScreenshotScript = (demo: Demo) => Promise<Locator>;
 
 const EXACT = { exact: true, edition: NEWEST_EDITION, captions: false };

@@ -17,7 +17,7 @@ export const SERVE_USAGE = `loom serve [--port N] [--host H] [--or-next | --exac
   A bare port or address works too: loom serve 0.0.0.0 5000`;
 
 const PORT_MAX = 65_535;
-/** The number of further ports to try if the first is in use. */
+/** The number of additional ports to try if the first is in use. */
 const TRIES = 100;
 
 const command = (): string => (isCheckout() ? 'npm start' : 'loom serve');

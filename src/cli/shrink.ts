@@ -1,4 +1,5 @@
-// Implements `loom shrink`, which minimizes a run while it still violates the same invariant or meets a given condition.
+// Implements `loom shrink`, which reduces a run to a minimal one that still violates the same invariant or meets a given
+// condition.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { ClusterLab } from '../lab/lab.ts';

@@ -19,7 +19,7 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
 
 /** Files not to copy: source maps, the README's animation, and embed.html, which only Loom's own server uses. */
 const NOT_HOSTED = /\.map$|\.gif$|^embed\.html$/;
-/** A folder with all of these files is a copy of Loom. */
+/** A folder that contains all of these files is recognized as a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
 
 const OPTIONS = { update: { type: 'boolean' }, single: { type: 'string' } } as const;

@@ -37,8 +37,8 @@ interface RuleJob {
 }
 
 /**
- * The budget for shrinking one failure: a few seconds, since most runs may fail with a rule off. `loom shrink` can go
- * further.
+ * The budget for shrinking one failure. It is only a few seconds' worth, because with a rule disabled, most runs may
+ * fail. `loom shrink` can go further.
  */
 const SHRINK_RECORDS = 2_000_000;
 
@@ -63,7 +63,7 @@ async function storm(
   const { profile, shrinks } = job;
   const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
-  // Do not shrink a violation with a known cause in a mixed run, because it is not why the run failed.
+  // The mixed profiles tolerate violations with a known cause. Do not shrink one, because it is not why the run failed.
   const isCause = harm !== null && (!isMixed(profile) || harm.harm.knownCause === null);
   const reproduction = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
   return { ...result, reproduction };

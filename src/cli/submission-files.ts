@@ -15,7 +15,7 @@ export function sourcesUnder(place: string): Source[] {
   try {
     const stats = place === '-' ? null : statSync(place);
     const folder = resolve(stats?.isDirectory() === true ? place : dirname(place));
-    // Keep the name of a single student's folder in the path, because it identifies the student.
+    // If the path is a single student's folder, keep the folder's name, because it identifies the student.
     const prefix = personOfPath(`${basename(folder)}/`) === null ? '' : `${basename(folder)}/`;
     if (stats?.isDirectory() === true) return inFolder(place, prefix, new Set());
     const bytes = readBytes(place);

@@ -20,16 +20,16 @@ const JOB_THREAD = 'loom jobs';
 
 export const isJobThread = workerData === JOB_THREAD;
 
-/** Threads are used only in the bundled CLI, because they cannot load the TypeScript sources that tests import. */
+/** Threads are used only in the bundled CLI. Tests import the TypeScript sources, which a worker thread cannot load. */
 const isBundled = !import.meta.url.endsWith('.ts');
 
-/** An upper limit on `--jobs`, because more threads only use more memory. */
+/** An upper limit on `--jobs`, because additional threads would only waste memory. */
 const THREADS_MAX = Math.max(16, availableParallelism());
 
 /** How many jobs per thread may run ahead of the oldest unfinished one. Their results are buffered in memory. */
 const AHEAD = 32;
 
-/** Reads the value of `--jobs`. The default is one for each core. */
+/** Parses the value of `--jobs`. The default is one job per core. */
 export const jobCount = (option?: string): number =>
   option === undefined ? availableParallelism() : wholeNumber('jobs', option, 1);
 

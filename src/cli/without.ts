@@ -1,4 +1,4 @@
-// `loom run --without N`: leaves one command out of a recording, and says what difference that makes.
+// `loom run --without N`: omits one command from a recording, and reports what difference that makes.
 
 import { changeProblem, numberedCommands } from '../lab/what-if/change.ts';
 import { whatIf, whatIfLines, type WhatIf } from '../lab/what-if/what-if.ts';

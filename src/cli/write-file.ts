@@ -20,13 +20,13 @@ import { ExitError } from './exit-error.ts';
 
 interface Draft {
   readonly path: string;
-  /** Whether the text has to reach the disk before `finish`. */
+  /** Whether the data must be flushed to disk before `finish` is called. */
   readonly flush: boolean;
   readonly finish: () => void;
   readonly discard: () => void;
 }
 
-/** How much of the target's name goes into the temporary file's name, so that an invalid name fails early. */
+/** How many characters of the target's name the temporary file reuses. Reusing them makes an invalid name fail early. */
 const NAME_KEPT = 50;
 
 export function cannotWrite(file: string, error: unknown): string {
@@ -96,7 +96,7 @@ function withDraft(file: string, work: (draft: Draft) => void): void {
   }
 }
 
-/** Exits if the file cannot be written, so that a bad path is caught before long work. Leaves no file behind. */
+/** Exits if the file cannot be written, so that a bad path is caught before a long run. Leaves no file behind. */
 export const ensureWritable = (file: string): void =>
   withDraft(file, ({ path }) => checkOpens(path));
 

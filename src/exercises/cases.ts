@@ -17,8 +17,8 @@ export function compileExerciseRule(exercise: Exercise, text: string): FlatRule 
 }
 
 /**
- * Returns a function that gives the right answer for a case. In a student's copy of a custom exercise, only the small
- * cases are known, and others give null.
+ * Returns a function that gives the right answer for a case. The students' copy of a custom exercise lists answers only
+ * for its sample values, so any other case gives null.
  */
 export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | null {
   const { outcomes } = exercise;
@@ -43,7 +43,7 @@ function combinations(exercise: Exercise, facts: readonly Fact[]): Facts[] {
 
 interface SortedCases {
   readonly all: readonly Facts[];
-  /** The cases by row and column, each list starting with the one nearest to the exercise's example. */
+  /** The test cases in each cell, by row and column. Each list starts with the case closest to the exercise's example. */
   readonly cells: readonly (readonly (readonly Facts[])[])[];
 }
 
@@ -70,13 +70,13 @@ function sortedCases(exercise: Exercise): SortedCases {
 
 export const smallCases = (exercise: Exercise): readonly Facts[] => sortedCases(exercise).all;
 
-/** Whether the exercise groups its cases into kinds. A teacher may omit the table, leaving a single group. */
+/** Whether the exercise groups its cases into a table. A teacher may omit the table, leaving a single group. */
 export const hasKinds = ({ table }: Exercise): boolean =>
   table.rows.length * table.columns.length > 1;
 
 export interface CaseTableCell {
   readonly says: 'yes' | 'no' | 'depends';
-  /** A sample case of this kind, to show in the exercise's diagram. */
+  /** A sample case from this cell, to show in the exercise's diagram. */
   readonly example: Facts;
 }
 
@@ -93,7 +93,7 @@ export function caseTable(exercise: Exercise, rule: FlatRule): (CaseTableCell | 
   );
 }
 
-/** The row and column that these facts belong to. Each is -1 if none fits. */
+/** Returns the table row and column that these input values belong to. Each is -1 if none matches. */
 export function cellOf(exercise: Exercise, facts: Facts): { row: number; column: number } {
   const fits = ({ when }: { when: string }): boolean =>
     evaluateRule(compileExerciseRule(exercise, when), facts);
@@ -103,7 +103,7 @@ export function cellOf(exercise: Exercise, facts: Facts): { row: number; column:
   };
 }
 
-/** Collects the constants that the rule compares with or adds. Multipliers are skipped, because they are not thresholds. */
+/** Collects the constants that the rule uses in comparisons or sums. Multipliers are skipped, because they are not thresholds. */
 function thresholds(node: Expression): number[] {
   switch (node.type) {
     case 'literal':

@@ -5,7 +5,7 @@ import type { Exercise } from './exercise.ts';
 import { raftExercises } from './raft-exercises.ts';
 import { txnExercises } from './txn-exercises.ts';
 
-/** Each call returns the same objects until the language changes, so an exercise can be the key of a cache. */
+/** Returns the same objects until the language changes, so an exercise can be used as a cache key. */
 export const builtInExercises: () => readonly Exercise[] = perLanguage(() => [
   ...raftExercises(),
   ...txnExercises(),

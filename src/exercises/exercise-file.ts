@@ -141,7 +141,7 @@ export const ExerciseSchema = v.strictObject({
 type File = v.InferOutput<typeof ExerciseSchema>;
 
 export interface ExerciseFile {
-  /** The exercise in the language that was active when the file was read. `exerciseIn` uses the current language. */
+  /** The exercise in the language that was active when the file was read. Call `exerciseIn` for the current language. */
   readonly exercise: Exercise;
   /** Sample answers that the teacher considers right or wrong. `loom check` verifies that they are graded that way. */
   readonly right: readonly string[];
@@ -186,7 +186,7 @@ export function exerciseIn(file: File): Exercise {
   return exercise;
 }
 
-/** The description that a teacher gave a fact, in all its languages. */
+/** Returns the teacher's description of a rule input, in all its languages. */
 export function writtenAbout({ facts }: File, name: string): LocalizedText | undefined {
   const fact = facts?.[name];
   return fact !== undefined && hasValues(fact) ? fact.about : fact;
@@ -287,7 +287,7 @@ function exerciseOf(file: File): Exercise {
     );
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
     throw new ExerciseError(['outcomes'], asSentence(notForTeachers()));
-  // The built-in exercise for the same rule supplies defaults, but only if the file uses all of its facts.
+  // The built-in exercise for the same rule supplies defaults, but only if the file uses all of that exercise's inputs.
   const base = model?.facts.length === facts.length ? model : undefined;
   checkExpressions(file, facts);
   const draft: Exercise = {

@@ -13,7 +13,7 @@ import type { SettingChanges } from '../tikv/config.ts';
 export interface Fact {
   readonly name: string;
   readonly type: FactType;
-  /** A description, such as "the candidate’s last index". */
+  /** A description of the input, such as "the candidate’s last index". */
   readonly about: string;
   /** The sample values from which test cases are generated. */
   readonly values: readonly FactValue[];
@@ -46,13 +46,13 @@ export interface RuleMistakeAdvice {
   readonly unsafe?: true;
   /** The consequence of the wrong answer. */
   readonly cost: string;
-  /** A question that leads to the fix. */
+  /** A question that guides the student toward the fix. */
   readonly think: string;
 }
 
 /** The expected results, encoded as strings with one character per test case, in the order of `everyCase`. */
 export interface CaseOutcomes {
-  /** `y` or `n`, and `-` for a case that cannot occur. */
+  /** `y` or `n` for each case, or `-` if the case cannot occur. */
   readonly answers: string;
   /** For each case, the index of the feedback in `Exercise.mistakes`, or `-`. Omitted if the mistakes have `when` conditions. */
   readonly mistakes?: string;
@@ -68,7 +68,7 @@ export interface Exercise {
   readonly intro: string;
   /** The words above the editor, such as "Vote for the candidate if". */
   readonly prompt: string;
-  /** The origin of the rule, as in "differs from Raft’s". */
+  /** Where the rule comes from, for messages such as "differs from Raft’s". */
   readonly source: 'Raft' | 'TiKV';
   /** The engine decision that the student's expression replaces. */
   readonly rule: string;
@@ -98,13 +98,13 @@ export interface RuleScenario {
   readonly title: string;
   readonly stores: number;
   readonly settings?: SettingChanges;
-  /** Console lines. A line that begins with `#` is the caption of the lines that follow it, and may be empty. */
+  /** Console lines. A line that starts with `#` is a caption for the lines below it, and may be empty. */
   readonly script: string;
 }
 
 /** Formats a caption as a script line. */
 export const caption = (text: string): string => `# ${text}`;
 
-/** Compiles the student's text as a rule over the exercise's facts, or returns its first error with the position. */
+/** Compiles the student's text as a rule over the exercise's inputs, or returns the first error and its position. */
 export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): CompileResult =>
   compileRule(text, Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type])));

@@ -35,7 +35,8 @@ const factsOf = ({ kind, wrongCase, story: reproduction, progress }: RuleVerdict
 const answers = everyNth(3, builtInExercises()).flatMap(({ name, answer }) => {
   const unsafe = RULE_ANSWERS.find(({ exercise, kind }) => exercise === name && kind === 'unsafe');
   return [
-    // Check correct answers only in the full run, because each has to pass every randomized fault test, which is slow.
+    // Check correct answers only in the full test suite, because each has to pass every randomized fault test, which is
+    // slow.
     ...(isWholeMatrix ? [{ name, kind: 'right', text: answer }] : []),
     { name, kind: 'unsafe', text: must(unsafe, 'an unsafe answer').text },
   ];

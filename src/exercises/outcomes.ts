@@ -34,8 +34,8 @@ function shapeOf(facts: readonly Fact[], given: Facts): string {
 const shapes = new WeakMap<CaseOutcomes, Map<string, string>>();
 
 /**
- * Returns the index of the feedback for a case. A case with larger numbers borrows it from the listed cases whose numbers
- * are in the same relative order, if they all agree.
+ * Returns the index of the feedback for a case. An unlisted case gets the feedback of the listed cases whose numbers are
+ * in the same relative order, if they all agree.
  */
 export function mistakeIn(
   facts: readonly Fact[],

@@ -66,7 +66,7 @@ export async function playScenario(
       witness.take(records);
       if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
     },
-    // Use paced mode, because a teacher's script may contain `run` or `stop`, which are otherwise rejected.
+    // Enable `paced`, because a teacher's script may contain the `run` or `stop` commands, which are otherwise rejected.
     lab: { paced: true },
   });
   await lab.give({ type: 'write-rule', rule: exercise.rule, text });
@@ -143,7 +143,10 @@ class ScenarioRun {
     }
   }
 
-  /** Ends all faults, except that a minority of the stores stays down, and checks that the cluster still serves its clients. */
+  /**
+   * Heals all faults, except that a minority of the stores may stay down, and checks that the cluster still serves its
+   * clients.
+   */
   async recover(isTransactional: boolean): Promise<RuleStall | null> {
     const lab = this.#lab;
     const { world } = lab;
@@ -167,7 +170,8 @@ class ScenarioRun {
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
       );
-    // The store to report as lagging. The default covers a leader that was stopped for sending endless messages.
+    // The store to report as lagging. Default to S1 if none lags, as when the leader was stopped for sending endless
+    // messages.
     let store = 's1';
     const isLevel = (): boolean => {
       store = behind()?.store ?? store;

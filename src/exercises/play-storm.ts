@@ -1,4 +1,5 @@
-// Runs one short storm (random faults) on a learner's rule, and shrinks it to a reproduction if it causes a violation.
+// Runs one short storm (randomized fault test) with a student's rule. If it causes a violation, shrinks it to a minimal
+// reproduction.
 
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -19,12 +20,12 @@ import { RuleWitness, type RuleHarm } from './witness.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 
 const RECORDS_MAX = 30_000;
-/** The shrinker's budget in records, which takes a few seconds. */
+/** The shrinker's budget in journal records, which amounts to a few seconds. */
 const SHRINK_RECORDS = 250_000;
 
 /**
- * Picks the fault profile for a rule. Built-in exercises keep a fixed set of voters, and other rules get the profile that
- * is known to exercise them.
+ * Picks the fault profile for a rule. Built-in exercises get profiles without membership changes. Any other rule gets the
+ * profile that is known to trigger it.
  */
 function planOf(
   rule: string,

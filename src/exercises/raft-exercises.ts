@@ -1,5 +1,5 @@
-// Defines the seven built-in Raft exercises, in each of which a student writes one of Raft's rules as an expression.
-// Untranslated file: the strings outside messages are expressions.
+// Defines the seven built-in Raft exercises. In each one, a student writes one of Raft's rules as an expression.
+// Untranslated file: every string that is not a message is an expression.
 
 import { t } from '../language/translate.ts';
 import type { Exercise, Fact, CaseKind } from './exercise.ts';

@@ -1,7 +1,7 @@
-// Scripted scenarios that expose wrong answers to the Raft exercises. The student's rule applies from the first election
-// on, so each script sets up its critical moment with only routine decisions, and waits for the cluster to reach each
-// state. In all of them, entry 6 is the first leader's empty entry and entry 7 is ann = 1.
-// Untranslated file: a script is console lines, and only its captions are messages.
+// Scripted scenarios that expose wrong answers to the Raft exercises. The student's rule applies from the very first
+// election, so each script relies only on routine decisions to set up its critical moment, and waits for the cluster to
+// reach each state. In all of them, entry 6 is the first leader's empty entry and entry 7 is ann = 1.
+// Untranslated file: scripts consist of console lines, and only their captions are translated.
 
 import { t } from '../language/translate.ts';
 import { counted, nodeName, nodeNames } from '../projections/state/format.ts';
@@ -29,7 +29,10 @@ const follows = (store: string): string => until(`peer('${store}').role == 'foll
 const restart = (store: string): string => `restart ${store}
 ${until(`count('raftstore/store-started', e => e.node == '${store}') == 2`)}`;
 
-/** The opening of every scenario. It waits first, because a store ignores votes for one election timeout after starting. */
+/**
+ * The opening of every scenario. It waits first, because a store ignores vote requests for one election timeout after
+ * starting.
+ */
 const start = (leader = 's1'): string => `
 ${caption(t('{store} is elected, and every store gets ann = 1.', { store: nodeName(leader) }))}
 wait 2s
@@ -114,7 +117,7 @@ wait until {leader('r1') == 's3'} within 300ms
 ${read('c2', 'joe')}`,
   );
 
-/** The old leader S1 campaigns with a log that ends in an older term than S3's. With two writes, both are equally long. */
+/** The old leader S1 campaigns with a log that ends in an older term than S3's. With two writes, the logs are the same length. */
 export const oldLeaderRuns = (title: string, writes: number): RuleScenario =>
   scenario(
     title,
@@ -186,8 +189,8 @@ ${read('c2', 'joe')}`,
   );
 
 /**
- * The old leader S1 rejoins. The first append matches its log after one election, and follows an entry that it lacks
- * after two.
+ * The old leader S1 rejoins. After one election, the first append that it gets matches its log. After two, S1 lacks the
+ * append's previous entry.
  */
 export const oldLeaderFollows = (title: string, writes: number, elections: 1 | 2): RuleScenario =>
   scenario(
@@ -205,7 +208,7 @@ heal
 wait 500ms`,
   );
 
-/** S1 regains leadership and sends an append to S2, which has an entry from a newer term at the previous index. */
+/** S1 regains leadership and sends an append to S2, whose entry at the append's previous index is from a newer term. */
 export const newerEntry = (title: string, goesOn: boolean): RuleScenario =>
   scenario(
     title,
@@ -306,7 +309,7 @@ wait until {client('c1').last.ended} within 300ms`,
   );
 }
 
-/** Figure 8 of the Raft paper: `copies` stores get an entry of an earlier term, and the last store overwrites it. */
+/** Figure 8 of the Raft paper: an entry from an earlier term reaches `copies` stores, and then the last store overwrites it. */
 export function figure8(title: string, stores: number, copies: number): RuleScenario {
   const rival = `s${stores}`;
   const holders = range(2, copies);

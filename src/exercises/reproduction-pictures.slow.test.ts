@@ -1,4 +1,4 @@
-// Tests that the picture at a counterexample's deciding step shows exactly the facts that the rule was evaluated on.
+// Tests that the picture for a counterexample's decisive step shows exactly the inputs that the rule was evaluated with.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -51,7 +51,7 @@ test('a wrong commit names the entry that was judged, and “why” follows that
   );
   expect(holders).toHaveLength(Number(facts['copies']));
 
-  // S3 has a newer entry at the same index, which has nothing to do with this commit.
+  // S3 has a newer entry at the same index. The explanation must be about S1's entry, not that one.
   const world = newWorld();
   const records: JournalRecord[] = [];
   const onRecords = (more: readonly JournalRecord[]): void => void records.push(...more);

@@ -23,7 +23,10 @@ export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
   /** The wrong decision made in this step, if any. Its timestamps are replaced by the small ordinals that the UI displays. */
   readonly decision: WrongDecision | null;
-  /** If the decision denied a store its vote, that store's own latest denial, which shows that the two block each other. */
+  /**
+   * If the decision denied a store a vote, this is the last vote that store itself denied. It shows that the two block
+   * each other.
+   */
   readonly refusal: Refusal | null;
   /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;

@@ -47,7 +47,7 @@ export interface ReproRow {
   readonly state: StoreState | null;
   /** The label beside the name. */
   readonly role: string;
-  /** Whether the store cannot reach the store in the row above. */
+  /** Whether the link between this store and the one in the row above is cut. */
   readonly isCut: boolean;
   /** Set if the row shows what a client's transaction has done, rather than what is stored. */
   readonly isClient?: true;

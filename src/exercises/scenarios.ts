@@ -1,5 +1,5 @@
-// Lists the scripted scenarios that test a student's rule in each exercise. There is one for each way in which a wrong
-// rule can violate safety or stall the cluster. Only the first failure is shown, so the simplest scenarios come first.
+// Lists the scripted scenarios that test a student's rule in each exercise. There is one for each way that a wrong rule
+// can violate safety or stall the cluster. Only the first failure is shown, so the simplest scenarios come first.
 
 import { t } from '../language/translate.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';

@@ -1,6 +1,6 @@
-// Defines the three built-in transaction exercises, in each of which a student writes one of TiKV's rules as an
-// expression. PD never issues a timestamp twice, so test cases exclude ties.
-// Untranslated file: the strings outside messages are expressions.
+// Defines the three built-in transaction exercises. In each one, a student writes one of TiKV's rules as an expression.
+// PD never issues a timestamp twice, so test cases exclude ties.
+// Untranslated file: every string that is not a message is an expression.
 
 import { t } from '../language/translate.ts';
 import type { Exercise } from './exercise.ts';

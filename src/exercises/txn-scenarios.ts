@@ -1,6 +1,6 @@
-// Scenarios that expose wrong answers to the transaction exercises. Keys start without a version, so the first write
-// evaluates no rule.
-// Untranslated file: a script is console lines, and only its captions are messages.
+// Scenarios that expose wrong answers to the transaction exercises. Keys start without a version, so the first write does
+// not trigger the rule.
+// Untranslated file: scripts consist of console lines, and only their captions are translated.
 
 import { t } from '../language/translate.ts';
 import { caption, type RuleScenario } from './exercise.ts';

@@ -140,7 +140,7 @@ function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wr
   return isAlike ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
 }
 
-/** Selects the rule's wrong decisions that could explain a safety violation or, if `unsafeFinding` is false, a stall. */
+/** Selects the rule's wrong decisions that could explain a safety violation or, if `unsafe` is false, a stall. */
 function suspects(
   exercise: Exercise,
   wrong: readonly WrongDecision[],
@@ -172,7 +172,8 @@ function reproductionOf(
     const start = played.steps.findLast(({ records }) => records <= step.records);
     const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
     const around = played.isScenario && next === steps[later] ? next : undefined;
-    // If this happened during a scenario step, end that step just before it, so that the cause is listed first.
+    // If this event happened during a scenario step, cut that step short, so that the step is listed before the event
+    // that it caused.
     if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
     else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
   }

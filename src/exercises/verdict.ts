@@ -29,7 +29,7 @@ export function tally(outcomes: readonly RuleTestOutcome[]): string {
 
 export interface RefereeProgress {
   readonly stage: 'cases' | 'scenarios' | 'storms' | 'shrinking' | 'done';
-  /** The number of cells in the exercise's table (or cases, if it has none), and in how many of them the rule is wrong. */
+  /** The number of cells in the exercise's table (or of cases, if it has no table), and how many the rule gets wrong. */
   readonly cases: { readonly total: number; readonly differing: number };
   /** The scenarios' outcomes. The name is kept for compatibility, because `loom rule --json` prints this field. */
   readonly scenes: readonly { readonly title: string; readonly outcome: RuleTestOutcome }[];
@@ -39,7 +39,7 @@ export interface RefereeProgress {
 /** A set of inputs for which the student's rule gives the wrong answer. */
 export interface WrongCase {
   readonly facts: Facts;
-  /** The answer of the learner's rule. The right rule gives the opposite. */
+  /** The answer that the student's rule gave. The correct answer is the opposite. */
   readonly said: boolean;
   /** The student's rule with the input values substituted, such as `9 >= 8`. */
   readonly filledIn: string;
@@ -48,7 +48,7 @@ export interface WrongCase {
 /** A wrong answer that the student's rule gave during a run. */
 export interface WrongDecision extends WrongCase {
   readonly at: Micros;
-  /** The number of its record in the reproduction's journal. */
+  /** The decision's record number in the reproduction's journal. */
   readonly seq: number;
   /** The store that evaluated the rule, such as `s3`. */
   readonly node: string;
@@ -59,7 +59,7 @@ export interface WrongDecision extends WrongCase {
 export interface RuleReproductionStep {
   /** The time at which the step ends. */
   readonly at: Micros;
-  /** The number of records in the journal by then. */
+  /** The number of journal records at the end of the step. */
   readonly records: number;
   readonly text: string;
   readonly kind: 'step' | 'decision' | 'harm';
@@ -74,7 +74,7 @@ export interface RuleReproduction {
   readonly steps: readonly RuleReproductionStep[];
   /** The wrong answer that caused the failure. */
   readonly decision: WrongDecision | null;
-  /** For `stuck`, the last wrong answer of each store. Otherwise just `decision`. */
+  /** For `stuck`, each store's last wrong answer. Otherwise just `decision`. */
   readonly decisions: readonly WrongDecision[];
 }
 

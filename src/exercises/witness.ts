@@ -44,13 +44,13 @@ const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
 
 export class RuleWitness {
   readonly wrong: WrongDecision[] = [];
-  /** The first invariant violation or panic after the student's rule answered wrongly, or differently from TiKV. */
+  /** The first invariant violation or panic after the student's rule gave an answer that was wrong or differed from TiKV's. */
   harm: RuleHarm | null = null;
   /** The first store that was stopped for endlessly sending messages without making progress. */
   talker: string | null = null;
   /**
-   * The first answer of the student's rule that differed from TiKV's. It need not be in `wrong`, because a faulty
-   * exercise can have a solution that also differs from TiKV.
+   * The first answer from the student's rule that differed from TiKV's. It may be missing from `wrong`, because a faulty
+   * exercise's own solution can differ from TiKV too.
    */
   departure: RuleAnswer | null = null;
   asked = 0;

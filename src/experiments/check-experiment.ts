@@ -24,7 +24,7 @@ export function failureLines(experiment: Experiment, runs: readonly ExperimentRu
   ];
 }
 
-/** Warns about varied parameters that no run uses, because their flat curve could be mistaken for a real result. */
+/** Warns about varied parameters that no run uses, because the resulting flat curve could be mistaken for a real result. */
 export function unusedValueLines({ points, cluster, script, measures }: Experiment): string[] {
   const used = new Set(JSON.stringify([cluster, script, measures]).match(/\$\w+/g));
   return Object.keys(points[0]?.values ?? {})

@@ -1,4 +1,4 @@
-// Analyzes one series of an experiment's results: its shape, and where a guess or a theory is farthest from it.
+// Analyzes one series of an experiment's results: its shape, and where a guess or a theory deviates from it the most.
 
 import type { Experiment, Measure } from './experiment.ts';
 import type { PointSummary } from './results.ts';
@@ -36,7 +36,7 @@ export interface CurveShape {
 
 const isClearlyBelow = (one: Estimate, other: Estimate): boolean => one.high < other.low;
 
-/** Whether the first curve is clearly lower in every column that both have. */
+/** Whether the first curve is clearly below the second in every column that they share. */
 export function liesBelow(one: readonly CurvePoint[], other: readonly CurvePoint[]): boolean {
   const verdicts = one.flatMap((point) =>
     other.filter(({ column }) => column === point.column).map((at) => isClearlyBelow(point, at)),
@@ -70,7 +70,7 @@ export interface CurveDeviation {
   readonly expected: number;
 }
 
-/** Finds the point farthest from its expected value. On a log axis this compares ratios, to match what looks widest. */
+/** Finds the point farthest from its expected value. On a log axis this compares ratios, to match the visible gap. */
 export function farthestMiss(
   { scale }: Measure,
   curve: readonly CurvePoint[],

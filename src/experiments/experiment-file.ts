@@ -42,7 +42,7 @@ export function readExperiment(data: unknown): ExperimentRead {
   }
 }
 
-/** Changes the number of seeds in the experiment's file too, so that links and saved copies match. */
+/** Returns the experiment with this number of seeds. Its file is updated too, so that links and saved copies match. */
 export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =>
   readExperiment({ ...file, seeds });
 
@@ -59,7 +59,7 @@ export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
 export const experimentIn = ({ file }: Experiment, language: string): Experiment =>
   experimentOf(file, (text) => inLanguage(text, language));
 
-/** Collects every user-facing text, as its author wrote it. */
+/** Collects every user-facing string, as its author wrote it. */
 export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): LocalizedText[] {
   const texts: LocalizedText[] = [];
   experimentOf(file, (text) => {
@@ -69,7 +69,7 @@ export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Localized
   return texts;
 }
 
-/** Validates the file's fields and expands their shorthand forms. Texts keep all their translations. */
+/** Validates the file's fields and expands their shorthand forms. Localized strings keep all their translations. */
 export function experimentFieldsOf(data: unknown): FileFields {
   const format = fieldOf(data, 'format');
   if (format !== EXPERIMENT_FORMAT) {
@@ -94,7 +94,7 @@ const formatProblem = (format: unknown): string =>
         format: EXPERIMENT_FORMAT,
       });
 
-/** Picks one language's version of a text. */
+/** Picks one language's version of a localized string. */
 type Localize = (text: LocalizedText) => string;
 
 /** Translates a unit, except `ms`, which must stay recognizable so that its values can be converted to seconds. */

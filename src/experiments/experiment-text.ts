@@ -32,7 +32,8 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
   );
   const [cut] = read.cuts ?? [];
   if (cut === undefined) return read;
-  // Reject the file if YAML silently dropped part of a value, because losing a `!` would invert a measure.
+  // Reject the file if YAML silently dropped part of a value. Losing a leading `!`, for example, would invert a
+  // condition.
   return {
     ...refuse(t('Line {line}: {problem}', { line: cut.line, problem: cut.message })),
     mistake: cut,

@@ -67,7 +67,7 @@ export interface Theory {
   readonly source: string | null;
   /** A formula is drawn as a line, and points as marks. */
   readonly kind: 'formula' | 'points';
-  /** One value for each point of the experiment, or null where the theory predicts nothing. */
+  /** One value for each point of the experiment, or null where the theory makes no prediction. */
   readonly values: readonly (number | null)[];
 }
 
@@ -82,13 +82,13 @@ export interface ExperimentRemark {
 export interface ExperimentQuestion {
   readonly question: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
-  /** The id of the right option. A student's copy omits it. */
+  /** The correct option's id. Omitted from the students' copy. */
   readonly answer: string | null;
 }
 
 /** One combination of the varied values. */
 export interface SweepPoint {
-  /** Indexes into the values of the x axis and of the series. */
+  /** Indexes into the x axis values and the series values. */
   readonly column: number;
   readonly series: number;
   readonly values: Readonly<Record<string, VariedValue>>;
@@ -143,5 +143,5 @@ export interface FailedRun extends RunId {
 
 export type ExperimentRun = MeasuredRun | FailedRun;
 
-/** The user's predicted curve for the first measure and first series, with one value per column. */
+/** The user's predicted curve for the first measure and first series, with one value per x axis value. */
 export type CurveGuess = readonly (number | null)[];

@@ -8,12 +8,12 @@ export const RUNS_MAX = 100_000;
 export const COLUMNS_MAX = 40;
 export const SERIES_MAX = 8;
 export const MEASURES_MAX = 12;
-/** Limits in virtual seconds: on a single run, and on the total of all runs' fixed waits. */
+/** Limits in virtual seconds: for a single run, and for the fixed waits of all runs combined. */
 export const RUN_SECONDS_MAX = 600;
 export const TOTAL_SECONDS_MAX = 1_000_000;
-/** A run is also limited by its journal records, because a heavy load makes it expensive long before its time limit. */
+/** Limits a run's journal records, because a heavy load can make a run expensive long before it reaches its time limit. */
 export const RUN_RECORDS_MAX = 2_000_000;
-/** The maximum number of lines that the lists in one line's placeholders may expand to. */
+/** The maximum number of lines that one line may expand to when its placeholders contain lists. */
 export const EXPANDED_LINES_MAX = 1000;
 
 /** Returns a step's fixed wait in seconds. Waiting for a condition counts as 0, because its duration is not known in advance. */

@@ -11,7 +11,7 @@ export const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 export type Evaluate = (expression: string) => Evaluation;
 
-/** Lists the distinct placeholder expressions in a text, so that a repeated list takes the same item in each place. */
+/** Lists a text's distinct placeholder expressions, so that a list used twice expands to the same item in both places. */
 export const expressionsIn = (text: string): string[] => [
   ...new Set([...text.matchAll(PLACEHOLDER)].map(([, expression = '']) => expression.trim())),
 ];

@@ -55,7 +55,7 @@ export async function recordRun(job: {
 /** The minimum length of a shared run prefix that is worth forking. A shorter one is faster to replay than to copy. */
 const FORK_FROM_RECORDS = 600;
 
-/** The latest run prefix shared between points. One entry is enough, because all points of a seed run consecutively. */
+/** Caches the latest run prefix shared between points. One is enough, because all points with one seed run consecutively. */
 let cachedPrefix: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
   null;
 
@@ -63,7 +63,7 @@ class Runner {
   readonly #experiment: Experiment;
   readonly #isHashed: boolean;
   readonly #clusters: ClusterConfig[] = [];
-  /** Invariant checks add a tenth to the cost of a run, so they are enabled only if an expression uses them. */
+  /** Invariant checks make a run 10% more expensive, so they are enabled only if an expression uses them. */
   readonly #isJudged: boolean;
   readonly #commonSteps: readonly ExperimentStep[];
 
@@ -71,7 +71,7 @@ class Runner {
     this.#isHashed = isHashed;
     this.#experiment = experiment;
     this.#isJudged = /\bbroken\b/.test(JSON.stringify([experiment.script, experiment.measures]));
-    // Share no prefix if invariants are checked, because a fork would lack the checkers' state.
+    // Do not fork runs from a shared prefix if invariants are checked, because a fork would lose the checkers' state.
     this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
   }
 

@@ -31,7 +31,7 @@ export interface RemarkText {
   readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
-/** Exposes each measure, and `theory`, to expressions as a function from a point to its result. `shown` is the default series. */
+/** Exposes each measure, and `theory`, as a function that expressions can call with a point. `shown` is the default series. */
 export function resultVocabulary(
   experiment: Experiment,
   runs: readonly ExperimentRun[],
@@ -113,7 +113,7 @@ function resultWords(value: Value, measure: Measure | undefined): string {
   return measure === undefined ? numberWords(value) : measureWords(measure, value);
 }
 
-/** Finds the measure whose unit applies to an expression. Only a single call has one, and a ratio, for example, does not. */
+/** Finds the measure that gives an expression its unit. Only a single call has a unit; a ratio, for example, has none. */
 function measureIn({ measures }: Experiment, expression: string): Measure | undefined {
   const called = /^\s*(\w+)\([^()]*\)\s*$/.exec(expression)?.[1];
   return (

@@ -68,7 +68,7 @@ function splitEnding(
       : [],
   );
   const candidates = campaigns.filter(({ term }) => term === split.term);
-  // Explain the campaign that followed the split vote, because its causes include the split.
+  // Pick the campaign after the split vote as the event to explain, because the split is one of its causes.
   const asked = campaigns.find(({ term }) => term > split.term) ?? candidates.at(-1);
   if (asked === undefined) return null;
   return {

@@ -32,7 +32,7 @@ export function shareOf(hits: number, runs: number): Estimate {
   };
 }
 
-/** Returns the median with its 95% confidence interval. This uses ranks, because election times are not normally distributed. */
+/** Returns the median with its 95% confidence interval, based on ranks because election times are not normally distributed. */
 export function medianMargin(sorted: readonly number[]): Estimate {
   const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
   return {

@@ -17,7 +17,7 @@ export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
     (each) => keyOf(each) !== keyOf(task),
   );
 
-/** Puts a challenge at the end of a block, and any other task before the challenges that end the block. */
+/** Adds a task to a block. A challenge goes last, and any other task goes before the block's trailing challenges. */
 export function withTaskIn(tasks: Tasks, task: Task, block: number): Tasks {
   const others = withExplicitBlocks(tasks).filter((each) => keyOf(each) !== keyOf(task));
   const staysAhead = (each: Task): boolean =>

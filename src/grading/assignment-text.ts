@@ -27,9 +27,8 @@ export function readAssignmentText(
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
-  // Inline lessons and challenges may already have been graded with text that an unquoted YAML `#` cut short, so such
-  // text is tolerated. It is rejected in the title and description, and anywhere in a file that has a custom experiment
-  // or puzzle.
+  // Tolerate text truncated by an unquoted YAML `#` in inline lessons and challenges, which may already have been graded
+  // that way. Reject it in the title and description, and anywhere in a file with a custom experiment or puzzle.
   const refusesCuts = read.assignment.tasks.some(
     (task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn,
   );

@@ -69,7 +69,7 @@ export interface LessonTask extends WithScene {
   readonly kind: 'lesson';
   /** Built-in lessons always show their answers, because the answers ship with the page. */
   readonly answers: 'shown' | 'hidden';
-  /** Set for a built-in case study. Its question must be reasoned out, so it never earns credit as a mere prediction. */
+  /** Set for a built-in case study. Its question is not a prediction, so only the correct answer earns credit. */
   readonly isCase?: true;
 }
 
@@ -138,7 +138,7 @@ export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kin
 /** Returns the revision of an assignment or submission, which defaults to 1. */
 export const revisionNumber = ({ revision = 1 }: Pick<Assignment, 'revision'>): number => revision;
 
-/** The storage key for one revision and the work on it, such as `raft-90@2`. */
+/** The storage key for an assignment revision and its saved work, such as `raft-90@2`. */
 export const storageNameOf = ({ id, revision = 1 }: Assignment): string =>
   revision === 1 ? id : `${id}@${revision}`;
 
@@ -191,7 +191,7 @@ export function assignmentOfChallenges(
   return { id, title, about: null, pass: null, tasks };
 }
 
-/** Translates the title as a scene's, because an assignment made from a built-in challenge shares its id and title. */
+/** Translates the title like a scene title, because an assignment made from a built-in challenge shares its id and title. */
 export const assignmentTitle = (assignment: Pick<Assignment, 'id' | 'title'>): string =>
   sceneTitle(assignment);
 

@@ -34,12 +34,12 @@ function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string 
 }
 
 export class Attribution {
-  /** The key of the decision that `of` applied to each entry. */
+  /** For each entry, the key of the teacher's decision that the `of` method applied to it. */
   readonly decidedBy = new Map<GradeEntry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
   readonly #claimed = new Map<GradeEntry, string | null>();
-  /** For each student, the distinct accounts or account-less submissions that claim to be theirs. */
+  /** For each student, the distinct senders that claim to be that student: accounts, or submissions without an account. */
   readonly #rivals = new Map<string, Set<string>>();
   readonly #sentBy = new Map<string, number>();
 
@@ -114,7 +114,10 @@ export class Attribution {
       : this.#roster.names.find(givenName(entry)).length > 1;
   }
 
-  /** Returns the sources that claim the same student. Only those of one kind conflict, as a student may have one of each. */
+  /**
+   * Returns the senders that claim to be this entry's student. Only senders of the same kind conflict, since a student
+   * may use both a platform and email, for example.
+   */
   #rivalsOf(entry: GradeEntry): Set<string> {
     const kind = accountOf(entry.owner) === '' ? 'name' : entry.owner?.saidBy;
     const key = `${kind} ${this.#claimed.get(entry)}`;

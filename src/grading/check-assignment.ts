@@ -22,7 +22,7 @@ import { seededScene } from './names.ts';
 import type { PuzzleTask } from './puzzle-task.ts';
 
 export const SEEDS_TRIED = 20;
-/** The number of seeds with which to check that doing nothing fails. It is small, because that check is slow. */
+/** The number of seeds used to check that doing nothing fails the challenge. It is small because that check is slow. */
 const IDLE_TRIED = 2;
 
 // Untranslated: the seeds are derived from these names.

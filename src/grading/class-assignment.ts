@@ -11,7 +11,7 @@ import {
   type Library,
 } from './assignment.ts';
 
-/** Reads the assignment from the link at which the file opens. Returns null if that link has none. */
+/** Reads the assignment from the link that the HTML file opens on startup. Returns null if that link has none. */
 export function readOpeningAssignment(opens: string, library: Library): AssignmentRead | null {
   const [, body] = opens.split(ASSIGNMENT_MARK);
   if (body === undefined) return null;

@@ -14,11 +14,11 @@ import type { Assignment } from './assignment.ts';
 import { builtFiles, withMeta, type ReadBuilt } from './built-files.ts';
 import { withNoScriptAdvice } from './no-scripts.ts';
 
-/** The content embedded in the file. It is stored as links, so it hides the same answers and stays readable just as long. */
+/** The file's embedded content. It is stored as links, so answer hiding and backward compatibility work as they do for links. */
 export interface ClassContent {
-  /** The query and fragment at which the file opens, or empty for the start screen. */
+  /** The query and fragment that the file opens on startup, or empty for the start screen. */
   readonly opens: string;
-  /** The links of the lessons that the course lists. */
+  /** Links to the lessons listed in the course. */
   readonly lessons: readonly string[];
   /** The title to show when scripts cannot run. */
   readonly title?: LocalizedText | undefined;

@@ -35,8 +35,8 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
   const { name: id, rule, facts, possible } = exercise;
   const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
   const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
-  // List each fact's values explicitly, because the encoded results depend on them and a later Loom's defaults may
-  // differ.
+  // List each fact's values explicitly, because the encoded results depend on them and the defaults may change in a later
+  // release.
   const values = facts.map(
     ({ name, about, values }) =>
       [name, { about: writtenAbout(file, name) ?? about, values }] as const,

@@ -209,7 +209,7 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   return t('Not reached: {goals}.', { goals });
 }
 
-/** Counts a run's goals, right answers or puzzle halves, as in `2 of 3`. Empty for any other diagnosis. */
+/** Formats the goals met, correct answers or puzzle parts solved, as in `2 of 3`. Empty for any other diagnosis. */
 export function goalWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'lesson')
     return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });

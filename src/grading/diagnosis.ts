@@ -27,7 +27,7 @@ export interface RunDiagnosis extends Omit<Grade, 'result'> {
 export interface RuleJudgment {
   /** `mistake` means that the text is not a valid rule. */
   readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
-  /** The explanation of the verdict, both in the teacher's language and in English for saved tables. */
+  /** The verdict's explanation, in the teacher's language and also in English for exported tables. */
   readonly note: LocalizedText;
 }
 
@@ -42,12 +42,12 @@ interface LessonDiagnosis {
   readonly answers: LessonWork['answers'];
   readonly questions: number;
   readonly right: number;
-  /** The number of right answers, plus wrong predictions if the assignment gives credit for making them. */
+  /** The number of correct answers, plus wrong predictions if the assignment gives credit just for predicting. */
   readonly credited: number;
   readonly unanswered: number;
   /** The answer key that was used, if the lesson's questions have changed since. */
   readonly earlier: AnswerKey | null;
-  /** Whether the work was done on a lesson revision that this Loom lacks, in which case the current questions were used. */
+  /** Whether the work is for a lesson revision unknown to this release, so that the current questions were used instead. */
   readonly isUnknownRevision: boolean;
 }
 
@@ -60,17 +60,17 @@ export interface PuzzleDiagnosis extends PuzzleWork, PuzzleVerdict {
   readonly puzzle: Puzzle;
 }
 
-/** A run whose seed was not derived from the name on the submission. It may have been copied, or made outside the assignment. */
+/** A run whose seed was not derived from the submission's name. It may be copied, or recorded outside the assignment. */
 export interface OtherSeed {
   readonly kind: 'other-seed';
   readonly seed: number;
-  /** Whether the run has the challenge's default seed, which means that it was made outside the assignment. */
+  /** Whether the run uses the challenge's default seed, meaning that it was recorded outside the assignment. */
   readonly isOutside: boolean;
   /** The student whose seed it is, if Loom can tell. */
   readonly author: string | null;
 }
 
-/** The reason that a submission has no work to grade. */
+/** Why a submission has no work to grade. */
 export type SubmissionProblem =
   | ReadFailure
   | { readonly kind: 'other-assignment'; readonly assignment: string }
@@ -90,7 +90,7 @@ export type Diagnosis =
   | PuzzleDiagnosis
   | OtherSeed
   | SubmissionProblem
-  /** The submission is signed by another student, `author`, whose name it spells as `signature`. */
+  /** The submission carries the name of another student, `author`. `signature` is that name as written. */
   | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
   | { readonly kind: 'crashed' };
 
@@ -99,7 +99,7 @@ export interface GradedWork {
   /** The name on the submission, or empty if there is none. */
   readonly by: string;
   readonly problem: SubmissionProblem | null;
-  /** The `keyOf` key of the task that an unreadable submission was meant for, if known. */
+  /** The key (see `keyOf`) of the task that an unreadable submission was meant for, if known. */
   readonly meantFor: string | null;
   /** The diagnosis of each attempted task, keyed by `keyOf`. */
   readonly marks: Readonly<Record<string, Diagnosis>>;
@@ -112,7 +112,7 @@ export interface Authorship {
   readonly ownerOfSeed: (task: Task, seed: number) => string | null;
 }
 
-/** Returns one task's final diagnosis, allowing for copying, or null if the submission has nothing for that task. */
+/** Returns a task's final diagnosis after checking for copying, or null if the submission has nothing for that task. */
 export function diagnose(
   { by, problem, meantFor, marks }: GradedWork,
   task: Task,
@@ -125,7 +125,7 @@ export function diagnose(
   return mark.kind === 'other-seed' ? { ...mark, author: ownerOfSeed(task, mark.seed) } : mark;
 }
 
-/** The gradebook's coarse result. */
+/** A simplified result for the gradebook. */
 export type GradeStatus = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
 
 export function gradeStatusOf(diagnosis: Diagnosis): GradeStatus {

@@ -1,5 +1,4 @@
-// Converts a submission into a gradebook entry, which holds its sender and either its work or the reason that it has
-// none.
+// Converts a submission into a gradebook entry: the sender, and either the work or the reason it is missing.
 
 import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
@@ -21,7 +20,10 @@ import {
 } from './work.ts';
 
 export interface GradeEntry extends Omit<Submission, 'payload'>, GradedWork {
-  /** The sender according to a platform, a form, an email, or a link whose name differs from the one in the work. */
+  /**
+   * The sender, as reported by a platform, a form or an email, or by a link's `?by=` if that differs from the name in the
+   * work.
+   */
   readonly owner: Submitter | null;
   /** The person named in a link's `?by=` if that differs from the name in the work. Used to detect forwarded links. */
   readonly relabeledBy?: Submitter | null;
@@ -44,7 +46,7 @@ interface Course {
 
 type ParsedWork = { readonly work: StudentWork; readonly gradedBy: Assignment } | SubmissionProblem;
 
-/** Picks the revision for a single-challenge submission, which does not name one: the first revision, if it is available. */
+/** Single-challenge submissions name no assignment revision, so this picks the first revision if it is available. */
 const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
   revisions.find((each) => revisionNumber(each) === 1) ?? assignment;
 
@@ -79,7 +81,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
 }
 
-/** Treats a `?by=` name that differs from the work's as the sender's, because Loom itself writes the same name in both. */
+/** Treats `?by=` as the sender if it differs from the name in the work. Loom writes the same name in both places. */
 const ownerOfLabel = (name: string, { by }: StudentWork): Submitter | null =>
   name === '' || nameKey(name) === nameKey(by) ? null : { name, email: '', id: '', saidBy: 'link' };
 

@@ -50,7 +50,7 @@ export function readCustomExperiment(given: unknown): TaskRead {
   return read.ok ? experimentTask(read.experiment, true) : read;
 }
 
-/** The message covers both a forgotten answer and a students' copy, because the file does not show which it is. */
+/** One message covers both a forgotten answer and a students' copy, because the two look the same in the file. */
 export const noAnswerWords = ({ id, experiment }: ExperimentTask): string =>
   t(
     'The question of the experiment {id} has no `answer`. Add the id of the right option to `ask`, such as answer: {option}. If this is the students’ copy, use the teacher’s file.',
@@ -58,8 +58,8 @@ export const noAnswerWords = ({ id, experiment }: ExperimentTask): string =>
   );
 
 /**
- * Creates the students' copy, unless the task shows its answers. Conclusions and notes appear before the question is
- * answered, so they are removed even with `keepsAnswer`.
+ * Creates the students' copy, unless the task shows its answers. Conclusions and notes are removed even with
+ * `keepsAnswer`, because students would see them before answering the question.
  */
 export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean): ExperimentTask {
   if (task.answers === 'shown') return task;

@@ -55,7 +55,7 @@ export function withResponse(
   return { kind: 'experiment', guess: first.guess ?? guess ?? [], answer: first.answer ?? answer };
 }
 
-/** Formats a guess, as in `Replicas = 1: 80%; Replicas = 2: 85%`. Labels are omitted if it was made for a different axis. */
+/** Formats a guess, as in `Replicas = 1: 80%; Replicas = 2: 85%`. Omits the labels if the x axis has changed since the guess. */
 export function guessWords(experiment: AskingExperiment, guess: CurveGuess): string {
   const { x, measures } = reworded(experiment);
   const parts = guess.map((number, column) => {

@@ -19,8 +19,8 @@ export interface GradeColumn {
   /** The maximum grade as written in the table, or empty if the table has none. */
   readonly maximum: string;
   /**
-   * `own` means that the column is headed with the assignment's title, or is the grade column of a Moodle grading
-   * worksheet. A `scale` column takes words instead of points.
+   * `own`: the heading is the assignment's title, or this is a Moodle grading worksheet's grade column. `scale`: the
+   * column takes words instead of points.
    */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
   readonly subject: HeadingSubject;
@@ -41,7 +41,7 @@ export const isUngraded = (cell = ''): boolean =>
 /** Matches a score of up to four digits. Longer numbers are IDs or export timestamps. */
 const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
 
-/** The reason that a column cannot hold grades. */
+/** Why a column cannot hold grades. */
 export type UnfitReason = 'person' | 'total' | 'text' | 'worksheet';
 
 /** Returns the rows for this assignment if the table has one row per student and assignment, and otherwise all rows. */
@@ -120,8 +120,8 @@ function columnAt(
 const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
 /**
- * Checks whether this is a grading worksheet's grade column, the only column that the platform imports. A maximum in
- * points does not identify a worksheet, because any table may have one.
+ * Checks whether this is a grading worksheet's grade column, the only one that the platform imports. A "maximum points"
+ * column does not prove that the table is a worksheet, because any table may have one.
  */
 const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): boolean =>
   typeof column !== 'string' &&
@@ -129,7 +129,7 @@ const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): bo
   column.subject === 'grade' &&
   limitsOf(table).some((at) => !isInPoints(table.headings[at] ?? ''));
 
-/** Returns, for each column, either its description or the reason that it cannot hold grades. */
+/** Returns each column's description, or the reason it cannot hold grades. */
 export function classifyColumns(table: RosterTable, title: string): (GradeColumn | UnfitReason)[] {
   const rows = rowsAbout(table, title);
   const all = table.headings.map((_, at) => columnAt(table, title, at, rows));

@@ -1,4 +1,4 @@
-// Fills the grades into the roster's original table, so that a learning platform can import it.
+// Writes the grades into the original roster table, so that a learning platform can import it.
 
 import { t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -30,7 +30,7 @@ export const noTableWords = (): string =>
     'The roster must be your platform’s own table, with its headings: the gradebook’s export, or Moodle’s grading worksheet.',
   );
 
-/** Names the columns between which the teacher has to choose. */
+/** Lists the columns that the teacher has to choose from. */
 export function doubtWords(table: RosterTable, columns: readonly GradeColumn[]): string {
   const labels = candidateColumns(table, columns).map(({ at, kind }) =>
     kind === 'new' ? t('a new column') : `“${columnLabel(table, at)}”`,

@@ -49,7 +49,7 @@ function wordsAround(text: string, part: string): string[] | null {
   return at < 0 ? null : words.toSpliced(at, wanted.length);
 }
 
-/** Whether a maximum's heading refers to points rather than a grade. */
+/** Whether a maximum column's heading refers to points rather than a grade. */
 export const isInPoints = (heading: string): boolean =>
   /point|score|out of|punkte|p[uo]ntos|满分|配点/i.test(heading);
 

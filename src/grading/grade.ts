@@ -1,5 +1,5 @@
-// Grades a challenge run by replaying it from the start, so that the referee (goal checker) judges it as it did on the
-// student's page. A student can change the name on a hand-in, but not its result.
+// Grades a challenge run by replaying it from the start, so that the goal checker reaches the same verdict as on the
+// student's page. A student can change the name on a submission, but not its result.
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
@@ -44,12 +44,12 @@ interface Replayed extends RebaseCheck {
 /** Called between steps of a replay, so that the caller can yield the thread. */
 export type YieldHook = () => void | Promise<void>;
 
-/** The build ID of the first release that supported submissions. Its files have no engine version, but it is version 1. */
+/** The build ID of the first release that supported submissions. Its files omit the engine version, which was 1. */
 const FIRST_RELEASE = '7ea694736c38cae6';
 
 const unjudged = (result: GradeResult): Grade => ({ result, attempt: null, run: null });
 
-/** Grades submitted runs of a single challenge sequentially. */
+/** Grades the submitted runs of a single challenge, one at a time. */
 export class Grader {
   readonly #scene: Scene;
   readonly #build: string;

@@ -66,7 +66,7 @@ export interface SubmissionResult {
 }
 
 export interface Gradebook {
-  /** The newest assignment revision with a submission. Students who submitted nothing are listed under this revision. */
+  /** The newest assignment revision that has a submission. Students who submitted nothing are listed under it. */
   readonly assignment: Assignment;
   /** The revisions that have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
   readonly revisions: readonly Assignment[];
@@ -180,8 +180,8 @@ const hasHandedIn = ({ name }: Student, entries: readonly GradeEntry[]): boolean
   entries.some(({ owner, by }) => by !== '' && nameKey(owner?.name || by) === nameKey(name));
 
 /**
- * Checks whether an unidentified submission could be this student's. If its name matches nobody, any student without
- * submitted work is a candidate.
+ * Checks whether an unidentified submission could be this student's. If its name matches nobody, it could be from any
+ * student who has not submitted work.
  */
 function mayBeFrom(
   { name, entries }: GradeRow,
@@ -378,7 +378,7 @@ class Checker {
     if (names.find(by).includes(name)) return null;
     const [signer] = names.closest(by);
     if (signer !== undefined) return signer;
-    // Without a roster, classmates who handed in nothing are unknown, so a different full name is assumed to be a
+    // Without a roster, Loom knows only the students who submitted work, so assume that a different full name is a
     // classmate's.
     const isVouched = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
     const isOther = isFullName(name) && isFullName(by) && !resembles(name, by);
@@ -391,7 +391,7 @@ class Checker {
     if (this.#raised.has(identity)) return;
     this.#raised.add(identity);
     row.concerns.push(note);
-    // Queue no review for a row with an unknown sender, because the teacher has to identify the student first.
+    // Do not queue a review if the sender is unknown, because the teacher has to identify the student first.
     if (kind !== null && row.unknown === null)
       this.#looks.push({ kind, number: 0, concern: note, rows: [row], cells });
   }
@@ -440,7 +440,7 @@ class Checker {
     }
     if (author !== null)
       return this.#raise(row, { kind: 'copied', student, author, signature }, cellsOf(found));
-    // Compare the signature only with a real name, because a user name or email address need not resemble it.
+    // Compare the name on the work only with a real name, because it may look nothing like a user name or email address.
     const isComparable = owner !== null && (this.#class.isGiven || student.includes(' '));
     const isKnown = row.unknown !== null || this.#class.roster.names.find(signature).length > 0;
     if (!isKnown && signature !== '' && isComparable)
@@ -466,7 +466,7 @@ class Checker {
     }
   }
 
-  /** Summarizes the rules and answers that accompany a run made with someone else's seed. */
+  /** Summarizes the rules and answers submitted along with a run that uses someone else's seed. */
   #besides({ author }: OtherSeed, found: readonly Diagnosed[]) {
     const rest = found.filter(({ diagnosis }) => contentOf(diagnosis) !== null);
     const rules = rest.filter(({ diagnosis }) => diagnosis.kind === 'rule').length;

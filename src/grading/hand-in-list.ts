@@ -25,7 +25,7 @@ export function listedName({ entry: { owner, by }, row, diagnosis }: SubmissionR
   return isFuller ? by : row.name;
 }
 
-/** Returns the result label. Unlike the gradebook, the list has separate labels for another version and another challenge. */
+/** Returns the result label. Unlike the gradebook, the list has specific labels for a wrong Loom version or challenge. */
 export function listedResult(diagnosis: Diagnosis): string {
   const { kind } = diagnosis;
   if (kind === 'other-version') return t('Made with another version of Loom');
@@ -33,7 +33,10 @@ export function listedResult(diagnosis: Diagnosis): string {
   return STATE_WORDS[gradeStatusOf(diagnosis)]();
 }
 
-/** Explains a result. The list is not tied to an assignment, so it gives its own advice for work on something else. */
+/**
+ * Explains a result. The list is not tied to an assignment, so it has its own advice for assignment work and unknown
+ * challenges.
+ */
 function reasonWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'other-assignment')
     return t(
@@ -77,8 +80,8 @@ function runOf({ entry, task }: SubmissionResult): string | null {
 }
 
 /**
- * Returns a key for the sender. Without an `owner`, it includes the location, because nothing shows that submissions from
- * two locations belong to one student.
+ * Returns a key for the sender. Without an `owner`, the key includes the location, because submissions from different
+ * locations may be from different students.
  */
 const senderOf = ({ row, entry: { owner, path, place } }: SubmissionResult): string =>
   JSON.stringify(owner === null ? [row.name, path, place] : [row.name]);

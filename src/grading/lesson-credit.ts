@@ -38,8 +38,8 @@ export const rightAnswers = (questions: readonly GradedQuestion[], answers: Answ
   questions.filter((question) => isRight(question, answers)).length;
 
 /**
- * Counts the answers that earn credit. If predictions earn credit just for being made, so does "I don't know", so that a
- * random guess never beats an honest answer.
+ * Counts the answers that earn credit. If any prediction earns credit, so does "I don't know", so that a random guess
+ * never beats an honest answer.
  */
 export function creditedAnswers(
   { predictions }: Pick<Assignment, 'predictions'>,
@@ -52,7 +52,7 @@ export function creditedAnswers(
   return questions.filter((question) => isRight(question, answers) || isMade(question)).length;
 }
 
-/** Lists a lesson's questions, with the right answers of the steps that have been played so far. */
+/** Lists a lesson's questions, with the correct answers for the steps played so far. */
 export const questionsSoFar = (
   { scene }: LessonTask,
   played: readonly { readonly id: string; readonly answer: string | null }[],

@@ -57,9 +57,9 @@ const answersTo = (questions: readonly QuestionIds[], answers: Answers): Answers
   );
 
 /**
- * Merges new answers to the current lesson into the saved work. Only first answers count, so saved ones win. Work keeps
- * its revision as long as the student can still finish it. Otherwise the first new answer moves it to the current
- * revision, along with its answers to the questions that remain.
+ * Merges new answers into the saved work. Only first answers count, so saved ones win. The work stays on its lesson
+ * revision as long as the student can still finish that revision. Otherwise, the first new answer migrates it to the
+ * current one, keeping the answers to questions that still exist.
  */
 export function withAnswers(
   saved: LessonWork | null,

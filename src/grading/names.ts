@@ -76,8 +76,8 @@ export class NameIndex {
   }
 
   /**
-   * Indexes the name joined to an ID or email address, which students add to tell identical names apart. In Chinese, no
-   * space separates the two.
+   * Indexes the name joined to an ID or email address, which students with the same name may add. Chinese uses no space
+   * between them.
    */
   addHandle(name: string, handle: string, student: string): void {
     const added = wordsOf(handle).join('');
@@ -112,8 +112,8 @@ export class NameIndex {
   }
 
   /**
-   * Finds the student that a file is named after, either by part of the name alone (`dee2`) or by the full name among
-   * other words (`Dee-Novak-week-2`). Returns null if there is no clear match, or if it also matches `signer`.
+   * Finds the student that a file is named after. The file name may be just part of their name (`dee2`) or contain all of
+   * it (`Dee-Novak-week-2`). Returns null if there is no clear match, or if the file name also matches `signer`.
    */
   inFileName(stem: string, signer: string): string | null {
     const spelled = this.find(stem);

@@ -31,8 +31,8 @@ const translationsIn = (files: Files): Worded[] =>
     .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Worded);
 
 /**
- * Checks whether to include a language. A translated title selects its own languages. A plain-string title selects
- * English, the teacher's language, and Chinese if it contains Han characters.
+ * Checks whether to include a language. If the title has translations, those languages are included. Otherwise, English
+ * and the teacher's language are, plus Chinese if the title contains Han characters.
  */
 function isWanted(locale: string, title: LocalizedText): boolean {
   if (typeof title !== 'string') return codeFor(title, locale) !== undefined;

@@ -14,7 +14,7 @@ export interface Renaming {
   readonly taken: readonly Task[];
 }
 
-/** Moves work from one name's score sheet to another's. `to` is the sheet already stored under the new name. */
+/** Moves work between the score sheets of two names. `to` is the sheet already stored under the new name. */
 export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet): Renaming {
   if (nameKey(from.work.by) === nameKey(to.work.by)) {
     const renamed = { ...from, work: { ...from.work, by: to.work.by } };

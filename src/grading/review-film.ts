@@ -34,7 +34,7 @@ const EXTRA_TIME: Micros = 15 * SECOND;
 
 /**
  * Captures the run, or the scene's sample solution if there is no run. Returns null if the scene has no working sample,
- * or if the placeholders for typed text change the run's result.
+ * or if anonymizing the student's typed text changed the run's result.
  */
 export async function filmOf(
   scene: Scene,

@@ -1,4 +1,4 @@
-// Defines the issues that the gradebook flags for a teacher, such as copied or unreadable work, and their text.
+// Defines and describes the issues that the gradebook flags for a teacher, such as copied or unreadable work.
 
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -41,7 +41,7 @@ export type ReviewNote =
   | { readonly kind: 'waiting'; readonly locations: readonly Location[]; readonly count: number }
   /** Different submissions were grouped by name alone, so they could be from different students. */
   | (OfStudent & { readonly kind: 'several' })
-  /** The student has work on several revisions of the assignment. The first of `scores` counts. */
+  /** The student submitted work for several revisions of the assignment. Only the first entry in `scores` counts. */
   | (OfStudent & {
       readonly kind: 'revisions';
       readonly scores: readonly { readonly revision: number; readonly score: number }[];

@@ -10,13 +10,13 @@ export interface Shot {
   readonly shownAt: Micros;
   /** The virtual time in the run. */
   readonly at: Micros;
-  /** How many of the student's actions have been taken. */
+  /** How many of the student's actions have happened so far. */
   readonly actions: number;
   /** Whether playback is slow enough to follow individual messages. */
   readonly isSlow: boolean;
 }
 
-/** A playback phase that ends `until` after an action. It plays at `speed`, or faster if it would exceed `longest`. */
+/** A playback phase that ends `until` after an action. It plays at `speed`, or faster if it would last longer than `longest`. */
 interface Phase {
   readonly until: Micros;
   readonly speed: number;
@@ -63,7 +63,7 @@ function segmentsAfter(rest: Segment, next: Micros, phases: readonly Phase[]): S
   });
 }
 
-/** Plans the shots for a replay, given the time of each action. They run from just before the first action to `end`. */
+/** Plans a replay's shots from the time of each action. The shots run from just before the first action to `end`. */
 export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boolean): Shot[] {
   const segments = [restAt(times[0] ?? end, 0)];
   for (const [i, at] of times.entries()) {

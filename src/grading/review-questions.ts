@@ -19,7 +19,7 @@ export interface ReviewedQuestion {
   readonly task: Task;
   /** The question as recorded by playing its lesson. Null if the question belongs to an experiment instead. */
   readonly played: PlayedQuestion | null;
-  /** The answers are sorted, because roster order would reveal who gave which. */
+  /** Sorted, because roster order would reveal who gave which answer. */
   readonly answers: readonly ChosenOption[];
   /** The number of incorrect answers, including “Show me the answer” and wrong predictions that still earned credit. */
   readonly missed: number;
@@ -51,7 +51,7 @@ export interface QuestionWords {
   readonly context: string;
   readonly text: string;
   readonly lines: readonly TallyLine[];
-  /** The lesson's explanation, which follows once the cluster has shown the answer. */
+  /** The lesson's explanation, shown after the cluster has revealed the answer. */
   readonly explanation: string | null;
   readonly principle: string | null;
 }

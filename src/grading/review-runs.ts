@@ -27,7 +27,7 @@ export interface StudentRun {
 
 export interface ReviewedRun {
   readonly task: ChallengeTask;
-  /** The challenge's `sample` solution is shown if nobody solved it. */
+  /** `sample` is the challenge's sample solution, which is shown if nobody solved it. */
   readonly kind: 'solution' | 'failure' | 'sample';
   /** This replay's rank among the challenge's replays of the same kind, starting at 1. */
   readonly number: number;
@@ -39,13 +39,13 @@ export interface ReviewedRun {
 
 const SOLUTIONS_MAX = 3;
 
-/** Converts the time at which the challenge was solved from milliseconds to the microseconds that recordings use. */
+/** Returns when the challenge was solved, converted from milliseconds to microseconds as used in recordings. */
 export const solvedTime = ({ solvedAt }: ChallengeAttempt): Micros | null =>
   solvedAt === null ? null : Math.round(solvedAt * 1000);
 
 /**
- * Chooses the replays, in task order. Each challenge gets one. Any slots left out of `most` go to the class's most common
- * mistake, and then to each challenge's second and third most common approach.
+ * Chooses the replays, in task order. Each challenge gets one. Any remaining slots, up to `most`, go to the class's most
+ * common mistake, and then to each challenge's second and third most common approaches.
  */
 export function replaysOf(
   rows: readonly GradeRow[],
@@ -116,8 +116,8 @@ function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
 }
 
 /**
- * Returns a key that is equal for runs with the same kinds of command and the same reason for their result. Repeated
- * commands matter only in failures, where killing one store and killing two are different mistakes.
+ * Returns a key shared by runs with the same kinds of commands and the same reason for their result. Repeated commands
+ * count only in failed runs, where killing one store and killing two are different mistakes.
  */
 function approachOf(run: StudentRun): string {
   const { solvedAt, because, rule, failed } = run.attempt;

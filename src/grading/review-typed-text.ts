@@ -30,7 +30,7 @@ function wordsOf({ cluster, script, challenge }: Scene): string[] {
   return lines.flatMap((line) => line.split(/[\s=,'"]+/)).map(bytesOf);
 }
 
-/** Replaces typed text with placeholders. Equal strings get the same placeholder, so a read still finds the key written. */
+/** Replaces typed text with placeholders. Equal strings get the same one, so reads still find the keys that were written. */
 export function withoutTypedText(
   scene: Scene,
   given: readonly TimedCommand[],

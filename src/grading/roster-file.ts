@@ -10,7 +10,7 @@ import { writeRaw } from './files/table.ts';
 import { noNamesWords } from './roster-words.ts';
 import { readRoster, rosterTable } from './roster.ts';
 
-/** Reads an uploaded roster. Rejects a file with no names and no rows from which the teacher could pick a name column. */
+/** Reads an uploaded roster. Rejects a file that has neither names nor a table in which the teacher could pick a name column. */
 export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
   const problem = read.ok ? rosterProblem(read.text) : null;

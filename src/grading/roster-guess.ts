@@ -59,7 +59,7 @@ function hintOf({ header }: PeopleTable, column: number): number {
 const variety = ({ body }: PeopleTable, column: number): number =>
   new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
 
-/** Scores how likely a column is to hold names, which vary by row, have several words and often appear in the email. */
+/** Scores how likely a column is to hold names. Names vary by row, have several words and often appear in the email address. */
 const likeness = (table: PeopleTable, column: number): number =>
   0.75 * hintOf(table, column) +
   3 * variety(table, column) +
@@ -86,7 +86,10 @@ function partsBeside(
   return parts;
 }
 
-/** Finds the columns with the rest of the name in `main`. Position is used only if headings and email addresses give no clue. */
+/**
+ * Finds the columns that hold other parts of the name in column `main`. Falls back to position if headings and emails
+ * give no clue.
+ */
 function otherParts(table: PeopleTable, main: number, unknown: readonly number[]): number[] {
   const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);

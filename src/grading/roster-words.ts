@@ -16,7 +16,7 @@ export const columnLabel = ({ header }: RosterTable, column: number): string =>
 export const columnLabels = (table: RosterTable, columns: readonly number[]): string =>
   listed(columns.map((column) => quoted(columnLabel(table, column))));
 
-/** Describes everything that Loom guessed about a roster, if anything. `table` is null for a simple list. */
+/** Describes any guesses that Loom made about a roster. `table` is null for a plain list. */
 export function guessWords(text: string, table: RosterTable | null): string {
   if (table === null) return seemsTable(text) ? t('Loom guessed that each line is one name.') : '';
   const header = table.header

@@ -18,7 +18,7 @@ import { nameKey, NameIndex, orderedKey } from './names.ts';
 import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
 import { byPerson, withoutEchoes } from './roster-repeats.ts';
 
-/** Matches the rows that Canvas adds to a class table and that are not students. */
+/** Matches the non-student rows that Canvas adds to a class table. */
 const NOBODY =
   /^(?:points possible|student, test|test student|teststudent|estudiante de prueba|prueba, estudiante de|étudiant test|test, étudiant|测试学生)$/i;
 
@@ -40,7 +40,7 @@ export interface Student extends Person {
   readonly ids?: readonly string[];
 }
 
-/** The teacher's explicit choices for a roster table. Loom infers the rest. */
+/** The teacher's explicit layout choices for a roster table. Loom infers the rest. */
 export interface RosterLayout {
   readonly nameColumns?: readonly number[] | undefined;
   readonly hasHeader?: boolean | undefined;
@@ -54,7 +54,7 @@ export interface RosterTable extends PeopleTable, NameColumns {
   /** A heading for every column, even if the table has no header. */
   readonly headings: readonly string[];
   readonly students: Student[];
-  /** The name or first text of each row that is neither the header nor a student. */
+  /** For each row that is neither the header nor a student, its name or first nonempty cell. */
   readonly leftOut: readonly string[];
   /** The row in which Canvas and Google Classroom list each assignment's maximum points. */
   readonly pointsRow: SheetRow | null;
@@ -80,7 +80,7 @@ const visible = (saved: string): string =>
 /** Detects a line with two cells: it has a tab, or a separator next to an email or number, which no name would contain. */
 const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
 
-/** Checks whether text looks like a table rather than a list of names, where a comma is quoted or followed by a space. */
+/** Checks whether text looks like a table. In a plain list of names, any comma would be quoted or followed by a space. */
 export const seemsTable = (text: string): boolean =>
   text.trim().includes('\n') &&
   /,\S|[;|\t] *\S/.test(text) &&
@@ -112,7 +112,7 @@ function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   return !isLabel && !NOBODY.test(name);
 }
 
-/** Parses the roster as a table, or returns null for a plain list, unless the teacher has specified columns or a header. */
+/** Parses the roster as a table. Returns null for a plain list, unless the teacher has specified name columns or a header. */
 export function rosterTable(text: string, layout: RosterLayout = {}): RosterTable | null {
   const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
   return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
@@ -188,7 +188,7 @@ function isSpellingOf(one: string, other: string): boolean {
 export const accountOf = (owner: Person | null): string =>
   owner === null ? '' : owner.id || owner.email.toLowerCase();
 
-/** Lists everyone who handed something in. The sender reported by a platform takes priority over the name on the hand-in. */
+/** Lists everyone who submitted work. The sender reported by a platform takes priority over the name in the submission. */
 export function gatherRoster(entries: readonly GradeEntry[]): Person[] {
   const people = new Map<string, Person>();
   for (const { owner, by } of entries) {
@@ -314,7 +314,7 @@ export class Roster {
     return this.#byEmail.get(email.toLowerCase()) ?? byId ?? null;
   }
 
-  /** Finds students by email address, or else by name, which several may share. */
+  /** Finds students by email address, or else by name, which may match several. */
   studentsLike({ name, email }: Person): string[] {
     const student = this.#byEmail.get(email.toLowerCase());
     return student === undefined ? this.names.closest(name) : [student];
@@ -325,7 +325,7 @@ export class Roster {
     const signed = only(this.names.closest(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;
-      // Ignore the file name if the file holds several submissions, because it cannot be named after this sender.
+      // Ignore the file name if the file holds several submissions, because it then does not identify this sender.
       if (place.length > 0) return signed;
       if (by === '') return only(this.names.find(stemOf(path)));
       const isFile = signed !== null && /\.\w+$/.test(path);
@@ -337,9 +337,9 @@ export class Roster {
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
     const known = this.withAccount(owner) ?? only(named) ?? (isIdSure ? byId : null);
     if (known !== null) return known;
-    // Among students with the sender's name, an ID or address in the signature may identify one.
+    // If several students have the sender's name, an ID or email address in the submission's name field may identify one.
     if (named.length > 0) return named.find((each) => each === only(this.names.find(by))) ?? null;
-    // Use the name inside the submission only if it fits the sender, so that an outsider who submits a student's link is
+    // Use the name in the submission only if it matches the sender's, so that an outsider who submits a student's link is
     // not merged into that student's row.
     const isNameless = owner.name === '' || owner.name === owner.id;
     return isNameless || this.names.suggest(owner.name) === signed ? signed : null;

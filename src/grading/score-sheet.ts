@@ -6,7 +6,7 @@ import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
 import { creditedAnswers, questionsSoFar } from './lesson-credit.ts';
 import { readWork, workData, type TaskWork, type StudentWork } from './work.ts';
 
-/** Progress on a task, counted in goals met, puzzle parts solved or credited answers. Grading recomputes it. */
+/** Progress on a task, measured in goals met, puzzle parts solved or answers credited. Grading recomputes it. */
 export type TaskProgress = readonly [reached: number, of: number];
 
 export interface ScoreSheet {
@@ -53,7 +53,7 @@ export function withWork(
 
 /**
  * Adapts a stored score sheet to the current assignment, keeping all work. If the scoring of predictions has changed,
- * lesson progress is reset to the credit that does not depend on correctness. The page adds the rest after playing the
+ * lessons keep only the credit earned just for answering. The page restores credit for correct answers after playing the
  * lesson.
  */
 export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreSheet {
@@ -120,7 +120,7 @@ export function readSheet(data: unknown): ScoreSheet | null {
   };
 }
 
-/** Packs a sheet into at most `longest` characters by dropping work, longest runs first. Progress is never dropped. */
+/** Packs a score sheet into at most `longest` characters by dropping work, longest runs first. Progress is never dropped. */
 export function packSheet(sheet: ScoreSheet, longest: number): string {
   const size = (work: TaskWork) =>
     canonicalJson(work).length + (work.kind === 'challenge' ? 1e9 : 0);
@@ -132,7 +132,7 @@ export function packSheet(sheet: ScoreSheet, longest: number): string {
   }
 }
 
-/** Unpacks a score sheet, and restores any runs that `packSheet` dropped from `local`, this browser's full copy. */
+/** Unpacks a score sheet, using this browser's full copy (`local`) to restore any runs that `packSheet` dropped. */
 export function unpackSheet(packed: string, local: ScoreSheet | null): ScoreSheet | null {
   const read = readBody(packed, 'sheet');
   const sheet = read.ok ? readSheet(read.content) : null;

@@ -7,7 +7,7 @@ import { builtFiles, escapedMarkup, withMeta, type ReadBuilt } from './built-fil
 import { withNoScriptAdvice } from './no-scripts.ts';
 import { mainText } from '../language/authored.ts';
 
-// Omits the mastery score, which a platform would use to fail a student who only takes a break.
+// Omits the SCORM mastery score, because a platform would use it to fail a student who merely takes a break.
 // Untranslated: a platform reads this XML.
 const manifestOf = ({ id, title }: Assignment, files: readonly string[]): string =>
   `<?xml version="1.0" encoding="UTF-8"?>

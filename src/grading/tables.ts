@@ -89,7 +89,7 @@ function responseCells(row: GradeRow, task: Task): string[] {
   return [guessWords(experiment, guess), optionWords(experiment, answer)];
 }
 
-/** The points that a student earned, and those that were possible. */
+/** A student's earned and possible points. */
 export function pointsIn({ cells }: GradeRow): [earned: number, possible: number] {
   const earned = cells.reduce((sum, cell) => sum + pointsOf(cell.task) * creditIn(cell), 0);
   const possible = cells.reduce((sum, { task }) => sum + pointsOf(task), 0);
@@ -157,7 +157,8 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
   );
 }
 
-// Untranslated: programs find the columns by these names, so the roster's must not repeat one.
+// Renames a roster heading that clashes with another.
+// Untranslated: programs find the columns by these names.
 function freeHeading(heading: string, taken: readonly string[]): string {
   let free = taken.includes(heading) ? `${heading} (roster)` : heading;
   for (let n = 2; taken.includes(free); n++) free = `${heading} (roster ${n})`;
@@ -195,7 +196,7 @@ export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
   ];
 }
 
-/** Writes a CSV row per student and task, with the same columns as a single challenge's results plus the task. */
+/** Writes a CSV row per student and task, with the columns of a single challenge's results plus a task column. */
 export function resultsCsv(book: Gradebook): string {
   const { rows, waiting } = book;
   const linesOf = (row: GradeRow) =>

@@ -17,7 +17,7 @@ export interface TallyLine {
   readonly isRight: boolean;
 }
 
-/** The best work of each student on a task, so that several hand-ins from one student count once. */
+/** Each student's best work on a task, so that a student with several submissions counts only once. */
 export const bestOn = (rows: readonly GradeRow[], task: Task): NonNullable<GradeCell['best']>[] =>
   rows.flatMap((row) => cellFor(row, task)?.best ?? []);
 

@@ -169,7 +169,8 @@ export class WorkGrader {
       marks.push([keyOf(task), mark]);
     }
     if (assignment !== null) return Object.fromEntries(marks);
-    // A standalone run may have been tried against several tasks. Credit it to only one, preferring a task that it fits.
+    // A standalone run may have been graded against several tasks. Credit it to only one, preferably a task that it
+    // matches.
     const fitting = marks.filter(([, mark]) => fits(mark));
     return Object.fromEntries([...fitting, ...marks].slice(0, 1));
   }

@@ -21,7 +21,7 @@ import { tryRead, readFailure, type SubmissionRead } from './files/read-failure.
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 const WORK_FORMAT = 'loom-work/1';
-/** The format for work on a revised assignment. Older Loom versions reject it, instead of grading the wrong tasks. */
+/** The format for work on a revised assignment. Older Loom versions reject it rather than grade the wrong tasks. */
 const REVISED_FORMAT = 'loom-work/2';
 const FORMATS = [WORK_FORMAT, REVISED_FORMAT];
 
@@ -76,7 +76,7 @@ export type TaskWork =
   | DamagedWork;
 
 export interface StudentWork {
-  /** The assignment's id, or null for the hand-in of a single challenge. */
+  /** The assignment's id, or null for a single-challenge submission. */
   readonly assignment: string | null;
   /** The assignment's revision. Absent for the first revision. */
   readonly revision?: number;

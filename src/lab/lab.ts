@@ -21,7 +21,7 @@ export class ClusterLab extends LabCore {
     return runLine(this, line);
   }
 
-  /** Runs one console line from the `setup` section of a lesson or challenge script. */
+  /** Runs one console line from a lesson's or challenge's `setup` section. */
   runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
     return runSetupLine(this, line, isOpening);
   }

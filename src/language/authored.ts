@@ -4,7 +4,7 @@
 import { languageNow } from './translate.ts';
 import { translatedText } from './texts.ts';
 
-/** A plain string does not name its language. Otherwise the keys are language codes, such as `en` and `zh`. */
+/** A plain string is in an unspecified language. An object is keyed by language code, such as `en` or `zh`. */
 export type LocalizedText = string | Translations;
 
 type Translations = { readonly [language: string]: string };

@@ -1,5 +1,5 @@
-// Builds and reads a language's translation catalog, which the page downloads. The page already has the English, so the
-// keys are short hashes of it.
+// Builds and reads a language's translation catalog, which the page downloads. The page already has the English text, so
+// the catalog's keys are short hashes of it.
 
 import { hashPlain, newHash } from '../base/hash.ts';
 import { withSpacing } from './spacing.ts';
@@ -7,7 +7,7 @@ import type { Language } from './translate.ts';
 
 export interface Catalog {
   readonly locale: string;
-  /** Translations of UI messages and lesson texts, keyed by a hash of the English. */
+  /** Translations of UI messages and lesson texts, keyed by a hash of the English text. */
   readonly words: Readonly<Record<string, string>>;
   readonly pages: Readonly<Record<string, string>>;
 }
@@ -21,8 +21,8 @@ export interface Translations {
 }
 
 /**
- * Hashes English text to a key of about eight characters, enough to make collisions unlikely among tens of thousands.
- * `owner` is empty for UI messages.
+ * Hashes English text to a key of about eight characters, enough to make collisions unlikely among tens of thousands of
+ * texts. `owner` is empty for UI messages.
  */
 function keyOf(owner: string, english: string): string {
   const hash = newHash();

@@ -23,7 +23,7 @@ function needsSpace(before: string, after: string): boolean {
 const GAP_NAME = ' ';
 const GAP = Symbol('gap');
 
-/** Placeholders for user data always keep their spaces, or a Chinese key would blend into the surrounding sentence. */
+/** Always keep the spaces around user data, or a Chinese key would blend into the surrounding sentence. */
 const DATA_NAMES: ReadonlySet<string> = new Set(['key', 'value', 'primary']);
 
 function isData(element: MessageFormatElement | undefined, edge: 0 | -1): boolean {
@@ -75,7 +75,7 @@ function textOf(value: unknown): string {
   return text ?? (textOf(props?.children) || OBJECT);
 }
 
-/** Resolves each gap to a space or an empty string, in text order. */
+/** Resolves each optional space (gap) to a space or an empty string, in text order. */
 function spacesOf(chunks: readonly unknown[]): string[] {
   const leaves = leavesOf(chunks);
   const texts = leaves.map(textOf);

@@ -13,11 +13,11 @@ const ADVANCES = (
   .split(' ')
   .map(Number);
 
-/** The estimated advance of a character that is not in the table. */
+/** The estimated width of a character that is not in the table. */
 const OTHER = 70;
 const SQUARE = 100;
 const CODE_LETTER = 60;
-/** Widths of punctuation that diagrams often use. They hold in Chinese text too, because Inter is first in the font stack. */
+/** Widths of punctuation common in diagrams. They apply to Chinese text too, because Inter is first in the font stack. */
 const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
 
 type FontKind = 'text' | 'code';
@@ -70,7 +70,7 @@ export function wrapped(text: string, size: number, maxWidth: number): string[] 
   return line === '' ? lines : [...lines, line];
 }
 
-/** Estimates the width of text in the monospaced code font. Non-Latin characters use fallback fonts, so they differ. */
+/** Estimates text width in the monospaced code font. Non-Latin characters use fallback fonts, so their widths differ. */
 export function codeWidth(text: string, size: number): number {
   let letters = 0;
   for (const char of text)
@@ -85,7 +85,7 @@ export function lengthInLetters(text: string): number {
   return letters;
 }
 
-/** Returns the length, for `slice`, of the longest prefix or suffix that fits in the width of this many Latin letters. */
+/** Returns the `slice` length of the longest prefix or suffix that is no wider than this many Latin letters. */
 export function fittingLength(text: string, letters: number, side: 'start' | 'end'): number {
   let kept = Math.max(0, Math.min(text.length, letters));
   const part = (): string => (side === 'start' ? text.slice(0, kept) : text.slice(-kept));

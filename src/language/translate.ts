@@ -73,7 +73,7 @@ export function onLanguageChange(listener: () => void): () => void {
 
 export const languageNow = (): Language => current.language;
 
-/** Runs `write` in English, for stored files and programs, regardless of the user's language. `write` must be synchronous. */
+/** Runs the synchronous `write` in English regardless of the UI language, for text that is stored or read by programs. */
 export function inEnglish<Result>(write: () => Result): Result {
   const chosen = current;
   current = english;
@@ -138,7 +138,7 @@ const TAGS = {
   muted: (chunks: readonly Chunk[]): Chunk => partsIn(chunks, 'muted'),
 };
 
-/** The same as `t`, for a message with `<strong>` or `<muted>` in it. */
+/** Like `t`, for a message that contains `<strong>` or `<muted>`. */
 export function rich(
   message: string,
   values?: Readonly<Record<string, Value | readonly TextPart[]>>,

@@ -14,7 +14,7 @@ import { graded, markerOf } from '../testing/fixtures/graded.ts';
 import { answerKeysOf, KEY_ROWS } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 
-/** How many rows each release had, and their digest. Add to this list; never change an entry. */
+/** The row count and digest of each release. Append to this list; never change an entry. */
 const RELEASED = [
   [50, '4e6e181c'],
   [56, 'b74e9fc8'],
@@ -51,7 +51,7 @@ test('a question that is still asked keeps its number, which class links name', 
   for (const [lesson, questions] of KEY_ROWS) {
     const { script } = must(LIBRARY.revisions(lesson).at(-1), lesson);
     const asked = script.filter(({ ask }) => ask !== null).map(({ id }) => id);
-    // A link to a question beyond the last one opens the last one.
+    // A link to a question number past the end opens the last question.
     const moved = Object.keys(questions).filter(
       (id, i) => asked.includes(id) && asked[Math.min(i, asked.length - 1)] !== id,
     );

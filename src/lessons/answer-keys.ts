@@ -80,7 +80,7 @@ export const KEY_ROWS: readonly AnswerKeyRow[] = [
   ['txn-timestamps', { reads: 'old new', later: 'new old', collect: 'two three four' }],
 ];
 
-/** Returns a lesson's answer keys, oldest first. The list is empty if no built-in lesson with this id has questions. */
+/** Returns a lesson's answer keys, oldest first. Empty if the lesson is not built in or has no questions. */
 export const answerKeysOf = (lesson: string): AnswerKey[] =>
   KEY_ROWS.filter(([id]) => id === lesson).map(([, questions]) =>
     Object.entries(questions).map(([id, words]) => {

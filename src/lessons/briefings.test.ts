@@ -1,5 +1,5 @@
-// Tests that a challenge's briefing states the goal but leaves the commands to the hints, so that it cannot be solved by
-// copying.
+// Tests that a challenge's briefing states the goal but leaves the commands to the hints, so that students cannot just
+// copy a solution.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -1,5 +1,4 @@
-// Writes every built-in scene as YAML and runs `loom check` on it, which plays its variants and its challenge's solutions
-// and wrong approaches.
+// Exports every built-in scene as YAML and runs `loom check`, which plays its variants, solutions and wrong approaches.
 
 import { assert, expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';

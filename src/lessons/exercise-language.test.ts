@@ -1,5 +1,4 @@
-// Tests that a rule exercise's stored data does not depend on the language: its task in an assignment, and the name that
-// its work is saved under.
+// Tests that a rule exercise's stored data (its assignment task and its storage key) does not depend on the UI language.
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';

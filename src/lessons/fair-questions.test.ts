@@ -1,4 +1,4 @@
-// Checks that an option's position, length, note or form does not give the answer away.
+// Checks that an option's position, length, note or phrasing does not give away the answer.
 
 import { describe, expect, test } from 'vitest';
 import { mainText, type LocalizedText } from '../language/authored.ts';
@@ -66,8 +66,8 @@ const percentOf = (strategy: GuessingStrategy, questions: readonly GuessableQues
   (100 * hitsOf(strategy, questions)) / (questions.length || 1);
 
 /**
- * Returns the score for always picking the option at `place`, or the last if there are fewer. Tasks have equal weight, as
- * in the gradebook.
+ * Returns the score for always picking the option at index `place` (or the last option). Tasks have equal weight, as in
+ * the gradebook.
  */
 function percentAt(place: number, tasks: readonly (readonly GuessableQuestion[])[]): number {
   const strategy: GuessingStrategy = (options) =>
@@ -111,7 +111,7 @@ const HABITS: Readonly<Record<string, GuessingStrategy>> = {
 const bestPlaceHits = (questions: readonly GuessableQuestion[]): number =>
   Math.max(...Object.values(FIXED_PLACES).map((strategy) => hitsOf(strategy, questions)));
 
-/** The same questions, with their right options in every combination of places. */
+/** Returns the questions with their correct options in every combination of positions. */
 const arrangementsOf = (questions: readonly GuessableQuestion[]): GuessableQuestion[][] =>
   questions.reduce<GuessableQuestion[][]>(
     (lists, question) =>
@@ -128,8 +128,8 @@ const arrangementsOf = (questions: readonly GuessableQuestion[]): GuessableQuest
   );
 
 /**
- * Lists the guessing strategies that beat chance by more than ten percentage points, or, with few questions, by more than
- * rounding up.
+ * Lists the guessing strategies that beat chance by more than ten percentage points, and also beat its expected score
+ * rounded up.
  */
 function winningStrategies(questions: readonly GuessableQuestion[]): string[] {
   const chance = hitsOf(ANY_OPTION, questions);
@@ -210,8 +210,8 @@ test.each<Group>([
 });
 
 /**
- * Only plans that began with an unweighted revision grade predictions. plan-grades.slow.test.ts limits what guessing
- * earns in the others.
+ * Only a plan whose first revision was unweighted requires correct predictions. For the others, plan-grades.slow.test.ts
+ * limits what guessing earns.
  */
 const gradesPredictions = ({ beganUnweighted }: Meeting): boolean => beganUnweighted === true;
 

@@ -1,6 +1,6 @@
 // Search keywords: the standard technical terms for each course item, which the lessons' plain wording often lacks. They
-// are kept out of the scenes because scene fields are stored in links and files. Each translation lists the terms that
-// its own readers use.
+// are kept out of the scenes because scene fields are stored in links and files. Each translation lists the terms used in
+// its language.
 
 import { t } from '../language/translate.ts';
 import { familyOf, type ItemFamily, type ItemPlace } from './road.ts';

@@ -1,5 +1,5 @@
-// Tests corrupted scenes. None may throw. Each is either refused with a position and a remedy, or plays to its end or to
-// a failing step, giving the same journal twice. LOOM_SCENES=1000 plays many.
+// Tests corrupted scenes. None may throw. Each is either rejected with a position and a suggested fix, or plays
+// deterministically to its end or to a failing step. Set LOOM_SCENES=1000 to test more.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const WITHIN = '3s';
 
 type Pick = (count: number) => number;
 
-/** Drops, doubles or replaces some characters of the scene's text. */
+/** Drops, duplicates or replaces some characters in the scene's text. */
 function damageText(scene: SceneSource, pick: Pick): string {
   let text = JSON.stringify(scene, null, 1);
   for (let i = pick(3); i >= 0; i--) {
@@ -54,7 +54,7 @@ test(`${COUNT} damaged scenes: never a throw, never a wrong state`, async () => 
       );
       expect(read.reason.split(/\s+/).length, read.reason).toBeGreaterThan(6);
       expect(read.reason).not.toMatch(/Invalid (type|key)/);
-      // The limit is high because the longest error message lists every kind of message, in over 600 characters.
+      // The limit is high because the longest error, which lists every message kind, has over 600 characters.
       expect(read.reason.length, read.reason).toBeLessThan(800);
       continue;
     }

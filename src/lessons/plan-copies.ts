@@ -4,7 +4,7 @@
 import { revisionNumber, type Assignment, type Task } from '../grading/assignment.ts';
 import { plannedRevisions } from './schedule.ts';
 
-/** Returns the plan's current revision with the teacher's texts and pass mark, or null if there is no newer one. */
+/** Returns the plan's current revision with the teacher's texts and passing score, or null if there is no newer one. */
 export function newerPlan(assignment: Assignment): Assignment | null {
   const { id, title, about, pass } = assignment;
   const current = plannedRevisions(id).slice(revisionNumber(assignment)).at(-1);

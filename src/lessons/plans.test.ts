@@ -94,7 +94,7 @@ function lineOf(assignment: Assignment): string {
   return `${id} ${revision} ${predictions}: ${tasks.join(', ')}`;
 }
 
-// Changing any of these lines would change old grades. Instead, move the meeting's blocks to `retired`, which adds a
+// Changing any of these lines would change old grades. To revise a meeting, move its blocks to `retired`, which adds a
 // line.
 test('each revision keeps its tasks, seeds and points', () => {
   expect(MEETINGS.flatMap(({ id }) => plannedRevisions(id)).map(lineOf)).toMatchInlineSnapshot(`

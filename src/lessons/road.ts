@@ -150,7 +150,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ];
 
-/** The drills on the operators' page, from routine work to the last resort. */
+/** The drills on the operators' page, from routine maintenance to last-resort recovery. */
 const DRILLS: readonly string[] = [
   'rolling-restart',
   'scale-in',
@@ -163,7 +163,7 @@ const DRILLS: readonly string[] = [
   'lost-majority',
 ];
 
-/** Maps optional items to the number of a prerequisite lesson, when they use terms from a later chapter. */
+/** Maps each optional item that uses terms from a later chapter to the number of the lesson that teaches them. */
 const AFTER_STOP: ReadonlyMap<string, number> = new Map([
   ['disruptive', 4],
   ['pre-vote', 4],
@@ -261,7 +261,7 @@ export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): st
 /** The numbers of the lessons that introduce Regions and PD. Pictures in earlier lessons hide these concepts. */
 const TAUGHT_AT = { region: 7, pd: 9 } as const;
 
-/** Whether the scene comes before the stop that teaches this concept, in which case its picture omits the concept. */
+/** Whether the scene comes before the core lesson that teaches this concept, in which case its picture omits the concept. */
 export function comesBefore(id: string, concept: keyof typeof TAUGHT_AT): boolean {
   const taught = ROAD.findIndex(({ stop }) => stop === TAUGHT_AT[concept]);
   return ROAD.slice(0, taught).some((place) => place.id === id);

@@ -1,4 +1,4 @@
-// Tests that the language never affects a journal: every built-in scene gives its golden values with all messages
+// Tests that the language never affects a journal: every built-in scene still matches its golden values with all messages
 // scrambled.
 
 // @ci

@@ -1,4 +1,4 @@
-// Tests that every built-in scene parses, plays to its end, and gives its golden values.
+// Tests that every built-in scene parses, plays to the end, and matches its golden values.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -18,8 +18,8 @@ const golden = JSON.parse(
 ) as Golden;
 
 /**
- * Plays a scene and collects texts that contradict the picture. A question is checked against the state before its step,
- * and other texts after it.
+ * Plays a scene and collects texts that contradict the picture. Questions are checked against the state before their
+ * step, and other texts against the state after it.
  */
 async function playAndRead(scene: Scene) {
   const contradictions: string[] = [];
@@ -73,7 +73,7 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
     expect(source.script.length).toBeLessThanOrEqual(8);
     for (const { id, say } of sceneOf(source).script) {
       expect(mainText(say).split(/\s+/).length, id).toBeLessThanOrEqual(40);
-      // Numbers must come from bindings, because a literal term or index would be wrong after the next engine change.
+      // Numbers must come from variables, because a hard-coded term or index could be wrong after an engine change.
       expect(mainText(say), id).not.toMatch(/(term|entry|index|timestamp) \d/);
       expect(mainText(say), id).not.toMatch(/[!]|please|oops|successfully/i);
     }

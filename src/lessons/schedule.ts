@@ -22,7 +22,7 @@ interface Part extends Omit<Block, 'tasks'> {
   readonly hasPrimer?: true;
   /** The minutes that the plan allots to each task, by task key. Read them with `minutesFor`. */
   readonly allowed?: ReadonlyMap<string, number>;
-  /** The matching block of the assignment, so that task numbers agree with the students' list. Only for practice and homework. */
+  /** The matching assignment block, so that task numbers agree with the students' list. Set only for practice and homework. */
   readonly block?: TaskBlock;
 }
 
@@ -106,7 +106,7 @@ export function plannedRevisions(id: string): Assignment[] {
 const gradingOf = (assignment: Assignment): string =>
   JSON.stringify([assignment.predictions, assignmentData(assignment).tasks]);
 
-/** Whether an assignment matches a revision of a plan, apart from its texts and its pass mark. */
+/** Whether an assignment matches a revision of a plan, apart from its texts and passing score. */
 export function isAsPlanned(assignment: Assignment): boolean {
   const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];
   return planned !== undefined && gradingOf(planned) === gradingOf(assignment);
@@ -135,8 +135,8 @@ const filled = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
 });
 
 /**
- * Applies the teacher's edits to the plan. Emptied blocks are dropped along with their discussion, and new blocks follow
- * the plan's last.
+ * Applies the teacher's edits to the plan. Emptied blocks are dropped with their discussion, and new blocks follow the
+ * last assigned one.
  */
 function adapted(parts: readonly Part[], assignment: Assignment): Part[] {
   const assigned = parts.filter(isAssigned);

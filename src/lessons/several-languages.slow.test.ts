@@ -1,5 +1,5 @@
 // Tests multilingual lessons: an author's texts keep all their languages, one is picked only for display, and no stored
-// data depends on it.
+// data depends on that choice.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -7,7 +7,7 @@ import { inLanguage } from '../language/authored.ts';
 import { SCRIPTED } from './catalogue.ts';
 import { OPENINGS } from './openings/all.ts';
 
-/** Chapter openings and closings need no highlight, because the only thing circled there is the one to click. */
+/** Chapter openings and closings need no highlight, because they circle only the element that the student should click. */
 const needsNoMark = (id: string): boolean => OPENINGS.some((scene) => scene.id === id);
 
 test('every step has a headline, a highlight, and words that wear its mark', () => {

@@ -31,7 +31,7 @@ afterEach(() => {
 
 const linesOf = (code: string): string[] => code.split('\n').filter((line) => line.trim() !== '');
 
-/** The blocks of one page, run in order in the current folder. */
+/** Runs one manual page's code blocks in order, in the current folder. */
 class PageRun {
   #lab: ClusterLab | null = null;
   #printed = '';

@@ -1,4 +1,4 @@
-// Locates the built web app. An installed package includes it, while a source checkout rebuilds it if any source has
+// Locates the built web app. An installed package includes it. In a source checkout, it is rebuilt if any source has
 // changed.
 
 import { spawnSync } from 'node:child_process';

@@ -17,7 +17,7 @@ const POLL_MS = 60;
 /** How long a lesson's question is shown before its answer. Exact (reproducible) demos use the reading time instead. */
 const QUESTION_SECONDS = 3;
 
-/** The minimum time for which a video pauses on each new headline. */
+/** The minimum time that a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
 export interface OpenOptions {
@@ -26,8 +26,8 @@ export interface OpenOptions {
   /** The engine version. Defaults to 4 for an exact demo of a cluster, and otherwise to the newest. */
   readonly edition?: number;
   /**
-   * By default, captions appear in a band below the picture. With `headline` they replace Loom's own text, and with false
-   * they are only subtitles.
+   * By default, captions appear in a bar below the picture. With `headline`, they replace Loom's own text. With false,
+   * they appear only as subtitles.
    */
   readonly captions?: boolean | 'headline';
 }
@@ -188,7 +188,7 @@ export class Demo {
       .waitFor({ state: 'attached' });
   }
 
-  /** Shows a sentence below the picture, and waits for as long as it takes to read. */
+  /** Shows a sentence below the picture, and waits long enough for viewers to read it. */
   async say(words: string): Promise<void> {
     if (this.#isUnseen) return;
     if (
@@ -202,7 +202,7 @@ export class Demo {
     if (!this.#isExact) await this.#stage.voice('all');
   }
 
-  /** Shows a title over the whole picture. In a film it starts a chapter. */
+  /** Shows a title card over the whole picture. In a video, it starts a chapter. */
   async chapter(title: string): Promise<void> {
     if (this.#isUnseen) return;
     await this.#endCaption();
@@ -214,7 +214,7 @@ export class Demo {
     await this.#stage.write('h1', '');
   }
 
-  /** Pauses the script. Time stands still in an exact demo, and keeps running in any other. A higher pace shortens the pause. */
+  /** Pauses the script. Virtual time stops in an exact demo, and otherwise keeps running. A higher pace shortens the pause. */
   async rest(seconds: number): Promise<void> {
     if (this.#isExact) await this.#stage.remote('settle');
     if (!this.#isUnseen) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
@@ -228,8 +228,8 @@ export class Demo {
   }
 
   /**
-   * Moves the cursor to a locator, an entity such as `store:s1` or a named button, and clicks. A button that presentation
-   * mode hides is clicked without viewers seeing it.
+   * Moves the cursor to a locator, an entity such as `store:s1` or a named button, and clicks. A button that is hidden in
+   * presentation mode is clicked off camera.
    */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
@@ -267,7 +267,7 @@ export class Demo {
   async next(): Promise<void> {
     let place = await this.#standing();
     const { done, steps } = place;
-    // There is no next step outside presentation mode, where a schedule shows all of its steps at once.
+    // Outside presentation mode, a schedule shows all of its steps at once, so there is no next step.
     if (steps === 0) return;
     if (done === steps) throw new Error('The scene is at its last step.');
     await this.point();
@@ -435,7 +435,7 @@ export class Demo {
       }
       throwIf(place.failure);
       if (!place.busy) return place;
-      // Do not drive time before the first step, because a lesson gets there by itself.
+      // Do not advance time before the first step, because a lesson reaches it on its own.
       if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
       await this.page.waitForTimeout(POLL_MS);
     }

@@ -42,7 +42,7 @@ export interface ExperimentResults {
   readonly failures: readonly { readonly run: ExperimentRow; readonly reason: string }[];
   readonly csv: string;
   readonly svg: string;
-  /** Plays the run of a row again, and returns its recording as JSON text. */
+  /** Repeats the run for a result row, and returns its recording as JSON text. */
   recording(row: ExperimentRow): Promise<string>;
 }
 

@@ -1,4 +1,4 @@
-// Finds a Chromium: the one that LOOM_CHROMIUM names, else Playwright's own, else the system's. This file is JavaScript
+// Finds a Chromium executable: LOOM_CHROMIUM if set, then Playwright's, then the system's. This file is JavaScript
 // because the scripts behind `npm test` load it without a build.
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';

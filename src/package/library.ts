@@ -35,7 +35,7 @@ export { measureOdds, type MeasuredOdds, type OddsOptions } from './odds.ts';
 export type * from './schedule-types.ts';
 export { runCrashes, runOrders, runSchedule } from './schedules.ts';
 
-/** A cluster in memory. Its time is virtual, counts in milliseconds, and moves only while a call waits. */
+/** An in-memory cluster. Its time is virtual, is measured in milliseconds, and advances only while a call is waiting. */
 export interface Lab {
   /** Runs one console line, such as `kill s1` or `wait 2s`. */
   run(line: string): Promise<RunAnswer>;
@@ -46,7 +46,7 @@ export interface Lab {
   /** Processes one simulation input, such as a message or timer. `moved` is false if nothing is left to run. */
   step(): Promise<StepAnswer>;
   now(): number;
-  /** The cluster's state. The object changes as time moves, so clone what you want to keep. */
+  /** The cluster's state. The object is mutated as time advances, so clone anything that you want to keep. */
   state(): World;
   /** The journal's retained records from number `since` onward. */
   events(since?: number): EventsAnswer;
@@ -63,11 +63,11 @@ export interface StartOptions {
   readonly seed?: number;
   /** The version of the engine and console language, starting at 1. Defaults to the newest. */
   readonly edition?: number;
-  /** The default is three stores, one client, one PD member (`pds`: 1, 3 or 5) and Loom's settings. */
+  /** Defaults to three stores, one client, one PD member (`pds` may be 1, 3 or 5) and Loom's default settings. */
   readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
     readonly pds?: number;
   };
-  /** Called with every record of the journal, in order. */
+  /** Called with every journal record, in order. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 

@@ -16,7 +16,7 @@ import { textOfParts } from '../projections/topics/wording/line.ts';
 export interface OddsOptions {
   /** The outcome to measure: a condition that is checked at the end of the run, or a predefined name such as `split-vote`. */
   readonly outcome: string;
-  /** The number of random continuations to run from each point. Defaults to 400, or fewer for a long recording. */
+  /** The number of randomized reruns from each point. Defaults to 400, or fewer for a long recording. */
   readonly runs?: number;
 }
 

@@ -17,11 +17,11 @@ export type { RunAnswer } from './types.ts';
 
 /** The fixture's options, which can be set with `test.use` or under `use` in Playwright's configuration. */
 export interface DemoOptions {
-  /** The address of a Loom that is already running. Without it, the fixture serves the package's own page. */
+  /** The URL of a running Loom instance. If omitted, the fixture serves the page included in the package. */
   loomAddress: string | undefined;
   /**
-   * A speed factor: 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays lessons and exact
-   * demos at full speed.
+   * A speed factor: 2 halves the duration of captions, titles and pauses. `Infinity` skips them, and plays lessons and
+   * exact demos at full speed.
    */
   pace: number;
 }

@@ -17,7 +17,7 @@ import type { ScheduleRefused } from './schedule-types.ts';
 export interface ReadPlan {
   readonly ok: true;
   readonly plan: RunPlan;
-  /** The number of the transaction whose commit is interrupted in crash runs. */
+  /** The number of the transaction whose commit is interrupted when testing crashes. */
   readonly txn: number;
 }
 

@@ -31,7 +31,7 @@ export interface ScheduleRefused extends Refused {
   readonly to: number | null;
 }
 
-/** A read gets a value, or null if the key is missing. A scan gets the keys that it found, with their values. */
+/** A read's value (null if the key is missing), or a scan's key-value pairs. */
 export type ScheduleRead = string | null | readonly (readonly [key: string, value: string])[];
 
 interface Played {
@@ -45,7 +45,7 @@ interface Played {
 
 export interface ScheduleResults extends Played {
   readonly outcome: ScheduleOutcome;
-  /** Names such as `T1`, in ascending order of their numbers. */
+  /** Transaction names such as `T1`, in numerical order. */
   readonly transactions: readonly string[];
   /** The results of each transaction's reads, in the order of `transactions`. Null if the transaction did not commit. */
   readonly reads: readonly (readonly ScheduleRead[] | null)[];
@@ -63,8 +63,8 @@ export interface ScheduleResults extends Played {
     readonly keys: readonly string[];
   } | null;
   /**
-   * The textbook conflict-serializability test on the schedule as written. In `cycle`, each transaction must precede the
-   * next.
+   * The result of the textbook conflict-serializability test on the schedule as written. In `cycle`, each transaction
+   * must precede the next.
    */
   readonly conflicts:
     | { readonly isSerializable: true; readonly order: readonly string[] }
@@ -96,13 +96,13 @@ export interface CrashResults extends Played {
     readonly key: string | null;
     /** The commit step at which the crash happened, such as `before-answer`. In mode `none`, the number of completed writes. */
     readonly point: string | number;
-    /** How much of the transaction's writes survived. */
+    /** Whether all, none or only some of the transaction's writes survived. */
     readonly left: 'all' | 'nothing' | 'half';
     /** The result that the client saw. */
     readonly answer: 'committed' | 'failed' | 'unknown';
     /** What a reader got for each key after the restart. */
     readonly end: Readonly<Record<string, string | null>>;
   }[];
-  /** The crashes as a text table for people. Its wording may change. */
+  /** The crashes as a human-readable table. Its wording may change. */
   readonly table: string;
 }

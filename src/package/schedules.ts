@@ -1,5 +1,5 @@
-// The library's functions for running a transaction schedule in one order, in every order, or with every crash. They run
-// in the caller's thread, and return a refusal for an invalid argument.
+// The library's functions for running a transaction schedule in one order, in every order, or with every possible crash.
+// They run in the calling thread, and return an error result for an invalid argument.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { readPlan } from './schedule-plan.ts';
@@ -31,7 +31,7 @@ export async function runOrders(
   return read.ok ? orderResults(read.plan, THIS_THREAD) : read;
 }
 
-/** Kills the client, each key's leader and PD at each step of one transaction's commit, each in a separate run. */
+/** Kills the client, each key's leader or PD at each step of one transaction's commit, with a separate run per crash. */
 export async function runCrashes(
   source: string,
   options: CrashOptions = {},

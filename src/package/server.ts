@@ -23,7 +23,7 @@ export interface Served extends Addresses {
   close(): void;
 }
 
-/** Hooks for handling requests other than for files. */
+/** Hooks for handling non-file requests. */
 interface Extras {
   /** Called first for each request. Returns true if it handled the request. */
   readonly answers: (request: IncomingMessage, response: ServerResponse) => boolean;
@@ -46,8 +46,8 @@ export async function serveFolder(
     if (extras?.answers(request, response) === true) return;
     // Drop the Range header, because the page never needs it and sirv throws on a reversed range.
     delete request.headers.range;
-    // Serve embeds a page without the prerendered first screen. Each embed has its own URL, so caching would not avoid
-    // that download.
+    // For embeds, serve a page without the prerendered first screen. Each embed has its own URL, so it would download
+    // that screen again.
     if (EMBED.test(request.url ?? '') && existsSync(join(folder, 'embed.html')))
       request.url = '/embed.html';
     compress(request, response, () => files(request, response));

@@ -47,7 +47,7 @@ const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!docty
 </svg>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
-/** Selects interactive elements to hide from viewers, such as notices and undo offers, and older releases' status line. */
+/** Selects interactive elements to hide from viewers, such as notices, undo prompts and the status line of older releases. */
 const UNSEEN =
   '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
@@ -78,7 +78,7 @@ const SHOWN_WORDS = [
 /** Selects Loom's current narration, with a hidden fallback element so that a script never hangs when none is shown. */
 export const SENTENCE = `${SHOWN_WORDS}, #unshown-sentence`;
 
-/** A caption uses the first of these sizes that fits the band. The largest matches Loom's largest headline. */
+/** Caption font sizes. The first one that fits the caption bar is used. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
 /** The page's remote-control API. It is optional and partial, because older releases of Loom lack some or all of it. */
@@ -95,7 +95,7 @@ export class DemoStage {
     this.look = look;
   }
 
-  /** Shows Loom at this address, and waits until it runs. */
+  /** Opens Loom at this URL, and waits until it is running. */
   static async open(page: Page, address: URL, look: StageOptions): Promise<DemoStage> {
     // Serve the wrapper page from Loom's origin, so that it can access the iframe.
     const stage = new URL('film', address).href;
@@ -183,7 +183,7 @@ export class DemoStage {
   }
 }
 
-/** Runs in the page. Clears saved state, which could otherwise make the demo start with an empty cluster or another speed. */
+/** Runs in the page. Clears saved state, which could make the demo start with an empty cluster or at a different speed. */
 function clearSavedState(): void {
   localStorage.removeItem('loom.tools');
   sessionStorage.clear();

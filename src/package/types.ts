@@ -1,4 +1,4 @@
-// The types in the signatures of the lab and its client. Both `tikv-loom` and `tikv-loom/page` export them.
+// The types used by the lab and client APIs. Both `tikv-loom` and `tikv-loom/page` export them.
 
 export type { Value } from '../base/expression.ts';
 export type { Answer, ClientError, ErrorType } from '../lab/client/answer.ts';

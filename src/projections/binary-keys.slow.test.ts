@@ -1,4 +1,4 @@
-// Tests keys and values with control bytes in all the text that describes a cluster.
+// Tests how keys and values with control bytes appear in all text that describes a cluster.
 
 // @ci
 import fc from 'fast-check';

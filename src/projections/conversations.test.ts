@@ -73,7 +73,7 @@ class Conversation {
     return answer.kind === 'text' ? answer.text.split('\n') : [];
   }
 
-  /** The events since the last call. */
+  /** Returns the events since the last call. */
   #news(): string[] {
     const { lines, dropped } = this.#list;
     const fresh = lines

@@ -1,5 +1,5 @@
-// Tests the built-in puzzles by searching their solutions, and checks that their texts hold for every answer. With
-// LOOM_MATRIX=all, it tests every allowed fix of every puzzle.
+// Tests the built-in puzzles by searching for their solutions, and checks that their texts are true of every answer. With
+// LOOM_MATRIX=all, it tests every allowed fix for every puzzle.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -63,7 +63,7 @@ async function* endings(player: SchedulePlayer, chance = 1): AsyncGenerator<Endi
   const nexts = txnsOf(schedule)
     .map((txn) => player.nextOf([...steps.keys()].filter((i) => steps[i]!.txn === txn)))
     .filter((index) => index >= 0);
-  // Some steps run without a click: rollbacks, and commits in the mode without transactions.
+  // Some steps run without a click: rollbacks, and commits when transactions are turned off.
   const free = nexts.find((index) => mode === 'none' && steps[index]!.does === 'commit');
   if (free !== undefined || nexts.length === 0) {
     if (await player.playNext({ index: free ?? -1 })) yield* endings(player, chance);

@@ -34,7 +34,7 @@ export const unchangedFix = (puzzle: Puzzle): PuzzleFix => ({
 export const isReordered = (positions: readonly number[]): boolean =>
   positions.some((position, index) => position !== index);
 
-/** The ids of the reads whose lock the fix adds or removes. */
+/** Returns the ids of the reads that the fix changes from plain to locking, or the reverse. */
 export function toggledReads(puzzle: Puzzle, { locked }: PuzzleFix): string[] {
   const before = unchangedFix(puzzle).locked;
   return idsOf(puzzle, isLockable).filter((id) => locked.includes(id) !== before.includes(id));
@@ -47,7 +47,7 @@ export const toggleLock = (fix: PuzzleFix, id: string): PuzzleFix => ({
     : [...fix.locked, id].toSorted(),
 });
 
-/** Returns the first name that a step uses in an expression although no earlier step has read it. */
+/** Returns the first name in a step's expressions that no earlier step has read. */
 function unreadName(
   { schedule }: Puzzle,
   earlier: readonly ScheduleStep[],
@@ -107,7 +107,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
     const step = must(schedule.steps[index], 'a step of the puzzle');
     if (step.does === 'read' || step.does === 'lock')
       return { ...step, does: fix.locked.includes(id) ? 'lock' : 'read' };
-    // A write without an explicit value gets one from its position, and must keep that value when it moves.
+    // A write without an explicit value gets a default based on its position. Keep that value when the write moves.
     const value = own.get(index);
     return hasMoves && isChange(step) && value ? { ...step, value: literalOf(value) } : step;
   };
@@ -134,7 +134,7 @@ function arrangementsOf(puzzle: Puzzle, program: readonly ScheduleStep[]): numbe
   return found;
 }
 
-/** Every allowed fix, those with the fewest changes first. Null if there are more than `FIXES_MAX`. */
+/** Lists every allowed fix, fewest changes first. Returns null if there are more than `FIXES_MAX`. */
 export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
   const { allowed, schedule } = puzzle;
   const reads = allowed.locks ? idsOf(puzzle, isLockable) : [];

@@ -25,7 +25,7 @@ import {
 interface JudgeOptions {
   /** The workers to run schedules on. Defaults to the calling thread. */
   readonly threads?: ScheduleThreads;
-  /** Cancels the work early. Discard the result if this was aborted. */
+  /** Cancels the work early. If it was aborted, the caller must discard the result. */
   readonly signal?: { readonly aborted: boolean };
 }
 
@@ -90,7 +90,7 @@ export async function findFlaw(
   return bad && { type: 'order', ...bad };
 }
 
-/** Returns the first order in which one of the hazards occurs. The result does not depend on thread timing. */
+/** Returns the first interleaving that causes one of these bad outcomes. The result does not depend on thread timing. */
 async function findOrder(
   plan: RunPlan,
   orders: readonly string[],
@@ -150,7 +150,7 @@ export interface PuzzleCheck extends PuzzleAnswer {
   readonly problems: readonly string[];
 }
 
-/** Finds a breaking order, and a fix with as few changes as possible. */
+/** Finds an interleaving that breaks the puzzle, and a fix with as few changes as possible. */
 export async function checkPuzzle(
   puzzle: Puzzle,
   options: JudgeOptions & { readonly onProgress?: (tried: number, total: number) => void } = {},

@@ -9,7 +9,7 @@ import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
 export const PUZZLE_FORMAT = 'loom-puzzle/1';
 
-/** The maximum number of interleavings that a puzzle may have, because a fix is tested in every one of them. */
+/** The maximum number of interleavings that a puzzle may have. The limit exists because a fix is tested against all of them. */
 export const PUZZLE_ORDERS_MAX = 600;
 /** The maximum number of possible fixes, because the search for a solution may have to try them all. */
 export const FIXES_MAX = 1000;
@@ -54,7 +54,7 @@ export type PuzzleHalf = 'break' | 'fix';
 /** A student's fix. It can only change the mode, locks and order of the puzzle's steps, so it cannot skip any work. */
 export interface PuzzleFix {
   readonly mode: Mode;
-  /** The reads that lock, by their ids in the puzzle's schedule: `2.0` is T2's first step. */
+  /** The ids of the locking reads in the puzzle's schedule. For example, `2.0` is T2's first step. */
   readonly locked: readonly string[];
   /** For each transaction, the original indexes of its steps, in their new order. */
   readonly programs: readonly (readonly number[])[];

@@ -26,7 +26,10 @@ const AttemptSchema = v.object({
 
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
-/** Returns the key for saved progress. It survives rewording, but changes with the steps, goals or allowed changes. */
+/**
+ * Returns the storage key for progress. Rewording the puzzle keeps it, but editing its steps, goals or allowed changes
+ * does not.
+ */
 export function puzzleStorageName(puzzle: Puzzle): string {
   const { id, schedule, mode, breaksWith, allowed } = puzzle;
   const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
@@ -36,7 +39,7 @@ export function puzzleStorageName(puzzle: Puzzle): string {
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
 
-/** Restores the saved attempt if it still fits the puzzle. Otherwise starts at the fix if the break is already solved. */
+/** Restores the saved attempt if it still fits the puzzle. Otherwise starts a new one, at the fix stage if already broken. */
 export function resumeAttempt(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,

@@ -51,7 +51,7 @@ function sceneOf(text: string) {
   return read;
 }
 
-/** Returns the parser's error, or else the warnings that `check` and the editor give without playing. */
+/** Returns the parse error or, if there is none, the warnings that `check` and the editor give without playing the scene. */
 function said(text: string): string {
   const read = readSceneText(text);
   if (!read.ok) return `refused: ${read.reason}`;

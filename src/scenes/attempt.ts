@@ -7,7 +7,7 @@ import type { Scene } from './scene-format.ts';
 import { sceneText } from './scene-words.ts';
 import { allowanceWords, type AllowanceViolation } from '../lab/commands/allowance.ts';
 
-/** For `never`, `index` identifies the challenge's forbidden condition that became true. */
+/** For `never`, `index` says which of the challenge's forbidden conditions became true. */
 type AttemptFailure =
   | AllowanceViolation
   | { readonly kind: 'time-over' }
@@ -27,7 +27,7 @@ export interface ChallengeAttempt {
   readonly solvedAt: number | null;
   /** The challenge's explanation of why the solution worked. Null if it is unsolved or no explanation fits. */
   readonly because: LocalizedText | null;
-  /** The time limit's deadline in milliseconds, or null if there is no limit. */
+  /** When time runs out, in milliseconds, or null if there is no time limit. */
   readonly endsAt: number | null;
 }
 

@@ -1,6 +1,6 @@
 // Validates a scene (a lesson or challenge) for its author. Every step must succeed, every question must have an answer,
-// and each option's variant run must make that option correct. A challenge must be solved by its sample solutions, but
-// not by its wrong ones or by doing nothing.
+// and each option's alternative run must make that option correct. A challenge must be solved by its sample solutions,
+// but not by its `wrong` attempts or by doing nothing.
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
@@ -70,7 +70,10 @@ export function failureFinding(
 /** The maximum number of failures to report, because finding each one requires another replay of the scene. */
 const FAILURES_MAX = 10;
 
-/** Collects several failures by removing each failed expectation or question and replaying. Neither affects the run. */
+/**
+ * Collects several failures by removing each failed expectation or question and replaying. Removing them does not alter
+ * the run.
+ */
 export async function failuresOf(
   whole: Scene,
   played?: PlayedScene['steps'],
@@ -199,7 +202,7 @@ export const attemptWith = async (
   lines: readonly string[],
 ): ReturnType<typeof attemptIn> => attemptIn(await playScene(scene), scene, lines);
 
-/** Like `attemptWith`, but in a scene that the caller has already played, so that the caller can keep the recording. */
+/** Like `attemptWith`, but takes a scene that was already played, so that the caller can keep the recording. */
 export async function attemptIn(
   { lab, referee }: PlayedScene,
   scene: Scene,

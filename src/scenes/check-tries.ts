@@ -43,8 +43,8 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
 
 /**
  * Checks that a handle (a control that the student moves) has at least one position that works as the first move.
- * Refused positions are tried again after that move, because they may depend on it. For example, a store can restart
- * only after it was killed. It adds the nodes that exist after each first move to `nodes`.
+ * Rejected positions are retried after that move, because they may depend on it. For example, a store can be restarted
+ * only after it is killed. The nodes that exist after each first move are added to `nodes`.
  */
 async function checkHandle(
   { step, tried, player }: Checked,

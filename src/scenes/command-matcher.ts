@@ -14,7 +14,10 @@ type Evaluator = Pick<SceneLab, 'evaluate'>;
 
 export type CommandMatcher = (issued: Command | string) => Promise<boolean>;
 
-/** Returns a test for the step's commands. They are parsed now, because `kill {leader('r1')}` changes meaning once run. */
+/**
+ * Returns a matcher for the step's commands. They are parsed up front, because `kill {leader('r1')}` names another store
+ * later.
+ */
 export async function commandMatcher(
   step: SceneStep,
   world: World,

@@ -69,7 +69,10 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
   return cuts.toSorted((a, b) => a.at - b.at);
 }
 
-/** Guesses whether a comma is a thousands separator: always in `1,000`, and in `1,500` if other commas have a space. */
+/**
+ * Guesses whether a comma is a thousands separator. It always is in `1,000`, and is in `1,500` if other commas precede a
+ * space.
+ */
 const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
   NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 
@@ -80,7 +83,7 @@ function continuesInNext(before: string, later: readonly string[], field: string
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
 }
 
-/** Reports text that a `#` has cut off. A real comment has a space after the `#` and follows text that looks complete. */
+/** Reports text that a `#` has cut off. It is taken for a real comment if a space follows the `#` and the text looks complete. */
 function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];

@@ -61,10 +61,7 @@ function standIn(path: FieldPath, id: string): unknown {
 const ONLY_SHOWN =
   /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
-/**
- * Maps field names that beginners often guess to the right ones, which are too different for the spelling check to
- * find.
- */
+/** Maps field names that beginners often guess to the right ones, where the two are too different for typo detection. */
 const MEANT = new Map(
   Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
 );
@@ -118,7 +115,7 @@ interface FieldMistake {
    * several fields, and a missing field has no line.
    */
   readonly message: string;
-  /** The message with the field's whole path. */
+  /** The message, prefixed with the field's full path. */
   readonly words: string;
 }
 
@@ -210,8 +207,8 @@ export class DraftFields {
   }
 
   /**
-   * Moves fields under the parent that the author left out, such as `question` and `options` under `ask`, and reports
-   * them as one mistake. Returns whether there were any.
+   * Moves fields under a parent that the author left out, such as `question` and `options` under `ask`, and reports this
+   * as one mistake. Returns whether any were moved.
    */
   #nestFields(here: FieldPath): boolean {
     const field = here.length === 0 ? 'cluster' : 'ask';
@@ -233,8 +230,8 @@ export class DraftFields {
   }
 
   /**
-   * Fixes a field that is misspelled or wrongly indented, and returns whether it could. This way the author sees one
-   * mistake, rather than both an unknown field and a missing one.
+   * Fixes a misspelled or wrongly indented field, and returns whether it succeeded. This way the author sees one mistake,
+   * rather than both an unknown field and a missing one.
    */
   #moveField(path: FieldPath): boolean {
     const here = path.slice(0, -1);
@@ -266,7 +263,7 @@ export class DraftFields {
     return this.#move([...here, typed], path, says);
   }
 
-  /** Moves an unknown field to `to`, if that is a valid field that is not set yet. Returns whether it could. */
+  /** Moves an unknown field to `to`, if that is a valid field that is not set yet. Returns whether it was moved. */
   #move(from: FieldPath, to: FieldPath, message: string): boolean {
     const name = String(to.at(-1));
     const target = this.#mapAt(to.slice(0, -1));

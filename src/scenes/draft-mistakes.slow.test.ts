@@ -1,4 +1,4 @@
-// Tests that each of a beginner's mistakes in a lesson draft is reported exactly once, whether alone or among others.
+// Tests that each beginner mistake in a lesson draft is reported exactly once, whether alone or among others.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -15,13 +15,13 @@ import { placedWords, withPlainSpaces, type YamlLineProblem, type YamlRead } fro
 export interface DraftReport {
   /** The mistakes, sorted by line. `reason` is the message prefixed with its location. */
   readonly mistakes: readonly (YamlLineProblem & { readonly reason: string })[];
-  /** The scene cut down to the first steps that can be played despite the mistakes, or null if there are none. */
+  /** The scene, truncated to the leading steps that still play despite the mistakes. Null if there are none. */
   readonly intact: Scene | null;
 }
 
 const READINGS_MAX = 60;
 
-/** Finds all the mistakes in a draft that the parser has rejected with `refused`. */
+/** Finds all the mistakes in a draft that the parser has rejected. `refused` is the parser's error. */
 export function examineDraft(
   saved: string,
   refused: YamlRead<object> & { ok: false },

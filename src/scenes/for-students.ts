@@ -18,8 +18,8 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
 }
 
 /**
- * Returns the students' copy of a scene for use in class. A lesson keeps the answers to its questions, because it
- * explains them. A challenge has them removed.
+ * Returns the student copy of a scene for use in class. Answers are kept in a lesson, which explains them, but removed
+ * from a challenge.
  */
 export const forClass = (scene: Scene): Scene =>
   forStudents(scene, scene.challenge === null ? 'shown' : 'hidden');

@@ -1,12 +1,12 @@
 // A scene's golden values: the journal's final hash and the time of each step. They are stored next to the scenes, and
-// change only on purpose.
+// should only be changed deliberately.
 // Untranslated file: only the command line and the tests compare golden values.
 
 import type { PlayedScene } from './play-scene.ts';
 
 export interface GoldenScene {
   readonly hash: string;
-  /** Milliseconds of virtual time at the end of each step. */
+  /** The virtual time at the end of each step, in milliseconds. */
   readonly steps: Readonly<Record<string, number>>;
 }
 

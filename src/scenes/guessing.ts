@@ -59,7 +59,7 @@ export const EXTREMES = ['longest', 'shortest'] as const;
 
 type Extreme = (typeof EXTREMES)[number];
 
-/** Two lengths look different once they differ by this many letters and by this factor. */
+/** Two texts look different in length if they differ by at least this many letters and by this factor. */
 interface Gap {
   readonly letters: number;
   readonly factor: number;
@@ -99,7 +99,10 @@ const hitsOf = (
 /** The highest success rate allowed for a guessing strategy. With three two-option questions, 2 of 3 is unavoidable. */
 const FAIR_SHARE = 2 / 3;
 
-/** If a guessing strategy succeeds too often, returns the second question that it gets right, as the place to warn. */
+/**
+ * If a guessing strategy succeeds too often, returns the question to attach the warning to: the second one that it gets
+ * right.
+ */
 function patternOf(
   strategy: GuessingStrategy,
   questions: readonly GuessableQuestion[],
@@ -156,7 +159,7 @@ function lengthProblems(extreme: Extreme, questions: readonly GuessableQuestion[
     }));
 }
 
-/** Removes uneven notes before comparing lengths, because they already get a warning of their own. */
+/** Strips the notes before lengths are compared if only some options have one, because that already gets its own warning. */
 const withoutOddNotes = (question: GuessableQuestion): GuessableQuestion =>
   hasOddNote(question)
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }

@@ -46,7 +46,7 @@ export function handleAdvice(
     : null;
 }
 
-/** A placeholder in a console line, with the preceding word and the suffix that follows the placeholder. */
+/** A placeholder's use in a console line: the line's verb, the word before the placeholder, and the suffix after it. */
 interface Use {
   readonly verb: string;
   readonly before: string;

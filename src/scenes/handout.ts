@@ -1,4 +1,4 @@
-// The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
+// The data for a lesson's handout: its texts with their values filled in, and the cluster's state at each question.
 
 import { figureText } from '../projections/pictures/figures/figure-text.ts';
 import type { LabCore } from '../lab/core/lab-core.ts';
@@ -35,7 +35,7 @@ export interface HandoutQuestion {
   }[];
   readonly answer: string;
   readonly rule: string | null;
-  /** The cluster when the question is asked. */
+  /** The cluster's state when the question is asked. */
   readonly world: World;
   readonly picture: Picture | null;
   /** The figure's text at that moment, if the picture is a figure. */

@@ -8,7 +8,7 @@ import { failureWords } from './scene-run.ts';
 import { readSceneText } from './scene-yaml.ts';
 import { stepWords } from './scene-words.ts';
 
-/** Plays a step with these fields, and returns its sentence or how it failed. */
+/** Plays a step with these fields, and returns its text or its failure message. */
 async function outcome(step: object): Promise<string> {
   const script = [{ id: 'one', say: 'Nothing.', ...step }];
   const source = { format: 'loom/1', id: 'evil', title: 'Evil', seed: 1, cluster: { stores: 3 } };

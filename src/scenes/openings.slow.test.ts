@@ -1,5 +1,5 @@
-// Tests that each chapter's naive design (its opening) fails and TiKV (its closing) does not, with the same clicks and
-// any seed.
+// Tests that a chapter's opening scene (a naive design) fails and its closing scene (TiKV) does not, given the same
+// clicks and any seed.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -30,7 +30,7 @@ async function judged(scene: Scene) {
 }
 
 /**
- * The chapters whose closing repeats the opening's steps. The others close with schedules, which
+ * The chapters whose closing scene repeats the opening scene's steps. The others end with transaction schedules, which
  * lessons/openings/schedules.slow.test.ts runs.
  */
 const PAIRED = CHAPTERS.map(({ id }) => id).filter(

@@ -34,7 +34,7 @@ export interface PlayOptions {
   readonly steps?: number;
   /** Overrides the scene's engine version, so that a student's submission replays exactly as it originally ran. */
   readonly edition?: number;
-  /** Pass these to get access to the disks, for example to copy them. */
+  /** Pass your own hosts to get access to the disks, for example to copy them. */
   readonly hosts?: MemoryHosts;
 }
 

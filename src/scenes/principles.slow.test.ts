@@ -1,6 +1,6 @@
-// Snapshots each lesson's stated principles with the rule decision that “Show the rule” opens for them. After `-u`, check
-// that the values in the changed lines of principles.txt fit the sentence above them. For core lessons, it also records
-// the “What if” result with the rule off.
+// Snapshots each principle that a lesson states, along with the rule evaluation that “Show the rule” opens for it. After
+// updating with `-u`, check that the values in the changed lines of principles.txt match the sentence above them. For
+// core lessons, it also records the “What if” result with the rule off.
 
 import { expect, test } from 'vitest';
 import { mainText } from '../language/authored.ts';
@@ -36,7 +36,8 @@ async function linesAt(
   const done = [...steps, last].filter((step) => step.ok);
   const asked = { world: lab.world, records: recordsOf(records) };
   const decision = stepDecision(asked, link, done);
-  // When opened from a principle, the panel shows the rule's finding and a separate reason, so both texts must exist.
+  // When opened from a principle, the rule panel shows what the check found and why the rule exists, so both texts are
+  // required.
   const { rule, values } = decision;
   expect.soft(values === null || hasFinding(rule), `${rule} has a finding`).toBe(true);
   expect.soft(rule in REASONS, `${rule} has a separate reason`).toBe(true);

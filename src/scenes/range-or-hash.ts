@@ -1,6 +1,6 @@
 // Compares range and hash partitioning by running the same keys, scan and writes on a separate cluster. TiKV supports
-// only ranges, so hashing is done as an application would do it: prefix each key with its hash, and split where the hash
-// changes.
+// only ranges, so hashing is done the way an application would: each key is prefixed with its hash, and each hash gets
+// its own Region.
 
 import type { Bytes } from '../base/bytes.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
@@ -92,7 +92,7 @@ const splitAt = (keys: readonly Bytes[]): Command => ({
   request: { type: 'split-region', region: 1, policy: 'usekey', keys, space: 'raw' },
 });
 
-/** Returns the scan's range within one hash prefix. `0` is the byte after `/`, so it ends an unbounded scan. */
+/** Returns the scan's range within one hash prefix. An unbounded scan ends at `0`, the byte that sorts right after `/`. */
 const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
   from: `${hash}/${from}`,
   to: to === '' ? `${hash}0` : `${hash}/${to}`,

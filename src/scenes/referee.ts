@@ -98,7 +98,7 @@ export class Referee {
   readonly #never: readonly Expression[];
   readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
-  /** The number of the script's commands still to come. The student's attempt begins after the last one. */
+  /** How many commands the script has yet to issue. The student's attempt begins after the last one. */
   #before: number;
   #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
@@ -260,7 +260,7 @@ export class Referee {
     this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
-  /** Parses a condition, treating an invalid one (such as one that uses a step's binding) as false. `typosOf` reports it. */
+  /** Parses a condition. An invalid one, such as one that uses a step's variable, counts as false. `typosOf` reports it. */
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
     return parsed.ok ? parsed.expression : this.#parse('false');

@@ -17,7 +17,7 @@ export const linkableRules = (): string[] =>
 export const ruleLinkOf = ({ decidedBy }: SceneQuestion): RuleLink | null =>
   typeof decidedBy === 'string' ? { rule: decidedBy } : (decidedBy ?? null);
 
-/** The ids of the rules that a name such as `M01` switches off. One mutation can affect several. */
+/** Returns the ids of the rules that a name such as `M01` switches off. One mutation can affect several rules. */
 export function rulesSwitchedBy(name: string): string[] {
   const id = ruleIdOf(name) ?? name;
   return ALL_RULES.filter((rule) => switchesOf(rule).includes(id)).map((rule) => rule.id);

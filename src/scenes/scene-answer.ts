@@ -12,7 +12,10 @@ interface Written {
   readonly answer: string | number | boolean;
 }
 
-/** Checks whether `answer` is an option's id rather than an expression. An id always wins, except for the reserved `null`. */
+/**
+ * Checks whether `answer` is an option's id rather than an expression. If it could be either, it is an id, unless it is
+ * `null`.
+ */
 const isId = ({ options, answer }: Written): boolean =>
   answer !== WITHHELD && options.some(({ id }) => id === String(answer));
 

@@ -1,4 +1,4 @@
-// Completions for the lesson editor: the fields that fit at the cursor, console lines and conditions.
+// Provides the lesson editor's completions: the fields that are valid at the cursor, console lines and conditions.
 
 import type { World } from '../projections/state/world.ts';
 import { completions, type Completion, type Completions } from '../lab/console/completions.ts';

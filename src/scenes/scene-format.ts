@@ -56,7 +56,7 @@ export const SCENE_FORMAT = 'loom/1';
 /** Replaces a question's `answer` in a student's copy. The step is still played, but no option is marked as right. */
 export const WITHHELD = 'null';
 
-// Untranslated: this becomes the text of a stored scene, which must be the same from every teacher's browser.
+// Untranslated: this is stored in the scene, which must be identical regardless of the teacher's language.
 export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teacher has the answer.';
 
 /** The longest that a single wait in a scene may take: one hour of virtual time. */
@@ -78,7 +78,7 @@ export interface SceneSource {
   readonly format: typeof SCENE_FORMAT;
   readonly id: string;
   readonly title: LocalizedText;
-  /** How long the scene takes if you read everything. */
+  /** How long the scene takes for a student who reads everything. */
   readonly minutes?: number;
   /** The edition (engine version) that the scene was written for. Use `editionOf` to apply the default. */
   readonly edition?: number;
@@ -124,13 +124,13 @@ export interface StepSource {
   readonly highlight?: readonly string[];
   /** The step's heading: one short sentence, shown above the text in `say`. */
   readonly title?: LocalizedText;
-  /** The step's text. Words written as `[the entry](entry:7)` are styled to match that item in the picture. */
+  /** The step's text. A link such as `[the entry](entry:7)` is styled to match that item in the picture. */
   readonly say: LocalizedText;
   /** `picture` and `show` override the scene's values for this step. */
   readonly picture?: Picture;
   readonly show?: readonly string[];
   readonly try?: TrySource;
-  /** A transaction schedule to show as the step's picture. It runs on separate clusters. */
+  /** A transaction schedule to show as the step's picture. It does not run on the scene's cluster. */
   readonly schedule?: StepSchedule;
 }
 
@@ -150,8 +150,8 @@ export interface StepSchedule {
 }
 
 /**
- * An action that the student must take before the step is played. It only triggers the step's `do` lines, so the
- * journal is the same as when the scene plays by itself.
+ * An action that the student must take before the step is played. It only triggers the step's `do` lines, so the journal
+ * is the same as when the scene plays automatically.
  */
 export interface StepAction {
   /** The button's label, such as “Kill S1”. */
@@ -186,7 +186,7 @@ export interface TrySource {
 export interface TryGoal {
   /** The condition for success. It is checked after the student has moved a handle and the commands have run. */
   readonly when: string;
-  /** Replaces the task's text once the goal is met, and says what the student has found. */
+  /** Replaces the task's text once the goal is met, and explains what the student has discovered. */
   readonly say: LocalizedText;
 }
 
@@ -210,7 +210,7 @@ export interface HandleSource {
 export interface AskSource {
   readonly question: LocalizedText;
   readonly options: readonly OptionSource[];
-  /** The id of the right option, or an expression that gives it once the step is played. */
+  /** The id of the correct option, or an expression that evaluates to it after the step is played. */
   readonly answer: string;
   /** The principle behind the answer, in one sentence. */
   readonly rule?: LocalizedText;
@@ -223,7 +223,7 @@ export interface AskSource {
 /** Links a question to a rule of the engine, and selects the evaluation of that rule that explains the answer. */
 export interface RuleLink {
   readonly rule: string;
-  /** The result of the evaluation to select, in case the rule is both true and false at different times in the step. */
+  /** Selects the evaluation with this result, for a rule that is true at some times during the step and false at others. */
   readonly holds?: boolean;
   /** The id of the step in which the rule was evaluated, if that happened before the question. */
   readonly step?: string;
@@ -252,7 +252,7 @@ export interface ChallengeSource {
   readonly task: LocalizedText;
   /** The headline after a win, such as “You lost a confirmed write.” */
   readonly solved: LocalizedText;
-  /** Explains after a win why it worked. Given a list, the page shows the first reason whose condition holds. */
+  /** Explains why the student's solution worked. If this is a list, the page shows the first reason whose condition holds. */
   readonly because?: LocalizedText | readonly ReasonSource[];
   readonly moment?: WinningMoment;
   readonly goals: readonly GoalSource[];
@@ -260,7 +260,7 @@ export interface ChallengeSource {
   readonly never?: readonly Omit<GoalSource, 'end'>[];
   /** The console commands that the student may use, each named by its first word. */
   readonly allow: readonly string[];
-  /** The student may switch off one of these rules, such as M01. */
+  /** The rules or mutations, such as M01, from which the student may pick one to break. */
   readonly rules?: readonly RuleSource[];
   readonly budget?: { readonly actions?: number; readonly time?: string };
   readonly hints?: readonly LocalizedText[];
@@ -282,7 +282,7 @@ export interface GoalSource {
   readonly when: string;
   /**
    * Normally, a goal stays met once its condition has held. With `end`, the condition must still hold when all other
-   * goals are met and the cluster is quiet.
+   * goals are met and the cluster has settled.
    */
   readonly end?: true;
 }
@@ -376,6 +376,6 @@ export const DEFAULT_SCENE_EDITION = 5;
 /** Returns the engine version that the scene is pinned to, so that engine fixes cannot invalidate its texts and answers. */
 export const editionOf = ({ edition }: Scene): number => edition ?? DEFAULT_SCENE_EDITION;
 
-/** The number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
+/** Returns the number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
 export const commandsOfScript = ({ steer, script }: Scene): number =>
   [...steer, ...script.flatMap((step) => step.do)].length;

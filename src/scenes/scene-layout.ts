@@ -10,7 +10,7 @@ import type { SceneQuestion, ReasonSource } from './scene-format.ts';
 type Node = Scalar | YAMLMap | YAMLSeq;
 
 export interface YamlLayout {
-  /** The number of spaces for each level. */
+  /** The number of spaces per indentation level. */
   readonly indent?: number;
   /** Writes everything on one line, for use between brackets. */
   readonly isFlow?: boolean;
@@ -68,7 +68,7 @@ function mapOf(parent: string, fields: object): YAMLMap {
   return map;
 }
 
-/** Prints lists as `[a, b]` while maps keep `{ a: 1 }`. The YAML library can only pad both kinds or neither. */
+/** Prints lists as `[a, b]` while maps stay `{ a: 1 }`. The YAML library's padding option applies to both or neither. */
 class UnpaddedList extends YAMLSeq<Node> {
   override toString(...[context, ...rest]: Parameters<YAMLSeq['toString']>): string {
     const isUnpadded = context !== undefined && this.items.every(isScalar);
@@ -94,8 +94,8 @@ function listOf(field: string, values: readonly unknown[]): YAMLSeq {
 const LONGEST_INLINE = 60;
 
 /**
- * Checks whether a collection is short and simple enough to inline. Commas and brackets would need quotes there, and
- * conditions read better on their own lines.
+ * Checks whether a collection is short and simple enough to inline. Values with commas or brackets are not: they would
+ * need quotes, and such conditions read better on their own lines.
  */
 const fitsOnOneLine = (collection: Node, values: readonly (Node | null)[]): boolean =>
   values.every((node) => !isCollection(node) && !/[,()[\]{}]/.test(String(node?.value))) &&

@@ -42,7 +42,7 @@ export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }>
 
 const CARRIED = '&s=';
 
-/** Returns a suffix that embeds a challenge in a link to a run, so that the recipient gets both. Empty if it is too long. */
+/** Returns a suffix that embeds a challenge in a run's link, so the recipient gets both. Empty if the challenge is too long. */
 export function carryScene(scene: Scene): string {
   const made = writeSceneLink(scene);
   return made.ok ? made.fragment.replace(PREFIX, CARRIED) : '';

@@ -23,7 +23,7 @@ export function figureStepFor(scene: Scene, step: SceneStep | undefined): SceneS
   return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** Returns the cluster view to show in place of a step's diagram. Null selects the default view, with logs and terms. */
+/** Returns the cluster view to show in place of a step's diagram. Null means the default view, which shows logs and terms. */
 export function clusterFor(scene: Scene, step: SceneStep | undefined): Picture | null {
   const picture = pictureOf(scene, step);
   if (!replacesCluster(picture)) return picture;

@@ -168,8 +168,8 @@ const trial = v.strictObject({
 });
 
 /**
- * Whether an action is given as just a text, which may be a map from language codes to translations. The action's field
- * `on` looks like a language code, so it has to be excluded.
+ * Whether an action is written as plain text or as a map from language codes to translations. The action's `on` field
+ * looks like a language code, so it has to be excluded.
  */
 const isText = (raw: unknown): boolean =>
   !isRecord(raw) || Object.keys(raw).every((key) => key !== 'on' && LANGUAGE.test(key));
@@ -461,7 +461,7 @@ export const SceneSchema = v.strictObject({
 const RESERVED_FIELDS =
   /^(?:exercise|checkpoint|handout|invariants|pace|profile|regions|data|snapshot|mystery)$/;
 
-/** Metadata fields that authors know from other formats. In a scene, such information goes in a comment. */
+/** Metadata fields that authors may expect from other formats. In a scene, such information goes in a comment. */
 const METADATA_FIELDS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
 export function adviceFor(field: string): string | null {

@@ -1,4 +1,4 @@
-// Validates the references with which a lesson highlights parts of its picture, such as `store:s1`, `entry:s1/7`,
+// Validates the references that a lesson uses to highlight parts of its picture, such as `store:s1`, `entry:s1/7`,
 // `link:s1-s2`, `pd`, `lock:ann` or `txn:A`. A reference to something that is not on the screen has no effect.
 
 import { closestWord } from '../base/closest-word.ts';

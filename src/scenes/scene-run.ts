@@ -33,7 +33,7 @@ export interface StepDone {
   readonly id: string;
   /** The virtual time at which the step ended, in milliseconds. */
   readonly at: number;
-  /** The console commands that the step ran, in the form in which they are recorded. */
+  /** The console commands that the step ran, as they were recorded. */
   readonly lines: readonly string[];
   readonly bound: Readonly<Record<string, Value>>;
   readonly highlight: readonly string[];
@@ -125,8 +125,8 @@ export class SceneRun {
   }
 
   /**
-   * Plays an alternative script in place of the next step, to show a run in which a wrong answer to that step's question
-   * would be right. `onStep` is called with the result of each step of the script.
+   * Plays an alternative script in place of the next step, to show a run in which one of the wrong answers would be
+   * right. `onStep` is called with the result of each of the script's steps.
    */
   async other(
     { script }: AlternativeRun,

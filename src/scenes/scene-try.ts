@@ -1,6 +1,6 @@
 // Plays a step's `try` exercise, in which the student moves controls called handles. The lesson runs up to a fork point,
-// followed by the console lines for each move. This is deterministic, so one thread can update the diagram while the
-// lesson's own cluster catches up.
+// and then the console lines for each move run. This is deterministic, so another thread can compute the diagram before
+// the lesson's own cluster reaches the same state.
 
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
@@ -25,7 +25,10 @@ export function forkOf(scene: Scene, step: number): number {
   return from === undefined ? step + 1 : scene.script.findIndex(({ id }) => id === from);
 }
 
-/** Adds a handle move. If the exercise rewinds (`from`), keeps only each handle's latest value, and drops start values. */
+/**
+ * Adds a handle move. If the exercise rewinds (`from`), keeps only each handle's latest value, unless that is its initial
+ * one.
+ */
 export function withMove(
   tried: StepTry,
   moves: readonly HandleMove[],
@@ -75,7 +78,7 @@ export async function playMoves(
 export interface TryResult {
   readonly run: FigureRun;
   readonly hash: string;
-  /** Why the cluster rejected a console line and ended the run, or null if it did not. */
+  /** Why a console line was rejected, which ends the run. Null if none was. */
   readonly refused: string | null;
   /** Whether the exercise's goal holds at the end of the run. */
   readonly meetsGoal: boolean;

@@ -1,6 +1,6 @@
 // Finds mistakes that do not keep a scene from playing: a misspelled field or event in a condition, a key in curly
-// quotes, or a bound name in a challenge. `check` reports them as errors and the editor as warnings, but `readScene`
-// accepts them so that saved scenes still open.
+// quotes, or a step's variable used in a challenge. `check` reports them as errors and the editor as warnings, but
+// `readScene` accepts them so that saved scenes still open.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value } from '../base/expression.ts';
@@ -83,7 +83,7 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** Checks a condition for unknown fields. Text that does not parse is a duration or empty, since `readScene` passed it. */
+  /** Checks a condition for unknown fields. If it does not parse, it must be a duration or empty, as `readScene` accepted it. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#known.names, ...Object.fromEntries(own) };

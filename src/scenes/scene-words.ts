@@ -13,7 +13,7 @@ import { WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
 /** The scene that a text belongs to. Its id is used to look up translations of built-in scenes. */
 type Owner = Pick<Scene, 'id'>;
 
-/** One of a scene's texts in the reader's language, with its placeholders and marks still in it. */
+/** Returns one of a scene's texts in the reader's language, with its placeholders and highlight links still in place. */
 export const sceneText = ({ id }: Owner, text: LocalizedText): string =>
   text === WITHHELD_SAY
     ? t('The picture shows what the cluster did. Your teacher has the answer.')
@@ -60,13 +60,13 @@ const LONGEST = 200;
 const MARK =
   /\[([^[\]]+)\]\((pd\d?|(?:store|timer|log|client|region|link|entry|message|key|lock|txn|term|mark):[^()\s]+)\)/;
 
-/** A span of text, with the reference of the picture entity that it is styled to match, if any. */
+/** A span of text. `ref` names the item in the picture that it is styled to match, if any. */
 export interface SceneTextSpan {
   readonly text: string;
   readonly ref: string | null;
 }
 
-/** Splits an unrendered text into plain and marked spans. */
+/** Splits an unrendered text into plain spans and highlight links. */
 export function textSpansOf(text: string): SceneTextSpan[] {
   const pieces = text.split(MARK);
   return pieces.flatMap((piece, i) =>

@@ -19,7 +19,7 @@ import {
   type YamlRead,
 } from './yaml-text.ts';
 
-/** The size limit for a scene file, ten times the longest built-in one. Parsing can be slow, and it blocks the page. */
+/** The size limit for a scene file, ten times the longest built-in scene. Parsing can be slow, and it blocks the page. */
 export const SCENE_LENGTH_MAX = 60_000;
 
 export type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
@@ -76,7 +76,7 @@ function readDocument(text: string): SceneTextRead {
       cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })),
     };
   const place = offsetOf(document, read.problem.path);
-  // If YAML truncated a value, report that, because the error about the remainder would confuse the author.
+  // If YAML truncated a value, report that instead. The error about the leftover text would confuse the author.
   const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
   if (cut !== undefined) return refuseAt(lines.linePos(cut.at), cut.message);
   const words = problemWords(read.problem, data);
@@ -95,7 +95,7 @@ export function onLines(problems: readonly FieldProblem[], text: string): YamlLi
   }));
 }
 
-/** Writes a scene as its author would. `readSceneText` reads the same scene back. */
+/** Serializes a scene in the style of a handwritten file. `readSceneText` parses it back to the same scene. */
 export const writeSceneText = (scene: Scene): string => writeFields('', scene);
 
 export function aliasIn(document: Document.Parsed): number | null {

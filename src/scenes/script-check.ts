@@ -15,7 +15,7 @@ import { LONGEST_WAIT } from './scene-format.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { readAhead } from './read-ahead.ts';
 
-/** The store or client that a line adds to the cluster. */
+/** Returns the store or client that a `join` line adds to the cluster. */
 export const nodesJoinedBy = (line: string): string[] => {
   const name = /^\s*join\s+([sc][1-9]\d{0,3})\b/i.exec(line)?.[1];
   return name === undefined ? [] : [name.toLowerCase()];

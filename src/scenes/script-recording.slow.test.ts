@@ -1,5 +1,5 @@
-// Tests that scripts keep their journal hashes. Each was printed by the release of its engine version, which also wrote
-// testing/testdata/d10de5c5. Never regenerate them.
+// Tests that scripts keep their journal hashes. Each expected hash comes from the release that shipped its engine
+// version, as does testing/testdata/d10de5c5. Never regenerate them.
 // @ci
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

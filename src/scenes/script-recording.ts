@@ -7,7 +7,7 @@ import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { t } from '../language/translate.ts';
 
-/** The limit on a script's virtual time. The page shows nothing while a script runs, so long ones belong in the CLI. */
+/** The limit on a script's virtual time. The page shows nothing while a script runs, so long scripts belong in the CLI. */
 export const SCRIPT_TIME_MAX = 600_000_000;
 
 /** Runs a script and returns its recording, with `notes` that warn about lines that may not do what the author meant. */

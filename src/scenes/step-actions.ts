@@ -4,6 +4,6 @@ import type { SceneStep } from './scene-format.ts';
 
 const CONTROL_COMMANDS = /^(?:set-timer|latency|link|lag|hold|discard|drop|mutate|config|reseed)\b/;
 
-/** Checks whether a line is a real action. If a step only sets timers, latencies and the like, those lines count too. */
+/** Checks whether a line is a real action. Lines that set timers, latencies and the like count only if the step has no others. */
 export const isActionOf = (step: SceneStep, line: string): boolean =>
   !CONTROL_COMMANDS.test(line) || step.do.every((each) => CONTROL_COMMANDS.test(each));

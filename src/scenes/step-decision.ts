@@ -17,9 +17,9 @@ export const rulesSwitchedIn = (lines: readonly string[]): string[] =>
   });
 
 /**
- * An answer option can have an alternative script (its world) in which that answer is right. Returns a reference to the
+ * An answer option can have an alternative script (`world`) in which that answer is right. Returns a reference to the
  * rule that the script switches off, or null if there is none. If the question refers to the same rule, the expected
- * outcome (`holds`) is inverted, because the rule decides the other way in that script.
+ * result (`holds`) is inverted, because the rule gives the opposite result in that script.
  */
 export function alternativeRuleLink(
   ask: SceneQuestion,
@@ -34,7 +34,7 @@ export function alternativeRuleLink(
 
 interface Candidate {
   readonly decision: Decision;
-  /** The key, Region or log entry that the decision concerns, in the syntax of a step's highlights: `key:ann`. */
+  /** The keys, Regions or log entries that the decision concerns, in highlight syntax such as `key:ann`. */
   readonly subjects: readonly string[];
 }
 

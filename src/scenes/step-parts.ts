@@ -24,7 +24,7 @@ export interface SceneLab {
 type MaybePromise<T> = T | Promise<T>;
 
 export interface StepProblem {
-  /** The field of the step, such as `do[1]`, `until` or `bind.$term`. */
+  /** The step's field that has the problem, such as `do[1]`, `until` or `bind.$term`. */
   readonly place: string;
   /** The line or expression in that field. */
   readonly text: string;

@@ -1,4 +1,4 @@
-// Checks that every diagram part, highlight and draggable handle that a lesson names exists in the view that it shows.
+// Checks that the diagram parts, highlights and draggable handles that a lesson names all exist in the view being shown.
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';

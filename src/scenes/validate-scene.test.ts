@@ -1,4 +1,4 @@
-// Tests the meaning of a challenge's fields and of `steer`, without playing them.
+// Tests the semantic checks on a challenge's fields and on `steer`, without playing the scene.
 
 import { expect, test } from 'vitest';
 import { QUIZ } from '../testing/fixtures/quiz.ts';

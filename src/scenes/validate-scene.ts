@@ -1,5 +1,4 @@
-// Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
-// highlights.
+// Validates a scene before it is played: its cluster, console lines, expressions, variables and highlights.
 
 import { CLIENTS_MAX, withPds } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
@@ -87,7 +86,7 @@ const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line)
 
 function setupProblem(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;
-  // A challenge finds where the student's attempt begins by counting script lines, so each must issue exactly one
+  // The student's attempt is located by counting the script's lines, so in a challenge each line must issue exactly one
   // command.
   const hasUnseen =
     setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
@@ -326,7 +325,7 @@ function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
 
 function nodesIn({ cluster, setup = [], script }: Scene): string[] {
   const lines = [...setup, ...script.flatMap((step) => [...(step.setup ?? []), ...step.do])];
-  // Allow every client name if there is a `try` line, because it starts any clients that it needs.
+  // Allow every client name if the scene uses the `try` console command, which starts any clients that it needs.
   const clients = lines.some(isTry) ? CLIENTS_MAX : cluster.clients;
   const settings = withPds(cluster.config, cluster.pds);
   return [...nodesOfCluster({ ...cluster, clients, settings }), ...lines.flatMap(nodesJoinedBy)];

@@ -10,7 +10,7 @@ import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 
 export type YamlRead<T> = Read<T> & {
-  /** The line and the bare message, if the error has a position. */
+  /** The line number and the message without its location prefix, if the error has a position. */
   readonly mistake?: YamlLineProblem;
   /** Warnings about values that YAML truncated. The result is still usable. */
   readonly cuts?: readonly YamlLineProblem[];
@@ -72,8 +72,8 @@ const curlyQuotesWords = (): string =>
 const REPAIRS_MAX = 12;
 
 /**
- * Parses a text and, if that fails, retries with word-processor damage undone. Spaces are normalized, and curly quotes
- * are straightened everywhere if the text has no straight ones, or otherwise only in the failing lines.
+ * Parses a text and, if that fails, undoes word-processor damage and retries. Spaces are normalized. Curly quotes are
+ * straightened everywhere if the text has no straight quotes, and otherwise only in the failing lines.
  */
 export function readRepaired<T>(
   saved: string,

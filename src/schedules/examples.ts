@@ -1,4 +1,5 @@
-// The built-in example transaction schedules. Each tells a short story and names its anomaly only afterward.
+// The built-in example transaction schedules. Each tells a short story, and reveals the anomaly's name only after the
+// run.
 
 import { t } from '../language/translate.ts';
 import type { ReadPair } from '../projections/state/txn-log.ts';
@@ -13,7 +14,7 @@ export interface ScheduleExample {
   readonly story: () => string;
   /** Describes what T1 and T2 do. */
   readonly roles: () => readonly string[];
-  /** Says what the values read in a run mean in the example's story, such as the total that an audit found. */
+  /** Interprets a run's reads in terms of the example's story, such as the total that an audit found. */
   readonly finding?: (read: readonly ReadPair[]) => string | null;
   readonly afterword: () => string;
   /** Extra search terms for the example. */

@@ -155,7 +155,7 @@ test.each(SEEDS)('the schedule of seed %i has the table’s reads and final valu
     );
     const steps = openUnit(unitsOf(lab.world), client)?.attempts.flatMap((each) => each.steps);
     const step = steps?.some(({ failure }) => failure) ? 'rollback' : left.get(client)?.shift();
-    // Ignore the result: adding to a non-numeric value is rejected, and then creates no step.
+    // Ignore the result, because adding to a non-numeric value is rejected and simply creates no step.
     await lab.run(`${client}: try step ${step} --mode ${mode}`);
     if (step === 'commit' || step === 'rollback') left.delete(client);
   }

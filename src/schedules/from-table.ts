@@ -1,4 +1,4 @@
-// Turns the newest transactions of a cluster into a schedule, so that they can run in other orders.
+// Converts a cluster's latest transactions into a schedule, so that they can be rerun in other interleavings.
 
 import { isInRange, type Bytes } from '../base/bytes.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -57,7 +57,7 @@ function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
 const diedInCommit = ({ attempts }: WorkUnit): boolean =>
   attempts.some(({ end, steps }) => end === 'died' && steps.at(-1)?.does === 'commit');
 
-/** Returns the transactions around a crashed commit, allowing for one later reader that cleaned up its locks. */
+/** Returns the transactions that ran around a commit whose client crashed. One later reader may have cleaned up its locks. */
 function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
   return [all, all.slice(0, -1)].map(newestOf).find((units) => units.some(diedInCommit)) ?? [];
 }
@@ -142,7 +142,7 @@ function programOf(
   ];
 }
 
-/** The value that a transaction last read for a key, and the amount added since. Any other write clears it. */
+/** The value that a transaction last read for a key, and the amount added to it since. Any other kind of write clears this. */
 interface Base {
   readonly read: Bytes | null;
   readonly added: number;
@@ -162,7 +162,7 @@ function statementsOf(step: TxnStep, txn: number, bases: Map<Bytes, Base>): Time
   });
 }
 
-/** Returns the expression for a write's value, or undefined if it failed to get its lock and never sent one. */
+/** Returns the expression for a write's value, or undefined if the write failed to get its lock and never sent a value. */
 function valueOf(
   { value, expression = '' }: TxnStep,
   key: Bytes,
@@ -172,7 +172,7 @@ function valueOf(
   bases.delete(key);
   if (base !== undefined && RELATIVE_VALUE.test(expression))
     // Try both meanings of a relative write like `+10`: added to the last write (manual steps) or to the last read
-    // (schedules). Accept only one that gives the written value, since `-5` may also be a plain computed value.
+    // (schedules). Accept a meaning only if it gives the value that was written, since `-5` could also be just a number.
     for (const added of [base.added + Number(expression), Number(expression)]) {
       const sum = sumOf(key, { ...base, added });
       if (sum === null || (value && computeValue(sum, new Map([[key, base.read]])) !== value))

@@ -13,7 +13,7 @@ import { playOrders } from './runs/play-orders.ts';
 const pairs = (values: readonly (readonly [string, string | null])[]): string =>
   values.flatMap(([key, value]) => (value === null ? [] : `${key}=${value}`)).join(',');
 
-/** Describes what each step read or ran into, followed by the final values and the outcome. */
+/** Describes what each step read or whether it waited or failed, followed by the final values and the outcome. */
 async function storyOf(steps: string, mode: Mode): Promise<string> {
   const plan = planOf(`x=10 y=20 ${steps}`, mode);
   const { player, outcome } = await playToEnd(plan);
@@ -42,7 +42,8 @@ const ANOMALIES: [name: string, steps: string, optimistic: string, pessimistic?:
     'w1(x=99) r2(x) w1(x=11) c1 r2(x) c2',
     'T2 x=10; T2 x=10; end x=11,y=20; right',
   ],
-  // Neither sees the other's write, so no information flows in a circle. What remains is write skew.
+  // Neither transaction sees the other's write, so there is no circular information flow. The remaining anomaly is write
+  // skew.
   [
     'G1c is prevented',
     'w1(x=11) w2(y=22) r1(y) r2(x) c1 c2',
@@ -59,7 +60,7 @@ const ANOMALIES: [name: string, steps: string, optimistic: string, pessimistic?:
     's1(..) i2(z=30) c2 s1(..) c1',
     'T1 x=10,y=20; T1 x=10,y=20; end x=10,y=20,z=30; right',
   ],
-  // T2 deletes the keys that hold 20. Like an SQL statement, it locks them to find out which.
+  // T2 deletes the keys whose value is 20. Like a SQL statement, it locks the keys to find out which ones match.
   [
     'PMP occurs for a pessimistic writer',
     'w1(x=20) w1(y=30) s2(..) l2(x) c1 l2(y) d2(x if x==20) d2(y if y==20) s2(..) c2',

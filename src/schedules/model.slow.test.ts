@@ -46,7 +46,8 @@ test.each([
   60_000 + COUNT * 3000,
 );
 
-// The numbers of filler steps to insert. Each takes a little time, so the range spans more than one lock wait timeout.
+// How many filler steps to insert in each case. Each takes a little time, so the cases span more than one lock wait
+// timeout.
 const PAUSES = sampled([0, 9, 18, 27], [...Array(31).keys()]);
 
 test.each(PAUSES)(

@@ -1,5 +1,5 @@
 // Spreads a transaction schedule's interleavings or crashes across worker threads. Jobs are kept short, so that canceling
-// frees the threads quickly without restarting them, and a job that draws the selected run never waits long.
+// frees the threads quickly without a restart, and drawing the selected run never has to wait long.
 
 import type { ScheduleThreads } from './jobs.ts';
 import { victimsOf, type CrashPoint, type CrashResult, type CrashVictim } from './runs/crashes.ts';
@@ -42,8 +42,8 @@ export function runEveryOrder(
   options: ManyOptions & { readonly onResult: (order: string, result: OrderResult) => void },
 ): Promise<void> {
   const fitting = Math.ceil(STEPS_PER_JOB / plan.schedule.steps.length);
-  // If there are at most two jobs' worth of orders, run them as one, which is faster than having a second thread set up
-  // its own cluster.
+  // Run up to two jobs' worth of interleavings as one job. That is faster than having a second thread set up its own
+  // cluster.
   const size = orders.length <= 2 * fitting ? 2 * fitting : fitting;
   const jobs = Array.from({ length: Math.ceil(orders.length / size) }, (_, job) =>
     orders.slice(job * size, (job + 1) * size),

@@ -1,5 +1,5 @@
-// Tests the grid of results for every crash point and interleaving: what each square says, and that opening it shows the
-// same. For more, run `LOOM_SCHEDULES=200 LOOM_SEED=7 npm run unit -- schedules/squares`.
+// Tests the grid of results for every crash point and interleaving: each square's result, and that opening the square
+// shows the same result. For more cases, run `LOOM_SCHEDULES=200 LOOM_SEED=7 npm run unit -- schedules/squares`.
 
 import { inspect } from 'node:util';
 import fc from 'fast-check';

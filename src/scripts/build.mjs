@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { ensureInstalled, ensureNode, root, runTool } from './project.mjs';
 import { buildIfStale } from './sources.mjs';
 
-/** Builds dist/ if a source has changed, and returns whether it is up to date now. */
+/** Rebuilds dist/ if any source has changed, and returns whether it is now up to date. */
 export const ensureBuilt = (logLevel = 'info') =>
   buildIfStale(
     join(root, 'dist'),

@@ -13,7 +13,7 @@ const SHORT_LOCALS = {
   codegen: { removeWhitespace: false },
 };
 
-/** The engine stays in one file, because Raft runs measurably slower when its rules are imported from another. */
+/** Keep the engine in one chunk, because Raft runs measurably slower when its rules are imported from another file. */
 const ENGINE = { name: 'engine', test: /[/\\]src[/\\]tikv[/\\]/ };
 
 /**

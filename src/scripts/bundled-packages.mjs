@@ -1,5 +1,5 @@
-// Finds the packages that have code or fonts in a bundle, and lists them beside it: `licenses.txt` for people, and
-// `sbom.cdx.json` for audit tools, which would not find a bundled package in package.json.
+// Finds the packages that contribute code or fonts to a bundle, and lists them next to it: `licenses.txt` for people, and
+// `sbom.cdx.json` for audit tools, which cannot find bundled packages in package.json.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { root } from './project.mjs';

@@ -1,5 +1,5 @@
 // Prints the summary at the end of `.ci/run`: the slowest test files, each part's result, the time budgets and the total.
-// The arguments are the results folder and what to do with the budgets: `check`, `measure` or `none`.
+// It takes the results folder and a budget mode: `check`, `measure` or `none`.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkAllowances, remeasured, costRowsOf } from './ci-allowances.mjs';

@@ -1,5 +1,5 @@
-// A Vite plugin that emits the files that keep an embed's download small: a page without the first screen, one file per
-// built-in lesson, only the styles that the embed can use, and a Brotli copy of each script and lesson that it loads.
+// A Vite plugin that emits the files that keep an embed's download small: a page without the prerendered first screen,
+// one file per built-in lesson, only the styles that the embed can use, and Brotli copies of its scripts and lessons.
 // They are not listed in `files.json`, so the offline copy and the single-file build do not grow.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

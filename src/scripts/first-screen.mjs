@@ -23,7 +23,7 @@ export const withoutFirstScreen = (html) =>
 export const firstScreen = () => ({
   name: 'first-screen',
   apply: (config, { command }) => command === 'build' && !config.build?.ssr,
-  // Emit the prerendered first screen for each other language as a small file, which also names the message catalog to
+  // For each other language, emit a small file with its prerendered first screen and the name of the message catalog to
   // preload.
   async generateBundle(_, bundle) {
     for (const code of languageCodes()) {
@@ -128,7 +128,8 @@ export function withImports(bundle, isRoot) {
 
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
-  // Collect possible class names: whole words inside string literals. This excludes properties of the same name.
+  // Collect possible class names: whole words inside string literals. This skips properties that happen to share a class
+  // name.
   const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
   // Some class names are built from a prefix, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];

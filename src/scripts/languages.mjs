@@ -10,7 +10,7 @@ const LIST = 'virtual:languages';
 const LANGUAGE = /([\w-]+)\.language\.js$/;
 /** The code of a pseudo-language for page tests. The page does not offer it to users. */
 const SCRAMBLED = 'scrambled';
-/** Messages may not use ICU skeletons (message-check.mjs), so their parser is stubbed to keep the download small. */
+/** ICU skeletons are banned in messages (message-check.mjs), so their parser is stubbed out to keep the download small. */
 const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
 const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
 export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;

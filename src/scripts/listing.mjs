@@ -1,4 +1,4 @@
-// Lists the checkout's folders for builds and tests, without the files that a file manager or an editor leaves there.
+// Lists the contents of the checkout's folders for builds and tests, ignoring junk files from editors and file managers.
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 

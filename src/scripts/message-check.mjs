@@ -43,7 +43,7 @@ const calleeName = (node) => (node.type === 'CallExpression' ? node.callee.name 
  * @returns {{ messages: string[], problems: Problem[] }}
  */
 export function checkMessages(path, source, isConverted) {
-  // Some files define unrelated functions with the same names, so only imported ones count.
+  // Count only imported formatters, because some files define unrelated functions with the same names.
   const imported = source.match(IMPORT)?.join(' ').match(/\w+/g) ?? [];
   const formatters = Object.keys(FORMATTERS).filter((name) =>
     imported.some((each) => each === name),

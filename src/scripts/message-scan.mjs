@@ -1,4 +1,4 @@
-// Extracts and checks the translatable messages in all source files. Tests and a command share the result, so it is
+// Extracts and checks the translatable messages in all source files. Several tests and a script need the result, so it is
 // cached on disk until a source file changes.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';

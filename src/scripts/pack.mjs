@@ -1,4 +1,4 @@
-// Builds what the package ships: the page in dist/, and the command, the library and their types in lib/.
+// Builds the npm package's contents: the page in dist/, and the CLI, the library and their types in lib/.
 import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { ensureBuilt } from './build.mjs';
@@ -22,7 +22,7 @@ async function buildLibrary() {
   await writeTypes();
 }
 
-/** Detects a plain `npm install` in a checkout. It triggers `prepare` too, which is needed only when packing a git dependency. */
+/** Detects a plain `npm install` in a checkout. npm runs `prepare` for that too, but only a git dependency needs the build. */
 function isPlainInstall() {
   const { npm_command: command = '', npm_config_local_prefix: project } = process.env;
   return (

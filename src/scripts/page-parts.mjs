@@ -41,7 +41,8 @@ const PARTS = {
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
-  // Both the `judges` and `soon` chunks need these modules. A separate chunk keeps either from waiting for the other.
+  // Both the `judges` and `soon` chunks need these modules. A separate chunk means that neither has to wait for the
+  // other.
   'soon-reasons': /\/(?:failure-words|history-words|clients\/client-status)\.ts$/,
   judges: /\/deferred-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
@@ -107,8 +108,8 @@ function groupsOf(has) {
   const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
   /** @type {(name: string, needs: string[]) => import('vite').Rolldown.CodeSplittingGroup[]} */
   const commonTo = (name, needs) => {
-    // A package's index imports all of its modules, even unused ones. So packages are left out here, and their modules
-    // are bundled with the code that actually uses them.
+    // Exclude npm packages here, because a package's index imports all of its modules, even unused ones. Their modules
+    // are instead bundled with the code that actually uses them.
     const test = (/** @type {string} */ id) =>
       has(name, id) &&
       needs.some((need) => has(need, id)) &&

@@ -33,7 +33,7 @@ export function ensureNode() {
   process.exit(1);
 }
 
-/** Installs the packages in the lock file, unless they are all installed in those versions. */
+/** Installs the packages in the lockfile, unless they are all already installed at those versions. */
 export async function ensureInstalled() {
   if (isInstalled()) return;
   console.log('Installing packages (npm ci) …');

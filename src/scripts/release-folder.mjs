@@ -1,5 +1,5 @@
-// Stores the sample files of a release, and refuses to overwrite them, because regenerating them with newer code would
-// hide whatever that code breaks.
+// Stores a release's sample files. It refuses to overwrite them, because regenerating them with newer code would hide any
+// compatibility that the code has broken.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

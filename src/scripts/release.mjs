@@ -1,4 +1,4 @@
-// `npm run release -- X.Y.Z` prepares a release. It commits, tags and publishes nothing. (releases.md#making-a-release)
+// `npm run release -- X.Y.Z` prepares a release. It does not commit, tag or publish. (releases.md#making-a-release)
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runEntry } from './bundle.mjs';
@@ -19,7 +19,7 @@ if (problem !== null) {
   process.exit(2);
 }
 
-// Change the version last, so that it is unchanged if this step fails.
+// Bump the version only after this step, so that it stays unchanged if this fails.
 await runEntry('src/testing/release/record-release.ts', [version]);
 
 for (const file of ['package.json', 'package-lock.json']) {

@@ -14,7 +14,7 @@ import { root } from './project.mjs';
 const MODULE = 'virtual:rule-code';
 const LIST = 'src/tikv/node/all-rules.ts';
 
-/** The only identifiers that a rule's predicate may use besides its own inputs (its facts). */
+/** The only identifiers that a rule's predicate may use besides its own inputs. */
 const KNOWN_NAMES = ['Math', 'physicalOf', 'TS_MAX'];
 
 /** The syntax that a predicate may use, with the fields that hold its operands. @type {Record<string, string[]>} */

@@ -40,7 +40,7 @@ const CHECKPOINTED = [
   'src/browser/worker/judging.ts',
   'src/browser/worker/activity.ts',
 ];
-/** The modules that assemble a checkpoint. Their imports are not followed, because they add no state to it. */
+/** The modules that assemble a checkpoint. Their imports are not followed, because those add no state to the checkpoint. */
 const ASSEMBLING = [
   'src/lab/core/lab-core.ts',
   'src/browser/storage/checkpoints.ts',
@@ -60,8 +60,8 @@ export function engineSources() {
 }
 
 /**
- * Returns the version stamp for checkpoints. It covers only the engine, so changes to the UI, lessons or console keep
- * them valid.
+ * Returns the version stamp for checkpoints. It covers only the engine, so UI, lesson or console changes do not
+ * invalidate them.
  */
 export const engineFingerprint = () => digestOf(engineSources());
 

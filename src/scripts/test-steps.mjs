@@ -18,7 +18,8 @@ const LINTED = ['src', 'e2e', 'vite.config.ts'];
 
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
-  // Use one checker, because each would recompute the shared types. Allow 2 GiB of memory, so that GC runs rarely.
+  // Use one type checker, as each extra one would recompute the shared types. Allow 2 GiB of memory, so that GC runs
+  // rarely.
   types: check('typescript', ['-b', '--checkers', '1'], {
     program: 'tsc',
     env: { GOGC: '400', GOMEMLIMIT: '2GiB' },

@@ -1,4 +1,4 @@
-// A reporter for Vitest. It writes the counts and each file's time to the file that LOOM_TALLY names.
+// A Vitest reporter that writes the test counts and each file's duration to the file named by LOOM_TALLY.
 import { writeFileSync } from 'node:fs';
 import { sum } from './tally.mjs';
 

@@ -6,7 +6,7 @@ import { isUserIssuable } from './command.ts';
 import { actionAround, isUnseen } from './mark.ts';
 import type { TimedCommand } from './recording.ts';
 
-/** One click or console line, however many commands it took. */
+/** One click or console line, regardless of how many commands it issued. */
 export interface RunAction {
   /** The action's range of command indexes in the recording. `to` is exclusive. */
   readonly from: number;
@@ -23,7 +23,7 @@ export interface RunAction {
 export const actionsOf = (commands: readonly TimedCommand[]): RunAction[] =>
   commandGroupsOf(commands).filter(({ own }) => own.length > 0);
 
-/** Returns the actions, and between them the groups of commands that Loom issued itself, whose `own` is empty. */
+/** Returns the user's actions, interleaved with the groups of commands that Loom issued itself (where `own` is empty). */
 export function commandGroupsOf(commands: readonly TimedCommand[]): RunAction[] {
   return commands.flatMap((first, from) => {
     if (from > 0 && first.mark?.continues) return [];

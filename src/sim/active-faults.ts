@@ -13,8 +13,8 @@ import { geographyAfter } from './cluster-after.ts';
 import { handlerOf } from './commands/all.ts';
 
 /**
- * Returns commands that give a healthy cluster the recording's active faults. The recording's commands run on an empty
- * cluster in which no time passes, so this is fast however long the history is.
+ * Returns the commands that reproduce the recording's active faults on a healthy cluster. To find them, it runs the
+ * recording's commands on an empty cluster without advancing time, which is fast even for a long history.
  */
 export async function activeFaultCommands({
   seed,
@@ -74,7 +74,7 @@ function linkFaults(
 }
 
 function nodeFaults({ id: node, status, diskFault: fault, clock }: WorldNode): Command[] {
-  // A destroyed node has no disk or clock that could be faulty.
+  // A destroyed node has no disk or clock left, so it has no other faults.
   if (status === 'destroyed') return [];
   const faults: Command[] = [];
   // No time has passed, so the clock's base is its offset.

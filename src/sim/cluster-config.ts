@@ -6,7 +6,7 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { Geography } from './geography.ts';
 
-/** The maximum number of stores at the start. More may join later. */
+/** The maximum initial number of stores. More may join later. */
 export const STORES_AT_START = 7;
 /** The maximum number of stores at any one time, and the highest store number. */
 export const STORES_AT_ONCE = 9;
@@ -23,7 +23,7 @@ export const withPds = <Settings extends SettingChanges>(
   pds: number | undefined,
 ): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
 
-/** The replica count with zones. With a replica on every store, PD would have nothing to place, and one zone could hold half. */
+/** The replica count when zones are used. With one per store, PD would have no placement choice and one zone could hold half. */
 export const ZONED_REPLICAS = 3;
 
 export const withZones = (settings: SettingChanges, zones: number): SettingChanges =>
@@ -37,7 +37,7 @@ export interface ClusterConfig {
   /** The number of clients, from 1 to `CLIENTS_MAX`. */
   readonly clients: number;
   readonly settings: SettingChanges;
-  /** The stores that joined in an earlier run whose disks this cluster reuses, sorted by number. */
+  /** The stores that joined during the earlier run whose disks this cluster reuses, sorted by store number. */
   readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
   /** The zones inherited from an earlier run on the same disks. They override `network.zones`. */
   readonly geography?: Geography;
@@ -51,8 +51,8 @@ export interface ClusterConfig {
   readonly accounts?: readonly Bytes[];
   /**
    * Set in a playground (a cluster that real programs connect to). `client` represents those programs. `origin` is the
-   * Unix time in ms of virtual time 0, which shifts their timestamps. `firstReserved` is the first timestamp that PD
-   * issued at the end of the previous segment and that no store saw.
+   * Unix time in ms at virtual time 0, and is used to shift their timestamps. `firstReserved` is the first of the
+   * timestamps that PD issued at the end of the previous run on these disks, but that no store saw.
    */
   readonly program?: {
     readonly client: NodeId;

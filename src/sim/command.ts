@@ -1,6 +1,6 @@
 // Defines the commands that clicks, lessons, randomized tests and console lines issue to the simulation. They are
-// recorded in this form, and lab/commands/print-command.ts prints them as console lines. Queries and advancing time are
-// not commands.
+// recorded in this form, and lab/commands/print-command.ts prints them as console lines. Querying the cluster and
+// advancing time are not commands.
 
 import type { ClientsCommand } from './commands/clients.ts';
 import type { NetworkCommand } from './commands/network.ts';

@@ -58,7 +58,10 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  /** The engine version to upgrade to before running anything new. It stays at the lowest during a replay, so none upgrades. */
+  /**
+   * The engine version to upgrade to before running anything new. A replay leaves it at the lowest version, so it never
+   * upgrades.
+   */
   #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {
@@ -83,7 +86,7 @@ export class Conductor {
     return this.#sim.now;
   }
 
-  /** How many records the journal has so far. */
+  /** The number of records in the journal so far. */
   get records(): number {
     return this.#sim.journal.count;
   }
@@ -199,7 +202,7 @@ export class Conductor {
     return commandRefusal(command, this.#sim.refusing());
   }
 
-  /** The commands of the recording so far. */
+  /** The commands recorded so far. */
   get commands(): readonly TimedCommand[] {
     return this.#sim.commands;
   }
@@ -224,8 +227,8 @@ export class Conductor {
   }
 
   /**
-   * Runs a window, or only the input `from` if `until` is null, and sets the clock to the last input's time. Returns null
-   * if it finished synchronously.
+   * Runs one window (batch of inputs), or only the input `from` if `until` is null, and sets the clock to the last
+   * input's time. Returns null if it finished synchronously.
    */
   #window(from: InputKey, until: InputKey | null): Promise<void> | null {
     const running = until === null ? runInput(this.#sim, from) : runWindow(this.#sim, from, until);
@@ -297,7 +300,7 @@ export class Conductor {
     return { at: Math.max(now, lastKey?.[0] ?? 0), after: lastKey };
   }
 
-  /** Resumes from the state that `save` returned after these commands. The hosts' disks must match that moment. */
+  /** Resumes from a state that `save` returned after `commands` had run. The hosts' disks must be from the same moment. */
   static async load(
     options: ConductorOptions,
     saved: Plain,

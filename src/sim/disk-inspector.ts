@@ -62,7 +62,10 @@ class InspectedHosts implements Hosts {
   }
 }
 
-/** Returns the disk's unsynced operations, oldest first. The raft and kv queues share no rows, so their order is irrelevant. */
+/**
+ * Returns the disk's unsynced operations, oldest first per queue. The raft and kv queues share no rows, so either can go
+ * first.
+ */
 const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
   [unflushed, ...Object.values(pending).map(({ writes, first }) => writes.slice(first))]
     .flat()

@@ -1,7 +1,6 @@
-// Decides when a write is durable in virtual time, and what a power loss destroys. A backend stores the bytes.
-//
-// A node has two write queues, raft and kv. A synced write is durable after an fsync, together with everything queued
-// before it in its queue. An unsynced one is durable with the next synced one, or after half a second.
+// Determines when a write becomes durable in virtual time, and what a power loss destroys. A backend stores the bytes. A
+// node has two write queues, raft and kv. A synced write becomes durable after an fsync, along with all earlier writes in
+// its queue. An unsynced write becomes durable with the next synced one, or after half a second.
 // (determinism.md#power-loss)
 
 import { assert } from '../base/assert.ts';
@@ -48,7 +47,7 @@ interface Queue {
   first: number;
 }
 
-/** A queue drops its completed writes once there are this many and they make up at least half of it. */
+/** A queue drops its completed writes once there are this many and they make up at least half of the queue. */
 const DROP_THRESHOLD = 32;
 
 const newQueue = (): Queue => ({ writes: newList(), first: 0 });

@@ -1,7 +1,7 @@
-// Computes an event's contribution to the journal hash. The most common events have hand-written fast paths, about twice
+// Computes an event's contribution to the journal hash. The most common events have handwritten fast paths, about twice
 // as fast as the generic `ofPlain`. The two must agree, which the randomized tests spot-check. Each fast path lists its
-// fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum too or, if it is rare,
-// send the object through `ofPlain`.
+// fields with `AllFields`, so adding a field is a compile error until it is listed. Also add the new field to the sum or,
+// if it is rare, fall back to `ofPlain` for that object.
 
 import type { AllFields } from '../base/all-fields.ts';
 import {

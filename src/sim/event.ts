@@ -1,5 +1,5 @@
-// Defines the records and events that the simulation writes to the journal. The command type `C` is a parameter because
-// commands depend on the simulation; record.ts fills it in for all readers.
+// Defines the records and events that the simulation writes to the journal. The command type `C` is a type parameter
+// because commands depend on the simulation. record.ts fills it in for the code that reads the journal.
 
 import type { Mark } from './mark.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -60,7 +60,7 @@ export type SimEvent =
       readonly incarnation: number;
       readonly digest: string;
     }
-  /** A node lost power, and with it its memory and its unsynced writes. */
+  /** A node lost power, which wiped its memory and its unsynced writes. */
   | {
       readonly type: 'node/killed';
       readonly node: NodeId;
@@ -85,7 +85,7 @@ export type SimEvent =
       readonly offset: Micros;
       readonly ppm: number;
     }
-  /** A disk was given a fault, or repaired. */
+  /** A disk fault was injected or repaired. */
   | { readonly type: 'disk/fault-set'; readonly node: NodeId; readonly fault: DiskFault }
   /** A node hit a bug in Loom and stays down. */
   | { readonly type: 'node/panicked'; readonly node: NodeId; readonly message: string }

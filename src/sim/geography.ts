@@ -5,7 +5,7 @@ import { equalPlain } from '../base/plain.ts';
 import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { StoreInfo, StoreLabel } from '../tikv/pd/message.ts';
 
-/** A message takes `latency`, give or take `jitter`. */
+/** A message takes `latency` ± `jitter`. */
 export interface LinkTiming {
   readonly latency: Micros;
   readonly jitter: Micros;
@@ -68,7 +68,7 @@ export const withStore = (
   { id, labels }: Pick<StoreInfo, 'id' | 'labels'>,
 ): Geography => (labels.length === 0 ? geography : withLabels(geography, storeNode(id), labels));
 
-/** The default zones, which lie on a line, each with its latency from the first in microseconds. */
+/** The default zones, each with its latency from the first zone in microseconds. They lie on a straight line. */
 const FIRST_ZONES = [
   ['west', 0],
   ['central', 20_000],

@@ -1,6 +1,6 @@
-// Defines the interface between the conductor (the simulation's driver) and a host, which runs a node: in its own worker
-// with IndexedDB, in the conductor's worker, or in Node.js. Every host runs sim/node-loop.ts and produces the same
-// journal.
+// Defines the interface between the conductor (the simulation's driver) and a host, which runs one node. A host can be a
+// dedicated worker with IndexedDB, or run in the conductor's worker or in Node.js. Every host runs sim/node-loop.ts and
+// produces the same journal.
 
 import type { Settings } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -23,7 +23,7 @@ export interface Boot {
   readonly incarnation: number;
   readonly generation: number;
   readonly settings: Settings;
-  /** How many stores the cluster begins with. */
+  /** The cluster's initial number of stores. */
   readonly stores: number;
   /** A store's or a client's location labels. */
   readonly labels: readonly StoreLabel[];
@@ -89,7 +89,7 @@ export interface StepResult {
   readonly cause: RecordId | null;
   /** The first record number. Records are numbered in the order `durable`, `events`, `started`, `messages`. */
   readonly firstRecord: number;
-  /** The synced write whose completion was the input, if any. */
+  /** Set if the input was the completion of a synced write. */
   readonly durable: SimEvent | null;
   readonly events: readonly TikvEvent[];
   /** The synced writes that the input started. */
@@ -137,7 +137,7 @@ export interface NodeHost {
   fireTimer?(key: InputKey): RunResult;
   /** Lets an in-memory host skip many idle ticks at once. */
   readonly idle?: {
-    /** Returns the time before which all of the node's internal inputs are idle ticks. */
+    /** Returns the time until which the node has no internal inputs other than idle ticks. */
     until(): Micros;
     /** Skips the idle ticks up to `end`, with the same result as running them. There must be at least one. */
     pass(end: Micros): RunResult;

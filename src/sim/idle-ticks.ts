@@ -1,14 +1,14 @@
-// Fast-forwards through intervals in which stores only count ticks, with the same resulting state and input keys as
-// running every tick. (determinism.md#idle-ticks) With short ticks, most inputs only increment a counter, so while
-// nothing else is due, each in-memory store adds them up and runs only the last. A condition that reads `now` still sees
-// every tick.
+// Fast-forwards through intervals in which stores only count ticks. The resulting state and input keys are the same as if
+// every tick had run. (determinism.md#idle-ticks) With short ticks, most inputs only increment a counter. So while
+// nothing else is due, each in-memory store adds up those ticks and runs only the last one. A condition that reads `now`
+// still sees every tick.
 
 import { assert, must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { mergeResult } from './record-step.ts';
 import type { Simulation } from './simulation.ts';
 
-/** The longest tick interval for which skipping pays off. With longer ticks, other inputs fall between almost any two. */
+/** The longest tick interval for which skipping pays off. Longer ticks almost always have other inputs between them. */
 const DENSE_TICK_MS = 5;
 /** A shorter interval has too few ticks to be worth skipping. */
 const SHORTEST_SKIP: Micros = 3000;

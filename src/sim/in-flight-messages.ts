@@ -1,4 +1,4 @@
-// Operations on single messages: drop, duplicate, delay, deliver now, hold and release.
+// Operations on individual messages: drop, duplicate, delay, deliver now, hold and release.
 // (determinism.md#minimum-latency, #duplicates)
 
 import type { Micros, NodeId } from '../tikv/ids.ts';

@@ -26,7 +26,7 @@ export const inputKeyOf = (at: Micros, kind: KindRank, node: NodeId, n: number):
   n,
 ];
 
-/** A key that comes before every input of this instant. */
+/** Returns a key that sorts before every input at this time. */
 export const startOf = (at: Micros): InputKey => [at, -1, 0, 0];
 
 /** Returns the smallest key that is greater than `key`. */

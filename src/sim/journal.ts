@@ -66,7 +66,7 @@ export class Journal<C> {
     return { hash: this.#hash && { ...this.#hash }, count: this.#count };
   }
 
-  /** Restores the state that `save` returned. A journal that was saved without a hash never gets one. */
+  /** Restores the state that `save` returned. If the journal was saved without a hash, hashing stays off. */
   load(saved: Plain): void {
     const { hash, count } = saved as unknown as { hash: Hash | null; count: number };
     this.#hash &&= hash && { a: hash.a, b: hash.b };

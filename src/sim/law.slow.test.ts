@@ -1,5 +1,5 @@
-// Tests determinism with real nodes. One recording gives one journal, however time is sliced and whatever is cloned,
-// frozen or saved.
+// Tests determinism with real nodes. A recording always produces the same journal, no matter how time is sliced or what
+// is cloned, frozen or saved.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -48,7 +48,7 @@ function command(rng: Rng, i: number): Command {
   }
 }
 
-/** A random command that changes the cluster: a store joins, PD gets a request, or clients run a load. */
+/** A random command that changes the cluster: adding a store, sending PD a request, or starting a client load. */
 function growth(rng: Rng): Command {
   const node = pick(rng, ['s4', 's5']);
   const client = pick(rng, ['c1', 'c2']);

@@ -32,7 +32,7 @@ export type StepKind = (typeof STEP_KINDS)[number];
 export interface StepMark {
   readonly does: StepKind;
   readonly mode: Mode;
-  /** The transaction's name. In the mode `none`, every step is a transaction of its own, and all have this name. */
+  /** The transaction's name. In `none` mode, each step is its own transaction, and they all share this name. */
   readonly group: string;
   /** How a written value was computed, such as `+10` or `100*2`. Also set on a read that was issued for that write. */
   readonly expression?: string;
@@ -57,7 +57,7 @@ export interface Marked {
 export const isSetup = ({ mark }: Marked): boolean =>
   mark?.role === 'convert' || mark?.role === 'setup';
 
-/** Checks whether Loom issued the command as hidden setup or initial data. Status texts do not mention such commands. */
+/** Checks whether Loom issued the command as hidden setup or initial data. Status messages leave such commands out. */
 export const isUnseen = (marked: Marked): boolean =>
   isSetup(marked) || marked.mark?.isOpening === true;
 
@@ -77,7 +77,7 @@ export function actionAround(
   return { from, to };
 }
 
-/** The indexes of the commands in the action around `index`, without its setup. */
+/** Returns the indexes of the commands in the same user action as the one at `index`, excluding setup commands. */
 export function ownPartOf(commands: readonly Marked[], index: number): number[] {
   const { from, to } = actionAround(commands, index);
   return commands.slice(from, to).flatMap((each, i) => (isSetup(each) ? [] : from + i));

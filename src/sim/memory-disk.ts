@@ -1,6 +1,6 @@
 // An in-memory disk that holds the durable image separately from the node's state. It replaces IndexedDB in Node.js and
-// in replays. `node/booted` includes the digest of the image that was read, so equal journals prove that the two agree.
-// (determinism.md#memory-disks)
+// in replays. `node/booted` includes a digest of the image that was read, so matching journals prove that this disk and
+// IndexedDB held the same data. (determinism.md#memory-disks)
 
 import { u64Bytes } from '../base/bytes.ts';
 import { digestOf } from '../base/hash.ts';
@@ -59,7 +59,7 @@ class Log {
 class Table {
   readonly #named = new Map<string, Plain>();
   readonly #numbered = new Map<number, Plain>();
-  /** Rows with a pair as their key, grouped by its first element. Each group is a Region's log. */
+  /** Rows whose key is a pair, grouped by the pair's first element. Each group is a Region's log. */
   readonly #groups = new Map<number, Log>();
 
   put(key: DiskKey, value: Plain): void {
@@ -141,7 +141,7 @@ export class MemoryDisk implements DiskBackend {
   }
 }
 
-/** The fingerprint of what a disk holds. */
+/** Returns a digest of a disk's contents. */
 export function imageDigest(image: DiskImage): string {
   return digestOf(image);
 }

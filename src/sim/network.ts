@@ -1,6 +1,5 @@
-// The simulated network. Each directed link has its own random stream, and every message draws the same number of
-// values from it, whichever faults are on. A link delivers messages in the order in which they were sent, as TiKV's
-// streams do.
+// The simulated network. Each directed link has its own random stream, and every message draws the same number of values
+// from it, regardless of which faults are active. A link delivers messages in order, as TiKV's streams do.
 
 import { assert } from '../base/assert.ts';
 import { between, chance, newRng, skip, type Rng } from '../base/rng.ts';
@@ -39,7 +38,7 @@ export interface NetworkLink extends LinkProperties {
  * notice, which is not journaled.
  */
 export interface InFlightMessage extends Arrival {
-  /** The time part of `key`. */
+  /** The time component of `key`. */
   readonly at: Micros;
   readonly to: NodeId;
   readonly reason: LossReason | null;
@@ -187,7 +186,7 @@ export class Network {
       for (const [from, link] of links) link.rng = this.#newRng(from, to);
   }
 
-  /** The smallest latency that any link can draw. */
+  /** The lowest latency possible on any link, including jitter. */
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#timing.latency - this.#timing.jitter;

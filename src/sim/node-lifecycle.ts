@@ -48,8 +48,8 @@ export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId
 }
 
 /**
- * Boots a node for the newest command. If its host dies before the first step, the node counts as never started, and
- * the recording lists it as `missed` so that a replay starts no host for it. Returns that death, or null.
+ * Boots a node for the latest command. If its host dies before the first step, the node counts as never started, and the
+ * recording lists it as `missed` so that a replay does not start it either. Returns the `HostDied` error, or null.
  */
 async function bootUnlessMissed(
   sim: Simulation,

@@ -87,8 +87,8 @@ interface LoopState {
   /** Writes that finished while the node was paused. */
   finished: PendingWrite[];
   /**
-   * Counts the appends that the node has sent without committing, so that it can be stopped if a student's rule makes
-   * it send them forever. It is null until the node is given such a rule.
+   * Counts the appends sent without a commit, so that the node can be stopped if a student's rule makes it send them
+   * forever. Null until the node is given a student's rule.
    */
   talk: Talk | null;
 }
@@ -109,7 +109,7 @@ export class NodeLoop {
   #state: LoopState;
   #run = newRun();
   #end: RunResult['end'] = null;
-  /** A lower bound on when the next timer or disk completion is due, so that earlier messages can skip checking for them. */
+  /** A lower bound on when the next timer or disk completion is due. Messages that arrive earlier skip that check. */
   #ownAt: Micros = 0;
   /** The timer that fired as the node's most recent input, or null if that input was not a timer. */
   #justFired: Timer | null = null;
@@ -199,8 +199,8 @@ export class NodeLoop {
   }
 
   /**
-   * Returns the time until which the node stays idle, unless a message or command arrives. A tick that only sets its
-   * own timer again counts as idle.
+   * Returns how long the node will stay idle (as an end time), unless a message or command arrives. A tick that does
+   * nothing but re-arm its timer counts as idle.
    */
   idleUntil(): Micros {
     const { timers, clock, disk, talk } = this.#state;

@@ -1,6 +1,6 @@
 // Serializes journal records for transfer between threads. About 90% are Raft traffic, which is packed field by field,
-// much faster than JSON or a structured clone. Other events are sent as JSON, so new ones need no change here. A new
-// field of a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `PackedFields`
+// much faster than JSON or a structured clone. Other events are sent as JSON, so new ones need no change here. Adding a
+// field to a packed event is a compile error until `unpack` restores it, or `fits` falls back to JSON and `PackedFields`
 // omits it.
 
 import type { RequiredField, DeepRequired } from '../base/all-fields.ts';
@@ -18,7 +18,7 @@ type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }
 type Message = Envelope['message'];
 type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
 
-/** The fields that an event's codec must carry: all except those for which it falls back to JSON. */
+/** The fields that an event's codec must carry: all except those that make it fall back to JSON. */
 type PackedFields<Event> =
   Event extends Of<'network/sent'>
     ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
@@ -228,7 +228,7 @@ const BY_TYPE = new Map(NUMBERED.map((codec) => [codec.type, codec]));
 const AS_JSON = NUMBERED.length;
 const WITH_MARK = AS_JSON + 1;
 
-/** Sentinels for a cause's number, meaning no cause or the same cause as the previous record. */
+/** Sentinel values for the cause's record number: no cause, or the same cause as the previous record. */
 const NO_CAUSE = -1;
 const SAME_CAUSE = -2;
 const WORDS_PER_RECORD = 14;

@@ -1,7 +1,7 @@
-// Rebases a recording: issues its commands again at their recorded times, optionally with one edit. Unlike a replay, a
-// rebase does not require each command to follow the same input as before, so it still works after an edit, with another
-// seed, or on a changed engine. The oldest recordings have no hash, so they are rebased whenever a command follows a
-// different input.
+// Rebases a recording: reissues its commands at their recorded times, optionally with one edit. Unlike a replay, a rebase
+// does not require each command to come right after the same node input as before, so it still works after an edit, with
+// another seed, or on a changed engine. The oldest recordings have no hash, so they are rebased whenever a command comes
+// after a different input.
 
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -16,7 +16,7 @@ import { runBefore, type ReplayOptions } from './replay.ts';
 
 /**
  * One change to a recording. `index` is zero-based. A moved or added command goes after any others at the same time.
- * Removing a command removes its whole user action, and moving one moves that action without its setup.
+ * Removing a command removes its whole user action. Moving one moves the action, except for its setup commands.
  */
 export type RecordingEdit =
   | { readonly type: 'remove'; readonly index: number }
@@ -37,7 +37,7 @@ export interface RebaseResult {
   readonly recording: Recording;
   readonly hash: string;
   readonly dropped: readonly DroppedCommand[];
-  /** True if every command, and the end of the recording, followed the same input as in the original. */
+  /** True if every command, and the end of the recording, came right after the same node input as in the original run. */
   readonly fits: boolean;
   /** The cluster at the end of the new history. */
   readonly conductor: Conductor;
@@ -51,7 +51,7 @@ export interface RebaseOptions extends Partial<Omit<ReplayOptions, 'until'>> {
 /** The fields that show whether a history matches the recorded one. */
 export type RebaseCheck = Pick<RebaseResult, 'hash' | 'dropped' | 'fits'>;
 
-/** The position of a command, or of the end, in a history. */
+/** The position in a history of a command, or of the recording's end. */
 export type HistoryPosition = Pick<TimedCommand, 'at' | 'after'>;
 type IndexedCommand = TimedCommand & Pick<DroppedCommand, 'index'>;
 

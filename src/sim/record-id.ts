@@ -1,5 +1,5 @@
-// Defines a journal record's id: its node and its number among that node's records. It is the same in every host, and is
-// known before results are merged.
+// Defines a journal record's id: its node and a per-node sequence number. The id is the same in every host, and is known
+// before results are merged.
 
 import type { NodeId } from '../tikv/ids.ts';
 

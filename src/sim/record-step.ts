@@ -60,7 +60,7 @@ function followPd(sim: Simulation, node: WorldNode, events: StepResult['events']
   }
 }
 
-/** Takes a node down after a panic or a commanded kill, losing its work in progress. */
+/** Takes a node down after a panic or a kill command. Its work in progress is lost. */
 export function mergeEnd(
   sim: Simulation,
   node: WorldNode,

@@ -41,7 +41,7 @@ export const planOf = ({ edition, seed, cluster, base }: ClusterStart): ClusterS
   ...(base === undefined ? {} : { base }),
 });
 
-/** Returns the commands that define an action, without its setup or the begin and commit around a write. */
+/** Returns a user action's main commands, leaving out its setup and the begin and commit around a write. */
 export function mainCommandsOf<Each extends Pick<TimedCommand, 'command'> & Marked>(
   action: readonly Each[],
 ): readonly Each[] {

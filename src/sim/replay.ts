@@ -11,7 +11,7 @@ import { planOf, type ClusterStart, type Recording, type TimedCommand } from './
 export interface ReplayOptions extends Omit<ConductorOptions, keyof ClusterStart> {
   /** Stop before this key instead of at the recording's end. Later commands are left out. */
   readonly until?: InputKey;
-  /** Called periodically with the number of commands done and the time reached. It may yield the thread. */
+  /** Called periodically with the number of commands completed and the time reached. It may yield to the event loop. */
   readonly onProgress?: (done: { commands: number; at: number }) => void | Promise<void>;
 }
 
@@ -24,7 +24,7 @@ interface Numbered {
   readonly type: Command['type'];
 }
 
-/** The ways in which a recording can fail to replay. The messages are written in `projections`. */
+/** The ways a replay can fail. The error messages for them are in `projections`. */
 export type ReplayMismatch =
   | ({ readonly kind: 'differs-before-command' } & Numbered)
   | ({ readonly kind: 'command-refused'; readonly refusal: CommandRefusal } & Numbered)
@@ -127,8 +127,8 @@ export interface Cut {
 }
 
 /**
- * Returns a conductor at a past moment, with the recording up to there. An input runs completely or not at all, so if
- * the last record is one of several from the same input, the others are included too.
+ * Returns a conductor at a past moment, with the recording up to that point. An input is never half processed, so if it
+ * produced several records and the cut falls among them, all of them are included.
  */
 export async function replayTo(
   recording: Recording,

@@ -40,7 +40,7 @@ export interface WorldNode {
   /** The number of commands that the node has received. */
   commands: number;
   next: InputKey | null;
-  /** Whether the node is the leader of a PD group. */
+  /** Whether the node is the PD leader in a multi-member PD cluster. */
   leadsPd: boolean;
   /** The messages that arrived while the node was paused. */
   waiting: InFlightMessage[];
@@ -63,7 +63,7 @@ export interface AnchoredCommand<C> {
 }
 
 export interface SimulationOptions<C> {
-  /** The version of the engine's behavior to start with (see editions.ts). The default is the newest. */
+  /** The engine version to start with (see editions.ts). Defaults to the newest. */
   readonly edition?: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
@@ -255,7 +255,7 @@ export function newWorldNode(id: NodeId, labels: readonly StoreLabel[] = []): Wo
   };
 }
 
-/** The nodes that a cluster begins with, in their order: stores, PD, clients. */
+/** The cluster's initial nodes, in order: stores, PD, clients. */
 export function nodesOfCluster(
   cluster: Pick<ClusterConfig, 'stores' | 'clients' | 'joined' | 'settings'>,
 ): NodeId[] {

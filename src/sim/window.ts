@@ -159,7 +159,7 @@ function mergeNext(sim: Simulation, answer: NodeResult, until: InputKey): void {
   else if (result.end !== null) mergeEnd(sim, node, result.end);
 }
 
-/** Merges message losses that were both decided and due within this window. */
+/** Merges the losses of messages that were both sent and dropped within this window. */
 function loseBefore(sim: Simulation, until: InputKey): void {
   for (const flight of sim.network.due(until)) {
     assert(flight.reason !== null, 'a message arrives at the earliest one window later');

@@ -106,7 +106,7 @@ export const rulesToTry = (rules: readonly string[]): string[] =>
       !isDecoy(rule) && equivalentMutation(rule) === undefined && !SHOWN_BY_SCRIPTS.includes(rule),
   );
 
-/** Explains why switching off only this rule can do no harm. Returns null if it can. */
+/** Explains why it is harmless to switch off this rule alone. Returns null if doing so can cause harm. */
 export const whyHarmless = (rule: string): string | null =>
   isDecoy(rule)
     ? t('It is a decoy, which only looks dangerous.')

@@ -15,7 +15,7 @@ import { AWKWARD_KEYS, EXPORT_FIXTURE } from './fixtures/export-fixture.ts';
 const PARSERS =
   'mermaid@11.12.0 mermaid-13@npm:mermaid@13.0.0 jsdom@29.1.1 @paulirish/trace_engine@0.0.71';
 
-/** Runs in the folder, where the parsers can be imported. Mermaid needs a document even to parse. */
+/** This script runs in the temporary folder, where the parsers are installed. Mermaid needs a DOM even just to parse. */
 const READERS = `
 import { JSDOM } from 'jsdom';
 import { analyzeTrace } from '@paulirish/trace_engine/analyze-trace.mjs';

@@ -33,7 +33,7 @@ const { devDependencies: pinned } = JSON.parse(readFileSync(join(root, 'package.
 const env = { ...process.env, npm_config_audit: 'false', npm_config_fund: 'false' };
 let printed = '';
 
-/** Runs a shell line in the folder, and returns all that it printed. */
+/** Runs a shell command in the test folder, and returns all its output. */
 function sh(line: string, exitCode = 0): string {
   const options = { cwd: folder, env, shell: true, encoding: 'utf8', timeout: 300_000 } as const;
   const { status, stdout, stderr } = spawnSync(line, options);
@@ -63,7 +63,7 @@ async function inPage(address: string, code: string): Promise<string> {
   }
 }
 
-/** Starts a `loom serve` line, and runs code in the page that it serves. */
+/** Runs a `loom serve` command, and runs code in the page that it serves. */
 async function served(line: string, code = ''): Promise<string> {
   // Give the server its own process group, so that the child that npx spawns can be killed with it.
   const server = spawn(line, { cwd: folder, env, shell: true, detached: true });
@@ -179,7 +179,7 @@ function checkContents(): void {
   assert.deepEqual(installed, ['tikv-loom']);
   const page = packagesIn('dist');
   const node = packagesIn('lib');
-  // Check one package of each kind: from the page's script, from a worker, and a font.
+  // Check one package of each kind: one from the page's script, one from a worker, and a font.
   for (const name of ['react', 'sorted-btree', '@fontsource/ibm-plex-mono'])
     assert(page.includes(name), `The page's licenses lack ${name}.`);
   assert(node.includes('sirv') && !page.includes('sirv'));
@@ -231,7 +231,7 @@ try {
   });
   const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
-  // The README's animation makes up a third of the size.
+  // The README's animation accounts for a third of the size.
   await check('the tarball is small', () => assert(size < 10_000_000));
   sh('npm init --yes');
   if (isWholeMatrix) sh('npm install --prefix typescript-5 typescript@5.9.3');

@@ -1,5 +1,5 @@
-// Checks the playground against TiKV's Go client: its field numbers, the Go program and the script of playground.md, and
-// stale reads. It needs Go. `.ci/run` runs this.
+// Checks the playground against TiKV's Go client: protobuf field numbers, the Go program and script in playground.md, and
+// stale reads. It requires Go, and is run by `.ci/run`.
 
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';

@@ -37,8 +37,8 @@ async function checkManual(): Promise<SceneFinding[]> {
 }
 
 /**
- * Selects the answers to check: all unsafe ones, which are refuted quickly, and each exercise's first answer for every
- * other verdict.
+ * Selects the answers to check: every unsafe one, since those are refuted quickly, and one per exercise for each other
+ * verdict.
  */
 const isSampled = (row: RuleAnswerRow): boolean =>
   isWholeMatrix ||

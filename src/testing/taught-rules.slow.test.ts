@@ -39,7 +39,7 @@ const rulesOfScene = ({ cluster, script, challenge }: Scene): string[] => [
   ...(challenge?.rules ?? []).flatMap(({ rule }) => rulesSwitchedBy(rule)),
 ];
 
-/** Runs the lines except those that disable a rule, because a disabled rule would ignore its negated predicate. */
+/** Runs the lines, except those that disable a rule, because negating a disabled rule would have no effect. */
 async function runLines(lab: ClusterLab, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (rulesSwitchedIn([line]).length === 0) await lab.run(line);
 }
@@ -104,9 +104,9 @@ const behaviorOf = ({ at, id, event }: JournalRecord): string =>
 class Stopped extends Error {}
 
 /**
- * Replays a run's commands at their recorded times. Rerunning the script would not do, because its waits could change the
- * behavior. Stops when `goesOn` returns false, or on a crash, which may be just an assertion. Returns whether it reached
- * the end.
+ * Replays a run's commands at their recorded times. Rerunning the script instead could change the behavior, because its
+ * waits might end at other times. Stops when `goesOn` returns false, or on a crash, which may be just a failed assertion.
+ * Returns whether it reached the end.
  */
 async function replay(
   { seed, cluster, commands, end }: Recording,
@@ -133,7 +133,7 @@ async function replay(
   }
 }
 
-/** Also cap the calls of a negated rule, because it may loop without writing any record. */
+/** Also limit how often a negated rule is called, because it may cause a loop that writes no journal records. */
 const CALLS_MAX = 200_000;
 
 async function isChangedByNegating(rule: Rule<never>, run: Run): Promise<boolean> {

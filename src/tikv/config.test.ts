@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { settingsProblem, type SettingName } from './config.ts';
 
-// The first two rows are the ends of a range. In the others, another setting's default sets the limit.
+// The first two rows test the bounds of a setting's range. In the others, the limit comes from another setting's default.
 test.each<[SettingName, number, number]>([
   ['cpu.queue-limit', 1, 0],
   ['cpu.queue-limit', 1000, 1001],

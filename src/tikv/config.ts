@@ -1,6 +1,6 @@
-// A cluster's settings, under TiKV's and PD's names. Each has Loom's default (`teach`), scaled so that a person can
-// watch, and TiKV's default. Durations are in milliseconds and sizes in bytes. All are integers, because the journal's
-// hash accepts no fractions. `projections/topics/cluster/setting-words.ts` describes each setting.
+// A cluster's settings, under TiKV's and PD's names. Each has TiKV's default and Loom's (`teach`), which is scaled so
+// that a person can follow along. Durations are in milliseconds and sizes in bytes. All are integers, because the
+// journal's hash does not accept fractions. `projections/topics/cluster/setting-words.ts` describes each setting.
 
 export interface NumberSetting {
   readonly teach: number;
@@ -134,7 +134,7 @@ export type Settings = {
 /** The settings that differ from Loom's defaults. A recording stores only these. */
 export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
-/** Overrides for clusters in the app, so that PD merges Regions that have shrunk to a fifth of the size that a split produces. */
+/** Overrides for clusters in the app. PD merges a Region once it has shrunk to a fifth of the size of a newly split one. */
 export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
 
 const DEFAULTS = Object.fromEntries(
@@ -201,7 +201,7 @@ function relationProblem(s: Settings): string | null {
     : null;
 }
 
-/** A store's random election timeout is below this many ticks. */
+/** The exclusive upper bound on a store's random election timeout, in ticks. */
 export const maxElectionTicks = (settings: Settings): number =>
   settings['raftstore.raft-max-election-timeout-ticks'] ||
   2 * settings['raftstore.raft-election-timeout-ticks'];

@@ -41,8 +41,8 @@ export type DiskOp =
     };
 
 /**
- * `true` syncs the write. With `false`, it is not synced and nothing waits for it. With `later`, it is not synced, but
- * the node is notified when it is durable.
+ * `true` syncs the write. `false` does not, and nothing waits for it. `later` does not sync it either, but notifies the
+ * node once it is durable.
  */
 export type Sync = boolean | 'later';
 
@@ -50,7 +50,7 @@ export type Sync = boolean | 'later';
 export interface DiskWrite {
   readonly n: number;
   readonly queue: DiskQueue;
-  /** An unsynced write becomes durable with the next synced write of its queue, or half a second later. */
+  /** An unsynced write becomes durable with the next synced write in its queue, or after half a second. */
   readonly sync: boolean;
   /** If true, the node gets a `persisted` input for this write. */
   readonly awaited: boolean;
@@ -67,7 +67,10 @@ export function putOp(store: DiskStore, key: DiskKey, value: object | Plain): Di
   return { type: 'put', store, key, value: value as Plain };
 }
 
-/** Returns a column family's rows for readers that do not boot from the disk. Damaged rows that are not bytes are skipped. */
+/**
+ * Returns a column family's rows, for code that inspects a disk without booting from it. Damaged rows that are not byte
+ * strings are skipped.
+ */
 export const bytesOn = (
   disk: DiskImage,
   store: 'cf_default' | 'cf_lock' | 'cf_write',

@@ -9,12 +9,12 @@ export type NodeKind = 'store' | 'pd' | 'client';
 export type StoreId = number;
 export type RegionId = number;
 export type PeerId = number;
-/** Virtual or node time in whole microseconds. */
+/** Whole microseconds, in virtual time or on a node's clock. */
 export type Micros = number;
 export const SECOND: Micros = 1_000_000;
 /**
- * English text inside an event or a message. The journal's hash covers it, so never reword one that has been released.
- * Put the wording for the screen in `projections`. `journal-sentences.test.ts` pins them all.
+ * English text inside an event or a message. The journal's hash covers it, so never reword it once it is released. Put
+ * the on-screen wording in `projections`. `journal-sentences.test.ts` pins all such text.
  */
 export type FixedText = string;
 
@@ -60,7 +60,7 @@ export function nodeRank(node: NodeId): number {
 const FIRST_STORES = ['s0', 's1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
 
 export const storeNode = (store: StoreId): NodeId => FIRST_STORES[store] ?? `s${store}`;
-/** PD's first member, and its only one unless `pd.members` configures a group. */
+/** PD's first member, and the only one unless `pd.members` is greater than 1. */
 export const PD_NODE: NodeId = 'pd1';
 
 export const isPdNode = (node: NodeId): boolean => node.startsWith('pd');

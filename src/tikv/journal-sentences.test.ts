@@ -10,7 +10,7 @@ import { filesUnder } from '../scripts/listing.mjs';
 const PINNED = 'testdata/journal-sentences.txt';
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
 
-/** These files describe settings and rules to people, and none of that enters the journal. */
+/** These files hold human-readable descriptions of settings and rules, none of which enter the journal. */
 const NOT_IN_JOURNAL =
   /(\.test|(^|[/\\])(config|(?!placement|written)([\w-]+-)?rules))\.ts$|testdata/;
 /** These calls report a bug in Loom. */

@@ -8,11 +8,11 @@ import { filesUnder } from '../scripts/listing.mjs';
 
 interface Definition {
   readonly name: string;
-  /** Whether the rule only adapts the class to some screens, in a query or in the `fits` layer. */
+  /** Whether the rule only adapts the class to certain screens, inside an at-rule such as `@media` or the `fits` layer. */
   readonly isAdjustment: boolean;
 }
 
-/** The rules whose selector is one class alone, and which therefore apply wherever that class is used. */
+/** Finds the rules whose selector is a single class, and which therefore apply wherever that class is used. */
 function definitionsIn(css: string): Definition[] {
   const found: Definition[] = [];
   const open: string[] = [];

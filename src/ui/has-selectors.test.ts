@@ -1,6 +1,7 @@
 // Guards against slow `:has()` selectors. When the contents of a `:has()` anchor change, Chromium restyles every
-// descendant that any `:has()` rule could target. So one rule that targets `*`, `div` or `span`, even on another screen,
-// restyles most of the picture at each step, and an anchor around the whole page does so whenever any node is added.
+// descendant that any `:has()` rule could target. So a single rule that targets `*`, `div` or `span`, even on another
+// screen, restyles most of the picture at each step. If the anchor wraps the whole page, that happens whenever any node
+// is added.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -106,7 +106,7 @@ function settle(): void {
   }
 }
 
-/** Replaces everything that is stored, as if both tabs had been opened on it. */
+/** Replaces all stored data, as if both tabs had just been opened with it. */
 function reset(stored: Record<string, string> = {}): void {
   quota = Infinity;
   disk.clear();

@@ -18,7 +18,10 @@ const BUSY = 0.6;
 const CALM = 0.3;
 /** The nodes move back to their workers after this many consecutive checks with low load. */
 const CALM_CHECKS = 6;
-/** The longest time between yields to other tasks in this thread. It also limits how far the cluster runs ahead of its disks. */
+/**
+ * The maximum time before this thread yields to other tasks. It also limits how far the simulation gets ahead of its disk
+ * writes.
+ */
 const TURN_MS = 30;
 
 export interface HostPlacementOptions {
@@ -35,7 +38,10 @@ export interface HostPlacementOptions {
 export class HostPlacement {
   readonly #options: HostPlacementOptions;
   #lookedMs: number;
-  /** The time spent simulating since the last check, when it was last updated, and how many callers are advancing time. */
+  /**
+   * The time spent simulating since the last check, when that total was last updated, and how many callers are advancing
+   * time.
+   */
   #movedMs = 0;
   #sinceMs = 0;
   #movers = 0;
@@ -112,7 +118,7 @@ export class HostPlacement {
     await conductor.moveNodes();
   }
 
-  /** Yields to other tasks, after waiting for the writes made before the previous yield to reach the disk log. */
+  /** Yields to other tasks. It first waits until all writes from before the previous yield are in the disk log. */
   async #giveWay(now: number): Promise<void> {
     const { log, wallMs } = this.#options;
     await this.#behind;

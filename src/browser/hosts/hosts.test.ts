@@ -22,7 +22,7 @@ import type { Locks, Release } from '../storage/locks.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
 import { serve } from '../protocol/rpc.ts';
 
-/** Exclusive locks that are released when their thread ends. */
+/** Fake exclusive locks that are released when the thread holding them ends. */
 function fakeLocks() {
   const tails = new Map<string, Promise<void>>();
   const hold = async (name: string): Promise<Release> => {

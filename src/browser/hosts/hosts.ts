@@ -1,7 +1,7 @@
-// Runs a cluster's nodes in a browser: each in its own worker, or all in this thread (at high speed, on small machines,
-// and in browsers without nested workers). Each node has its own database either way. A crashed worker is noticed
-// because its lock is released. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
-// Untranslated file: why a node’s thread ended is a detail for a bug report.
+// Runs a cluster's nodes in a browser: each in its own worker, or all in this thread (at high speed, on low-end machines,
+// and in browsers without nested workers). Each node has its own database either way. A worker crash is detected when its
+// lock is released. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
+// Untranslated file: the reason a node’s thread ended is only used in bug reports.
 
 import type { Plain } from '../../base/plain.ts';
 import {
@@ -55,9 +55,12 @@ export interface HostsOptions {
   readonly watch: DatabaseWatch;
   /** Creates a worker for a node. If null, nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
-  /** Returns the epoch for a node that starts now (idb-disk.ts). */
+  /** Returns the disk epoch (restart count) for a node that starts now (idb-disk.ts). */
   readonly era: (node: NodeId) => number;
-  /** True while the cluster is being opened. If a node cannot start then, opening fails; it does not count as a crash. */
+  /**
+   * True while the cluster is being opened. A node that fails to start during that time fails the open, and is not
+   * treated as a crash.
+   */
   readonly opening: () => boolean;
   /** Called when a node dies unexpectedly. The simulation's conductor also gets a `HostDied` on its next request. */
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
@@ -70,9 +73,9 @@ export interface BrowserHosts extends Hosts {
   prepare(count: number): Promise<void>;
   /** The nodes that currently run in their own workers. */
   workers(): NodeId[];
-  /** Ends a node's worker without notice, as a browser crash would. False if the node has no worker. */
+  /** Terminates a node's worker without warning, as a browser crash would. Returns false if the node has no worker. */
   terminate(node: NodeId): boolean;
-  /** Ends all nodes. */
+  /** Stops all nodes. */
   stop(): Promise<void>;
 }
 
@@ -256,7 +259,7 @@ class WorkerHost implements RunningNode {
   readonly #place: NodeStartOptions;
   readonly #thread: NodeThread;
   readonly #caller: Caller<NodeCalls>;
-  /** Resolves with the node's lock once its worker has ended. */
+  /** Resolves once the worker has ended and this thread has acquired the node's lock. */
   #ended: Promise<Release> | null = null;
   #stopping = false;
   #death: string | null = null;

@@ -1,6 +1,6 @@
-// Runs one node with its disk in IndexedDB, in its own worker or in the conductor's. The node holds the lock on the
+// Runs one node with its disk in IndexedDB, in its own worker or in the simulation thread. The node holds the lock on the
 // disk's database while it runs, so there is never a second writer. (determinism.md#crashed-workers, #one-owner)
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest, RunResult } from '../../sim/host.ts';

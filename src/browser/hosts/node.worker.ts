@@ -1,5 +1,5 @@
 // The entry point of the worker that runs one node. It serves calls from the conductor, which drives the simulation.
-// Untranslated file: why a node’s thread ended is a detail for a bug report.
+// Untranslated file: the reason a node’s thread ended is only used in bug reports.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest } from '../../sim/host.ts';

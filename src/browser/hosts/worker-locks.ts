@@ -48,7 +48,7 @@ const extendIfFree = (
 
 function callerOf(thread: NodeThread): Caller<NodeCalls> {
   const caller = connect<NodeCalls>(thread);
-  // Untranslated: it is a detail for a bug report.
+  // Untranslated: it is only used in bug reports.
   thread.addEventListener('error', () => caller.fail(new Error('The lock’s worker failed.')));
   return caller;
 }

@@ -1,5 +1,5 @@
-// The page's clock. It turns animation frames into requests to advance virtual time, one at a time. Whatever a busy
-// engine could not do is added to the next request. Time does not move while the page is hidden, and does not jump when
+// The page's clock. It turns animation frames into requests to advance virtual time, one at a time. If the engine is
+// busy, the missed time is added to the next request. Time does not move while the page is hidden, and does not jump when
 // it becomes visible again.
 
 import type { Micros } from '../../tikv/ids.ts';
@@ -28,7 +28,7 @@ export class FrameClock {
   /** Virtual time that animation frames asked for while the engine was busy. */
   #due = NOTHING;
   #lag: Lag = NO_LAG;
-  /** The virtual time that the previous frame asked for. Lag is measured against it, because frames vary in length. */
+  /** The virtual time that the previous frame requested. Frames vary in length, so progress is compared with this amount. */
   #asked: Micros = 0;
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
@@ -42,7 +42,7 @@ export class FrameClock {
     return behindOf(this.#lag);
   }
 
-  /** Resolves when no frame's request is outstanding. */
+  /** Resolves once no request to advance time is in flight. */
   async settled(): Promise<void> {
     await this.#pumping;
   }

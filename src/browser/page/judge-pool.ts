@@ -6,7 +6,7 @@ import { startReplays } from './replays.ts';
 
 type Thread = Awaited<ReturnType<typeof startReplays>>;
 
-/** More workers would use more memory without saving time, because phones and laptops have few fast cores. */
+/** More workers would use more memory without being faster, because phones and laptops have only a few fast cores. */
 const WORKERS_MAX = 4;
 
 interface JudgePool {

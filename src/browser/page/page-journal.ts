@@ -49,7 +49,7 @@ export class PageJournal {
 
   take(batch: readonly JournalRecord[], reached: Micros): void {
     for (const record of batch) this.#records.push(record);
-    // Trim in large chunks, because removing a few records from the front each time would move all the others.
+    // Trim in large chunks, because every removal from the front copies all the remaining records.
     const tooMany = this.#records.length - RECORDS_KEPT;
     if (tooMany > RECORDS_KEPT / 4) this.#records = this.#records.slice(tooMany);
     this.#reached = reached;

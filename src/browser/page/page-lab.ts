@@ -1,5 +1,5 @@
 // Implements `window.lab`, the API through which scripts and tests drive the page's cluster (protocol/browser-lab.ts).
-// Untranslated file: only programs call `window.lab`, and a cluster’s name is stored.
+// Untranslated file: only programs call `window.lab`, and cluster names are stored data.
 
 import { Program, textOrNull } from '../../lab/client/program.ts';
 import { yieldThread } from '../protocol/yield-thread.ts';
@@ -87,8 +87,8 @@ export function newPageLab(
     }),
     histories: through<BrowserLab['histories']>('hold', {
       ...session.histories,
-      // Replace a non-string `line` with null for the console to reject, since a function could not be sent to the
-      // worker.
+      // Replace a non-string `line` with null, which the console rejects. A value such as a function cannot be sent to
+      // the worker.
       actAt: (cut, act) =>
         session.histories.actAt(
           cut,

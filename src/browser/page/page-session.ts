@@ -57,7 +57,7 @@ export class PageSession implements Session {
   #unreported = 0;
   #driven = 0;
   #onlyToGoal = false;
-  /** The number of callers that expect invariant violations. */
+  /** The number of callers that expect invariant violations. While it is nonzero, a violation does not pause time. */
   #expecting = 0;
 
   constructor(caller: Caller<ConductorCalls>) {
@@ -206,7 +206,7 @@ export class PageSession implements Session {
     );
   };
 
-  /** While storage is rejecting writes, `ask` may never resolve, so this falls back to `instead`. */
+  /** Calls `ask`, but falls back to `instead` if storage is rejecting writes, because `ask` may then never resolve. */
   unlessStorageRefuses<T>(ask: () => Promise<T>, instead: () => Promise<T>): Promise<T> {
     if (isStorageRefusing(this.#engine)) return instead();
     return new Promise((resolve, reject) => {

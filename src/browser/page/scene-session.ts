@@ -1,6 +1,6 @@
-// The session for a scene (a lesson or challenge), with its own conductor thread and an in-memory cluster. The user's
-// cluster is paused meanwhile. The scene's commands bypass the session that views use, so they can be told apart from the
-// user's commands.
+// The session for a scene (a lesson or challenge), with its own simulation thread and an in-memory cluster. The user's
+// cluster is paused while it is open. The scene's commands bypass the session that views use, so they can be
+// distinguished from the user's commands.
 
 import { t } from '../../language/translate.ts';
 import { editionOf, type Scene } from '../../scenes/scene-format.ts';
@@ -40,7 +40,7 @@ export function newSceneSession(
       await call.hurry();
       return answer;
     }
-    // Prevent overshooting: by the time the page learns that the goal was reached, it has requested more frames.
+    // Prevent overshooting: by the time the page learns that the goal was reached, it has already requested more frames.
     session.onlyToGoal(true);
     session.play();
     const stopExpecting = session.expectViolations();
@@ -82,9 +82,11 @@ export function newSceneSession(
     /** Replaces the current cluster with the scene's cluster in its initial state. */
     async begin(of: Scene): Promise<Done> {
       await session.stand();
-      // Ignore the URL's engine version for challenges. They are graded, and a bug in an old version could allow a win.
+      // Ignore the URL's engine version for challenges. They are graded, and a student could exploit a bug in an old
+      // version.
       const edition = (of.challenge === null ? addressEdition : undefined) ?? editionOf(of);
-      // Pin the engine version, or the thread would upgrade the cluster before its first step.
+      // Pin the engine version. Otherwise the thread would upgrade the cluster to the latest version before its first
+      // step.
       await call.chooseEdition(String(edition));
       return call.import(beginningOf(of, edition), 'beginning');
     },
@@ -106,8 +108,8 @@ export function newSceneSession(
 }
 
 /**
- * Returns an installer that sets `window.lab` to the scene's API and returns an undo function. Only this API reports
- * in-memory storage, because the page would treat that status as a storage failure and show a warning.
+ * Returns an installer that sets `window.lab` to the scene's API and returns an undo function. The API reports in-memory
+ * storage, but the session itself does not, because the page would then warn of a storage failure.
  */
 export function labInstaller(
   lab: BrowserLab,

@@ -1,7 +1,7 @@
 // The service worker. It caches the whole app, so that lessons work offline and an open tab survives a deployment. The
-// page itself is fetched from the server when possible, so updates appear immediately. Other files of the site are left
+// page itself is fetched from the server when possible, so updates appear immediately. Other files on the site are left
 // alone.
-// Untranslated file: nobody reads the names of caches, or this thread’s errors.
+// Untranslated file: users never see cache names or this thread’s errors.
 
 import type { LanguageMessage } from '../protocol/languages.ts';
 
@@ -15,7 +15,7 @@ const TIMEOUT_MS = 4000;
 
 /** These file names contain a content hash, so their contents never change. */
 const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
-/** These files are downloaded only for users of that language. (scripts/languages.mjs) */
+/** Matches translation files, which are downloaded only for users of their language. (scripts/languages.mjs) */
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;
 /** Servers may send a `Vary` header, but these files are the same for every request. */
@@ -44,7 +44,7 @@ worker.addEventListener('fetch', (event) => {
   else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
 });
 
-/** Returns the URLs of one language's files or, for null, of the files that every user needs. */
+/** Returns the URLs of one language's files or, if `language` is null, the files that every user needs. */
 async function filesOf(language: string | null): Promise<string[]> {
   const listed = await fetch(`${scope}files.json`, { cache: 'no-cache' });
   const files = (await listed.json()) as string[];
@@ -86,7 +86,7 @@ async function cacheAll(): Promise<void> {
   await worker.skipWaiting();
 }
 
-/** Deletes older caches once no tab can need them, which is when the only open Loom tab reports that it runs this build. */
+/** Deletes older caches once no tab can need them: when only one Loom tab is open, and it is running this build. */
 async function pruneCaches(build: unknown): Promise<void> {
   await worker.clients.claim();
   const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });

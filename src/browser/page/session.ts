@@ -129,8 +129,8 @@ export async function openSceneSession(
 }
 
 /**
- * Parses the query string: `edition`, `storage=memory`, `host=one` or `host=workers`, and for a first cluster, `stores`,
- * `clients`, `pds`, `zones`, `seed` and settings.
+ * Parses the query string: `edition`, `storage=memory`, and `host=one` or `host=workers`. If no cluster exists yet,
+ * `stores`, `clients`, `pds`, `zones`, `seed` and any settings configure the first one.
  */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const integerParam = (name: string, otherwise: number) => {

@@ -3,7 +3,7 @@
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 
-/** A wait is reported to the page after this many seconds. A large transaction can legitimately take a few. */
+/** How many seconds to wait before reporting a delay to the page. A large transaction can legitimately take a few. */
 const SLOW_REQUEST = 3;
 const SLOW_TRANSACTION = 10;
 /** Allocating this many bytes forces V8 to collect garbage. The memory is never used. */
@@ -61,11 +61,11 @@ function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T
   });
 }
 
-/** Reports a long wait for something else that a database needs, such as its lock or the worker that writes it. */
+/** Reports a long wait for a resource that a database depends on, such as its lock or the worker that writes to it. */
 export const reportIfSlow = <T>(name: string, answer: Promise<T>): Promise<T> =>
   waitFor(answer, { name, slow: SLOW_TRANSACTION });
 
-/** Retries a request until it gets a response. A slow request looks like a dropped one, so extra responses go to `discard`. */
+/** Retries a request until it gets a response. A retried request may only have been slow, so late responses go to `discard`. */
 function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => void): Promise<T> {
   let isAnswered = false;
   let repeat!: () => void;

@@ -110,7 +110,7 @@ function fetchShared(address: string): Promise<void> {
   return arriving;
 }
 
-/** Makes these files ready to be imported. They are fetched first, because a browser may remember a failed import until a reload. */
+/** Prepares these files for import. It fetches them first, because a browser may remember a failed import until a reload. */
 export async function download(addresses: readonly string[], fetchesFirst = true): Promise<void> {
   const missing = addresses.filter((address) => !loaded.has(address));
   if (fetchesFirst) await Promise.all(missing.map(fetchShared));

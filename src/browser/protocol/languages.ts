@@ -13,7 +13,7 @@ export const LANGUAGE_NAMES: Readonly<Record<string, string>> = {
   ...names,
 };
 
-/** The page sends this to a conductor's worker to change its language, and to the service worker to cache a language. */
+/** The page sends this to the simulation worker to change its language, and to the service worker to cache a language. */
 export interface LanguageMessage {
   readonly language: string;
 }

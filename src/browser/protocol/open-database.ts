@@ -1,11 +1,11 @@
 // Opens Loom's IndexedDB databases and checks their format version. It distinguishes between a missing database, a
-// damaged one, and one written by a newer Loom.
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// damaged one, and one written by a newer version of Loom.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { openDatabase } from './database-requests.ts';
 
-/** The data format's version. Increase it when an older Loom could no longer read what is stored. */
+/** The data format version. Increment it for any change that older versions of Loom cannot read. */
 const DATA_FORMAT = 1;
 
 /** Thrown when stored data cannot be read. It carries the location and a sentence that describes the problem. */
@@ -71,7 +71,7 @@ export async function openStored(
   try {
     return await openDatabase(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
-        // Keep the transaction's error, which is more specific than the one that the open request fails with.
+        // Keep the transaction's error, which is more specific than the open request's.
         transaction.done.catch((error: unknown) => {
           refused = error;
         });
@@ -101,8 +101,8 @@ const laterFormat = (name: string): DamagedData =>
   );
 
 /**
- * Opens a database that has these object stores and keeps its format number in `loom`. Returns null if it is missing and
- * `create` is false. Throws DamagedData if this Loom cannot read it.
+ * Opens a database with these object stores, and checks the format version in its `loom` store. Returns null if it is
+ * missing and `create` is false. Throws DamagedData if this version of Loom cannot read it.
  */
 export async function openWithFormat(
   name: string,

@@ -1,5 +1,5 @@
-// Paces the simulation by converting the wall-clock time of animation frames into amounts of virtual time. The functions
-// are pure, because the wall-clock time is an argument.
+// Paces the simulation by converting the wall-clock time between animation frames into virtual time. The functions are
+// pure, and take the wall-clock time as an argument.
 
 import type { Micros } from '../../tikv/ids.ts';
 
@@ -33,7 +33,7 @@ export const STOPPED_PACE: PaceState = { wallMs: null, rest: 0 };
 export interface PaceSettings {
   readonly speed: Micros;
   readonly autoPace: boolean;
-  /** How long the page deliberately slept before this frame. The cap on the frame's length is raised by this much. */
+  /** How long the page deliberately slept before this frame. This is added to the maximum frame length. */
   readonly napMs?: number;
 }
 
@@ -56,7 +56,7 @@ export function paceFrame(
 const idleFor = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
-/** Merges two steps that the engine has not run yet, capping the total at the maximum frame length. */
+/** Merges two pending frame steps, capping the total at the maximum frame length. */
 export function addFrameSteps(
   a: FrameStep,
   b: FrameStep,

@@ -1,5 +1,5 @@
-// Counts the work that this thread has begun and not finished: imports, calls to workers, and actions that wait for the
-// browser. `settled` in ui/state waits until none is left. (architecture.md#the-clock-and-pending-work)
+// Tracks this thread's unfinished work: imports, calls to workers, and actions that wait for the browser. `settled` in
+// ui/state waits until none is left. (architecture.md#the-clock-and-pending-work)
 
 const pending = new Set<{ readonly name: string }>();
 

@@ -1,5 +1,5 @@
-// Defines the calls, replies and notifications between the page and the thread of the conductor, which drives the
-// simulation. Order is preserved, so when a reply arrives, the page already has all earlier journal records.
+// Defines the calls, replies and notifications between the page and the simulation thread. Order is preserved, so when a
+// reply arrives, the page already has all earlier journal records.
 
 import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
@@ -30,7 +30,7 @@ import type {
 } from './session-types.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
-/** The part of `SessionState` that the conductor owns. The page adds the rest. */
+/** The part of `SessionState` that the simulation thread owns. The page adds the rest. */
 export type EngineState = Pick<
   SessionState,
   | 'phase'
@@ -80,11 +80,11 @@ export const isStuck = (state: EngineState): boolean =>
 export const isLockedOut = ({ name }: Phase): boolean => name === 'elsewhere' || name === 'waiting';
 
 export interface OpenRequest {
-  /** The displayed reason for keeping the cluster only in memory, or null to use IndexedDB. */
+  /** Why the cluster is kept only in memory, as shown to the user. Null to use IndexedDB. */
   readonly memory: string | null;
   /** The shared link in the page's URL fragment, if any. It points to a specific time in a recorded run. */
   readonly link: string | null;
-  /** Runs all nodes in the conductor's thread, or each in its own worker. If null, hosts/host-placement.ts decides. */
+  /** Whether all nodes run in the simulation thread, or each in its own worker. If null, hosts/host-placement.ts decides. */
   readonly host: 'one' | 'workers' | null;
   /** The URL's `edition` parameter (the engine version), unparsed. */
   readonly edition?: string | null;
@@ -92,7 +92,7 @@ export interface OpenRequest {
   readonly first: ClusterPlan;
   /** The cluster to open, or null for the one that was open last. */
   readonly cluster: string | null;
-  /** If set, no cluster is opened because the thread keeps crashing, and this is the crash reason. */
+  /** The crash reason, if the thread keeps crashing. In that case, no cluster is opened. */
   readonly stopped: string | null;
   /** The URL of a playground's WebSocket. The playground's cluster is opened instead of the user's own. */
   readonly feed?: string;
@@ -111,8 +111,8 @@ export type HistoryCalls = {
 };
 
 /**
- * The calls that the conductor's thread serves: the lab's (lab/client/page-api.ts), those on clusters (session-types.ts),
- * and page-only calls.
+ * The RPC calls that the simulation thread serves: the scripting API (lab/client/page-api.ts), cluster management
+ * (session-types.ts), and page-only calls.
  */
 export interface ConductorCalls
   extends Omit<PageLab, 'version' | 'import' | 'client' | 'run'>, Clusters, HistoryCalls {
@@ -129,8 +129,8 @@ export interface ConductorCalls
   openLink(link: string): Done;
   switchCluster(target: TrafficRequest | string | null): Done;
   /**
-   * Advances time for one frame, by the given step or, for `max`, as far as one frame's time allows. With `onlyToGoal`,
-   * time advances only while a wait condition is pending.
+   * Advances time for one frame: by the given step or, for `max`, as far as the frame's time budget allows. With
+   * `onlyToGoal`, time advances only while a wait condition is pending.
    */
   pump(stretch: FrameStep | 'max', onlyToGoal: boolean): PumpAnswer;
   /** Saves the current time immediately, because the page is being hidden or closed. */
@@ -166,11 +166,11 @@ export interface ConductorCalls
   'playground.hold': PlaygroundCalls['hold'];
   inside(asked: ReplicaQuery, cut: Cut): ReplicaDisk | null;
   nodes(): readonly NodePlace[];
-  /** Ends a node's worker without notice. False if the node has no worker. */
+  /** Terminates a node's worker without warning. Returns false if the node has no worker. */
   terminate(node: NodeId): boolean;
 }
 
-/** The fallback results of pending calls whose thread has crashed. Calls that are not listed are rejected. */
+/** The results that pending calls get if the simulation thread crashes. Calls not listed here are rejected. */
 export function crashFallbacks(reason: string) {
   const refused = { ok: false, kind: 'no-cluster', reason } as const;
   const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;

@@ -5,7 +5,7 @@ import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { DemoView } from '../../projections/pictures/views/names.ts';
 
-/** The iframe name that puts time under a demo script's sole control. A URL parameter would leak into shared links. */
+/** An iframe with this name lets only the demo script advance time. A URL parameter would leak into shared links. */
 export const EXACT_FRAME = 'loom-exact';
 export const FRAMES_PER_SECOND = 30;
 
@@ -20,7 +20,7 @@ export interface RemoteSceneStatus {
   readonly failure: string | null;
 }
 
-/** The effect of moving a step in a schedule. `from` and `to` count only the table rows that begin a step. */
+/** The result of moving a step in a transaction schedule. `from` and `to` count only table rows that start a step. */
 export interface StepMove {
   readonly from: number;
   readonly to: number;
@@ -42,14 +42,14 @@ export interface Remote {
   /** Shows this headline in large type, in place of Loom's own text. */
   headline(words: string): void;
   evaluate(expression: string): Promise<Evaluation>;
-  /** Highlights only these entities. Returns why one of them cannot be highlighted, or null. */
+  /** Highlights exactly these entities. Returns null on success, or the reason why one cannot be highlighted. */
   point(entities: readonly string[]): Promise<string | null>;
-  /** Returns the CSS selector for clicking an entity that can be highlighted, or null. */
+  /** Returns a CSS selector for clicking a highlightable entity, or null if there is none. */
   selector(entity: string): Promise<string | null>;
 
   /** Opens a schedule. Resolves with null once it is rendered, or with the reason why it was rejected. */
   schedule(text: string, mode?: string): Promise<string | null>;
-  /** Says what moving the open schedule's step would do, or why it cannot be moved. */
+  /** Returns the result of moving a step in the open schedule, or the reason why the step cannot be moved. */
   planMove(step: string, side: 'before' | 'after', other: string): StepMove | string;
   /** The hash of the open schedule's run. */
   scheduleHash(): Promise<string>;

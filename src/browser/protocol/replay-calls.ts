@@ -1,5 +1,5 @@
-// Implements the background-thread calls that need no live cluster. They replay a run in memory to grade it, change it or
-// turn it into a lesson or demo, or they search for a reproduction.
+// Implements the background calls that do not need a live cluster. They replay a run in memory to grade it, modify it, or
+// turn it into a lesson or demo. Others search for a run that reproduces a violation.
 
 import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
@@ -57,7 +57,7 @@ export interface ReplayCalls {
   runTrial: typeof runTrial;
   /** Runs one job of an experiment. The call is untyped here, because the thread pool supplies the types. */
   experimentJob(kind: string, job: unknown): unknown;
-  /** Starts an attempt, to which later calls of `playTry` apply. */
+  /** Plays a lesson up to a “Try it” exercise. Later `playTry` calls continue from that point. */
   startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
   playTry(moves: readonly HandleMove[]): TryResult;
   /** Searches for a violation by running randomized fault tests with the rule disabled, starting at seed `from`. */
@@ -69,7 +69,7 @@ export interface ReplayCalls {
   ruleProgress(): RefereeProgress | null;
   /** Runs a “What if” comparison. A newer call cancels one that is still running. */
   whatIf(recording: Recording, change: WhatIfChange, perspective: Perspective): PlayableWhatIf;
-  /** The completed fraction of the latest `whatIf`. */
+  /** Returns the progress of the latest `whatIf` call, from 0 to 1. */
   whatIfProgress(): number;
 }
 

@@ -47,7 +47,7 @@ export function serve<Table>(
   port: Port,
   table: RpcHandlers<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
-  /** Returns what a call must wait for, if anything. Later calls queue behind it to preserve order, unless a download fails. */
+  /** Returns a promise if the call must wait. Later calls queue behind it to preserve order, unless a download fails. */
   prepare: (call: string, args: readonly unknown[]) => Promise<void> | null = () => null,
 ): void {
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
@@ -85,7 +85,7 @@ export const nextTask = (): Promise<void> => new Promise((resolve) => void setTi
 /** The client side of a connection. */
 export interface Caller<Table> {
   readonly call: Calls<Table>;
-  /** Stops counting unanswered calls as pending work. Call this after stopping the server on purpose. */
+  /** Stops counting unanswered calls as pending work. Call this after deliberately stopping the server. */
   abandon(): void;
   /** Rejects all pending and future calls with this error, because the server is gone. */
   fail(error: Error): void;

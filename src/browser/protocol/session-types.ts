@@ -1,5 +1,5 @@
-// Defines the interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
-// session.ts implements it.
+// Defines the interface between `ui` and the simulation threads: what the page can read from its cluster, and what it can
+// ask the cluster to do. session.ts implements it.
 
 import type { Mark, Marked } from '../../sim/mark.ts';
 import { t } from '../../language/translate.ts';
@@ -24,13 +24,13 @@ import type { Allowance } from '../../lab/commands/allowance.ts';
 
 export type RerunKind = 'own' | 'opened' | 'trial';
 
-/** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
+/** The page's phase. In every phase except `running`, a status screen covers or replaces the cluster. */
 export type Phase =
   | { readonly name: 'starting' }
   /**
-   * A recording is being replayed in memory, and `done` of `of` virtual microseconds have run. `whose` is `own` after a
-   * reload, `opened` for a recording or history that is being opened, and `trial` for a copy used to try out an action.
-   * Records keep arriving meanwhile.
+   * A recording is being replayed in memory. `done` is the progress and `of` the total, in virtual microseconds. `whose`
+   * is `own` after a reload, `opened` when opening a recording or history, and `trial` for a copy used to try out an
+   * action. Records keep arriving during the replay.
    */
   | {
       readonly name: 'rerunning';
@@ -39,7 +39,7 @@ export type Phase =
       readonly of: Micros;
     }
   | { readonly name: 'running' }
-  /** Waiting for the cluster's lock, which no other tab has claimed to own. The `clusters` API remains usable. */
+  /** Waiting for the cluster's lock, although no other tab has said that it holds it. The `clusters` API still works. */
   | { readonly name: 'waiting' }
   /** Another tab has this cluster open. The `clusters` API can still open or create a different one. */
   | { readonly name: 'elsewhere' }
@@ -49,8 +49,8 @@ export type Phase =
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
 /**
- * Why a cluster continues from its disks with a new history. `other-build` means that a history recorded by another
- * version of Loom failed to replay.
+ * Why a cluster had to start a new history from the data on its disks. `other-build` means that a history recorded by
+ * another version of Loom failed to replay.
  */
 export type NewHistoryReason = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
 
@@ -58,7 +58,7 @@ export type NewHistoryReason = 'other-build' | 'disks-differ' | 'unreadable' | '
 export type Notice = { readonly id: number } & (
   | { readonly kind: 'node-died'; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
-  /** The browser refuses to store data, so time is stopped. The notice disappears once there is room. */
+  /** The browser is rejecting writes, so time is paused. The notice disappears once space is available. */
   | { readonly kind: 'nothing-stored'; readonly full: boolean; readonly reason: string }
   /** The browser or another tab deleted this tab's databases. `cluster` says what happened to the running cluster, if any. */
   | { readonly kind: 'storage-lost'; readonly cluster: 'storing' | 'stored' | 'memory' | 'none' }
@@ -78,7 +78,7 @@ export type Notice = { readonly id: number } & (
       readonly nodes: readonly NodeId[];
       readonly data: 'all' | 'some' | 'none';
     }
-  /** These nodes' disks were missing or damaged, and were rebuilt from the history or, for PD, from the stores. */
+  /** These nodes' disks were missing or damaged. They were rebuilt from the history, or from the stores' data in PD's case. */
   | { readonly kind: 'disks-restored'; readonly nodes: readonly NodeId[] }
   /** `count` clusters were missing from the cluster list, and have been added back from their databases. */
   | { readonly kind: 'clusters-found'; readonly count: number }
@@ -87,7 +87,7 @@ export type Notice = { readonly id: number } & (
   | { readonly kind: 'thread-replaced'; readonly inMemory: boolean }
   /** A shared link could not be opened, and nothing was changed. `reason` says why and what the user can do. */
   | { readonly kind: 'link-refused'; readonly reason: string }
-  /** Replaying a link or recording gave different events than its author saw. `cluster` keeps the original recording. */
+  /** Replaying a link or recording produced different events than the original run. `cluster` keeps the original recording. */
   | {
       readonly kind: 'link-differs' | 'recording-differs';
       readonly otherBuild: boolean;
@@ -109,7 +109,7 @@ export interface ClusterInfo {
   readonly settings: SettingChanges;
   /** Whether the last "start over" can be undone. */
   readonly canUndo: boolean;
-  /** Set if the cluster belongs to the Traffic view. It starts under load, and never opens in place of the user's own. */
+  /** Set if the cluster belongs to the Traffic view. It starts under load, and is never opened as the user's own cluster. */
   readonly isTraffic?: true;
 }
 
@@ -127,9 +127,8 @@ export type Speed = Micros | 'max';
 /** The state of this tab's connection to the playground named in its URL. */
 export interface PlaygroundConnection extends FeedStatus {
   /**
-   * `absent` means that no playground serves this page, `private` that the user changed the past or opened something
-   * else, and `differs` that the replay produced another hash. In any state but `following`, the cluster is an ordinary
-   * in-memory one.
+   * `absent`: no playground serves this page. `private`: the user changed the past or opened something else. `differs`:
+   * the replay produced a different hash. In any state but `following`, the cluster is an ordinary in-memory one.
    */
   readonly link: 'connecting' | 'following' | 'absent' | 'private' | 'ended' | 'differs';
   /** Whether the connection is closed. Commands that it already delivered may still be replaying. */
@@ -137,7 +136,7 @@ export interface PlaygroundConnection extends FeedStatus {
   readonly mayCommand: boolean;
   /** How far the local copy lags behind the playground, in whole seconds. */
   readonly behind: number;
-  /** How many times the playground has restarted its history, and how many commands of the previous one this tab missed. */
+  /** How many times the playground has restarted its history, and how many commands this tab missed before the last restart. */
   readonly rolledOver: { readonly count: number; readonly skipped: number } | null;
 }
 
@@ -150,7 +149,7 @@ export const isCatchingUp = (following: PlaygroundConnection | null): boolean =>
 export const pauseWarning = (): string => t('Your program may time out while time is paused.');
 
 export interface PlaygroundCalls {
-  /** Follows the playground again, replacing the open cluster. */
+  /** Reconnects to the playground, replacing the open cluster. */
   rejoin(): Promise<void>;
   /** Pauses the playground itself, or lets it run. `Session.stop` stops only this tab. */
   pause(on: boolean): Promise<RunAnswer>;
@@ -161,7 +160,7 @@ export interface PlaygroundCalls {
 export interface SessionState {
   readonly phase: Phase;
   readonly cluster: ClusterInfo | null;
-  /** The most recently deleted cluster, which `undoRemove` restores. `bytes` is as in ClusterRow. */
+  /** The most recently deleted cluster, which `undoRemove` restores. For `bytes`, see ClusterRow. */
   readonly deleted: { readonly name: string; readonly bytes: number | null } | null;
   /** The number of other stored clusters. */
   readonly otherClusters: number;
@@ -172,7 +171,7 @@ export interface SessionState {
   readonly storage:
     | { readonly kind: 'indexeddb' }
     | { readonly kind: 'memory'; readonly reason: string };
-  /** Whether each node has its own worker, or all run in the conductor's thread. */
+  /** Whether each node has its own worker, or all run in the simulation thread. */
   readonly host: 'workers' | 'one';
   readonly playing: boolean;
   readonly speed: Speed;
@@ -184,7 +183,7 @@ export interface SessionState {
   readonly notices: readonly Notice[];
   /** Set while the recording is being replayed in memory to create a link to a past moment. */
   readonly linking: LinkProgress | null;
-  /** The progress, in rows, of writing a history's large disks. Time is stopped meanwhile. */
+  /** The number of rows written so far, while a history's large disks are being stored. Time is paused until that is done. */
   readonly filling: { readonly done: number; readonly of: number } | null;
   /** The invariant violations in this history, oldest first. The simulation paused at each one. */
   readonly violations: readonly ProvenViolation[];
@@ -196,7 +195,7 @@ export interface SessionState {
   readonly playground: PlaygroundConnection | null;
 }
 
-/** An invariant violation and the still-buffered records that prove it, starting with the violating record. */
+/** An invariant violation, and the records still in the buffer that prove it. The violating record comes first. */
 export interface ProvenViolation {
   readonly violation: Violation;
   readonly witnesses: readonly JournalRecord[];
@@ -215,7 +214,7 @@ export interface RecordListener {
    * method is reset instead.
    */
   rewind?(begin: World, shared: number): void;
-  /** The next records, and the instant that the engine has now reached; `batch` may be empty. */
+  /** Delivers the next records and the virtual time that the engine has reached. `batch` may be empty. */
   records(batch: readonly JournalRecord[], reached: Micros): void;
 }
 
@@ -236,12 +235,12 @@ export interface ClusterPlan {
 }
 
 export interface ClusterRow extends ClusterInfo {
-  /** The size of the cluster's databases by Loom's own count, or null if it could not be measured. */
+  /** Loom's own estimate of the size of the cluster's databases, or null if it could not be measured. */
   readonly bytes: number | null;
   /** The number of stores that have a disk now (`stores` is the initial number), or null for an in-memory cluster. */
   readonly storesNow: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
-  /** The cluster's histories, except the one that it is running. */
+  /** All of the cluster's histories except the running one. */
   readonly histories: readonly NumberedHistory[];
 }
 
@@ -289,7 +288,7 @@ export const ORIGINAL = 'original';
 export interface Clusters {
   list(): Promise<{
     readonly clusters: readonly ClusterRow[];
-    /** The browser's estimate for the whole origin, in bytes; null if it gives none. */
+    /** The browser's storage estimate for the whole origin, in bytes, or null if unavailable. */
     readonly usage: number | null;
     readonly quota: number | null;
   }>;
@@ -307,8 +306,8 @@ export interface Clusters {
   /** Permanently discards the most recently deleted cluster. */
   forgetDeleted(): Promise<Done>;
   /**
-   * Restarts the open cluster from time zero, with the same seed and empty disks. This can be undone until the next call;
-   * after that, the old history is one of the saved histories.
+   * Restarts the open cluster from time zero, with the same seed and empty disks. This can be undone until the next call,
+   * which moves the old history to the saved histories.
    */
   /** If `filled` is set, the restarted cluster gets a leader and the sample keys. */
   startOver(filled?: true): Promise<Done>;
@@ -324,8 +323,8 @@ export interface Clusters {
 
 export interface Session {
   /**
-   * Opens a cluster by id, the Traffic view's cluster or, for null, the user's own, creating it if needed. A cluster left
-   * through this call, or by creating a new one, later resumes without a simulated power cut.
+   * Opens the cluster with this id, the Traffic view's cluster, or the user's own (null), creating it if needed. A
+   * cluster that is closed by this call or by `create` later resumes where it left off, without a simulated power cut.
    */
   switchCluster(target: TrafficRequest | string | null): Promise<Done>;
   /** Whether animation frames advance time. Always false in a script-driven demo, even if the page appears to be playing. */
@@ -341,15 +340,15 @@ export interface Session {
   kept(): readonly JournalRecord[];
 
   /**
-   * Call this once per animation frame, with its timestamp. Advances time while playing. Gaps are capped at 100 ms plus
-   * `napMs`, the page's deliberate idle delay.
+   * Call this once per animation frame, with its timestamp. Advances time while playing. The gap between frames is capped
+   * at 100 ms plus `napMs`, the time that the page deliberately slept.
    */
   frame(wallMs: number, napMs?: number): void;
   /** Returns the virtual time to render. The engine has reached it, and all records up to it have arrived. */
   shownAt(): Micros;
   /** Whether the engine is running at full speed, not frame by frame, to reach a distant moment or catch up with a playground. */
   rushes(): boolean;
-  /** Call with false when the page is hidden or left, and with true when it is back. Time is stopped in between. */
+  /** Call with false when the page is hidden or closed, and with true when it is visible again. Time is paused in between. */
   setVisible(visible: boolean): void;
 
   play(): void;
@@ -387,7 +386,7 @@ export interface Session {
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;
   readonly playground: PlaygroundCalls;
-  /** Returns a link to this or a past moment as a URL fragment, or the reason why none can be made. */
+  /** Returns a URL fragment that links to the current or a past moment, or the reason why it cannot be created. */
   link(past?: Cut | null): Promise<LinkMade>;
   /** Opens a shared link in a separate cluster, paused at the linked time. A failure is also shown as a notice. */
   openLink(link: string): Promise<Done>;

@@ -4,7 +4,7 @@
 export type WorkerName = 'conductor' | 'node';
 
 export interface SingleFile {
-  /** A file of the built page, by its path, such as `licenses.txt`. */
+  /** Reads a bundled file by its path, such as `licenses.txt`. */
   read(path: string): Uint8Array<ArrayBuffer>;
   /** Returns a URL from which this thread can import a bundled script, given its name in `assets/`. */
   moduleAddress(name: string): string;

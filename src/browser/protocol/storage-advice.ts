@@ -1,4 +1,4 @@
-// Advice for the user about problems with the browser's storage, shared by the page and the conductor's thread.
+// Advice for the user about browser storage problems. Both the page and the simulation thread use it.
 
 import { t } from '../../language/translate.ts';
 import type { EngineState } from './protocol.ts';
@@ -9,7 +9,7 @@ export const isAllStored = ({ storage, isBehindOnStoring, notices }: EngineState
   !isBehindOnStoring &&
   notices.every(({ kind }) => kind !== 'nothing-stored');
 
-/** Suggests how to free space, mentioning only things that exist to be deleted. */
+/** Suggests how to free up space, mentioning only things that the user actually has and can delete. */
 export function freeSpaceAdvice({ otherClusters, deleted, histories }: EngineState): string {
   if (otherClusters > 0 || deleted !== null)
     return t('To make room, delete another cluster for good.');

@@ -2,7 +2,7 @@
 // error. The caller then does the work in its own thread, with the same results. (architecture.md#waiting-for-the-browser)
 
 const TIMEOUT_SECONDS = 10;
-/** The shorter timeout used after one has expired. Nodes start one by one, so the full timeouts would add up. */
+/** A shorter timeout, used once a worker has timed out. Nodes start one at a time, so full timeouts would add up. */
 const NEXT_TIMEOUT_SECONDS = 2;
 
 interface StartingWorker {

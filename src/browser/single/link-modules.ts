@@ -1,6 +1,6 @@
 // Makes the single-file build's scripts importable from blobs. A blob URL cannot resolve relative imports, so each one is
 // rewritten to another blob's URL.
-// Untranslated file: it writes code.
+// Untranslated file: its strings are generated code.
 
 /** The build writes its imports only in these forms. `scripts/single-file.mjs` ensures that they have no cycles. */
 const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;

@@ -19,7 +19,7 @@ const publish = (code: BlobPart): string =>
 export function openArchive(archive: Uint8Array): SingleFile {
   const read = (path: string): Uint8Array<ArrayBuffer> => {
     const bytes = unzipSync(archive, { filter: ({ name }) => name === path })[path];
-    // Untranslated: the loader runs before any language, and reports this to the console.
+    // Untranslated: the loader runs before any language is loaded, and this error goes to the browser console.
     if (bytes === undefined) throw new Error(`${path} is not in this file.`);
     return bytes;
   };

@@ -37,7 +37,7 @@ const never = () => expect.fail('the history goes on');
 
 test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
   const home: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
-  // Simulate a slow machine, on which checkpoints are as rare as allowed.
+  // Simulate a slow machine, where checkpoints are taken only at the maximum interval.
   let ms = 0;
   const first = testRunningCluster({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
   await first.run((around) => startNew(home, freshPlan(entry), around));
@@ -59,7 +59,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   await runLine(lab, 'wait 200ms');
   await first.end();
   const checkpoint = must(await checkpointBefore(entry, at, 'same'), 'a checkpoint');
-  // The amount of replay is bounded, however long the history is.
+  // The number of records to replay is bounded, no matter how long the history is.
   expect(checkpoint.records).toBeGreaterThan(records - EVERY);
 
   const quick = testRunningCluster({ checkpointEvery: EVERY });
@@ -111,7 +111,7 @@ test('checkpoints with full queues match the disks, and no later work changes a 
     const { room, news } = testRunningCluster({ checkpointEvery: 1000 });
     if (isNew) await room.run((around) => startNew(home, freshPlan(busy), around));
     else await room.reopen(busy, home, { prepare: never, flip: never });
-    // Check that the checkpoint was used. One that disagreed with the disks would be discarded for a full replay.
+    // Check that the checkpoint was used. If it did not match the disks, Loom would fall back to a full replay.
     expect(news.findLast((each) => each.news === 'reset')?.begin === null).toBe(isNew);
     const { lab, savepoints } = must(room.running, 'a cluster');
     const point = savepoints.newest;

@@ -11,7 +11,7 @@ import type { StoredCluster } from './cluster-list.ts';
 import { diskName } from './idb-disk.ts';
 import { openStored } from '../protocol/open-database.ts';
 
-/** The components that read the journal and accumulate state that the newest records alone cannot rebuild. */
+/** The journal consumers whose state goes into checkpoints, because it cannot be rebuilt from recent records alone. */
 export interface JournalReaders<Saved = unknown> {
   /** Returns their current state, which is immutable and survives a structured clone. */
   save(): Saved;
@@ -21,7 +21,7 @@ export interface JournalReaders<Saved = unknown> {
 
 /** A snapshot of the cluster, taken between simulation steps. */
 export interface Checkpoint {
-  /** The fingerprint of the engine's sources. Only the same code can resume from this state. */
+  /** A hash of the engine's source code. Only the same code can resume from this state. */
   readonly engine: string;
   /** The number of journal records and of recorded commands before this checkpoint. */
   readonly records: number;
@@ -31,16 +31,19 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/** The maximum number of records between checkpoints, except during a long wait. A reload must replay these with cold code. */
+/**
+ * The maximum number of records between checkpoints, except during a long wait. A reload replays them before the JIT has
+ * warmed up.
+ */
 export const CHECKPOINT_EVERY = 50_000;
-/** While time passes slowly, checkpoints are up to this many times more frequent, but use at most this share of real time. */
+/** At slow speeds, take checkpoints up to this many times more often, but spend at most `SHARE` of real time on them. */
 const SLOW_PACE_FACTOR = 25;
 const SHARE = 0.01;
-/** The delay before an extra checkpoint, so that a user who has just resumed from one does not wait for another. */
+/** The delay before the first extra checkpoint, so that taking it does not slow down a page that has just loaded. */
 const FIRST_AFTER_MS = 10_000;
 /** Checkpoints are this many times farther apart during a long `wait`. The normal spacing applies again when it ends. */
 const LONG_WAIT_FACTOR = 4;
-/** A reload starts at least this far back when that is cheap, so that the page has some recent history to show. */
+/** If it is cheap, a reload replays at least this much virtual time, so that the page has some recent history to show. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
 const MAX_STORED = 2;
@@ -124,7 +127,10 @@ export class Checkpoints {
     return this.#hasEnded ? null : this.#schedule.note(conductor, this.#try, rushes);
   }
 
-  /** Stops checkpointing and aborts any attempt in progress, since a lost or upgrading disk cannot be read reliably. */
+  /**
+   * Stops checkpointing and aborts any attempt in progress. Disks cannot be read reliably after a storage loss or during
+   * an upgrade.
+   */
   end(): void {
     this.#hasEnded = true;
     this.#stopReading?.(null);

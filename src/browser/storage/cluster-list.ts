@@ -15,13 +15,13 @@ import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/open-database.ts';
 
-/** Returns a default name for a cluster. It is translated once and then stored, so it keeps its original language. */
+/** Returns a default name for a cluster. The name is stored, so it does not change when the UI language does. */
 const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   /**
-   * The number of the recording and disks that the cluster uses now. Starting over creates a new generation, and `last`
-   * is the highest number used so far.
+   * The current generation, which identifies the cluster's recording and disks. Starting over creates a new generation,
+   * and `last` is the highest number used so far.
    */
   readonly generation: number;
   readonly last: number;
@@ -39,7 +39,7 @@ export interface StoredCluster {
   readonly session: SessionDb;
 }
 
-/** Returns the plan that a cluster starts from when it is created or starts over. */
+/** Returns the initial configuration for a cluster that is created or started over. */
 export const freshPlan = (
   { seed, stores, clients, settings }: ClusterEntry,
   edition = NEWEST_EDITION,
@@ -177,7 +177,7 @@ export class ClusterList {
     await Promise.all([change, done]);
   }
 
-  /** Whether `entry` is up to date: since it was read, the cluster has not been deleted or changed its generation. */
+  /** Whether `entry` is still up to date: the cluster has not been deleted or switched generations since it was read. */
   async isCurrent({ id, generation, last }: ClusterEntry): Promise<boolean> {
     const row = await this.get(id);
     return row?.generation === generation && row.last === last;
@@ -298,8 +298,8 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
     clients: Math.max(1, count(/^c\d/)),
     settings: {},
   };
-  // Find the generation that undoing “start over” would return to. If the recording began on existing disks (`base`),
-  // the user did not start over, so there is nothing to undo.
+  // Find the generation that undoing “start over” would return to. If the recording has a `base`, this generation came
+  // from recovering the disks, not from starting over, so there is nothing to undo.
   const before =
     recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
   return {

@@ -1,13 +1,13 @@
-// Detects when one of this tab's IndexedDB databases is deleted or needed for an upgrade. The browser notifies only open
-// connections, so this keeps its own connection to each database, even to a killed node's disk or one that a worker
-// writes. Checkpoints are only a cache, and are not watched. On an upgrade the tab closes its cluster normally, and any
-// connection still open after five seconds is closed anyway.
+// Detects when one of this tab's IndexedDB databases is deleted or about to be upgraded. The browser notifies only open
+// connections, so this keeps its own connection to each database, including the disks of killed nodes and those written
+// by workers. Checkpoints are only a cache, and are not watched. On an upgrade the tab closes its cluster normally, and
+// any connection still open after five seconds is closed anyway.
 
 import type { IDBPDatabase } from 'idb';
 import { openStored } from '../protocol/open-database.ts';
 
 export interface Interruption {
-  /** `lost` means that the database was force-closed or deleted, and `upgrade` that a newer Loom is waiting for it. */
+  /** `lost` means that the database was force-closed or deleted. `upgrade` means that a newer Loom is waiting to open it. */
   readonly kind: 'lost' | 'upgrade';
   readonly where: string;
 }

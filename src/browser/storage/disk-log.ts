@@ -27,10 +27,10 @@ interface Group {
 
 const GROUPS = 'groups';
 const relaxed = { durability: 'relaxed' } as const;
-/** Writes are flushed to the disks when this many have accumulated, or after a period without new ones. */
+/** Writes are flushed to the disks when this many have accumulated, or after `PERIOD_MS` without a new one. */
 const FLUSH_THRESHOLD = 20_000;
 const PERIOD_MS = 500;
-/** Under steady load, flush after at most this many periods. By then, most writes have been overwritten or compacted away. */
+/** Under steady load, flush every this many `PERIOD_MS`. By then, most writes have been overwritten or compacted away. */
 const PERIODS_MAX = 10;
 
 const open = (
@@ -47,7 +47,7 @@ export class LogRefused extends Error {
 }
 
 export interface DiskLogOptions {
-  /** Returns the cluster's current position in time. */
+  /** Returns the simulation's current position in virtual time. */
   readonly stand: () => StoredClock;
   /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
@@ -66,7 +66,10 @@ export class DiskLog {
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of running nodes. */
   readonly #disks = new Map<string, IdbDisk>();
-  /** In-memory copies of the disks, including pending writes. A disk not in `known` is copied when a checkpoint reads it. */
+  /**
+   * In-memory copies of the disks, including pending writes. A copy comes from `known`, or is made when a checkpoint
+   * reads the disk.
+   */
   readonly #copies = new Map<string, MemoryDisk>();
   /** The writes collected for the next log transaction. */
   #filling: Writes = new Map();
@@ -99,7 +102,7 @@ export class DiskLog {
     };
   }
 
-  /** Returns a disk's contents once all pending writes are stored, or null if it does not exist. No node may run meanwhile. */
+  /** Returns a disk's contents once all pending writes are stored, or null if it does not exist. No node may run until then. */
   async imageOf(name: string): Promise<DiskImage | null> {
     await this.settle();
     const copy = this.#copies.get(name);
@@ -134,7 +137,7 @@ export class DiskLog {
     this.#isLeft = true;
   }
 
-  /** Retries a write until the browser accepts it. Time is stopped meanwhile, so nothing is lost. */
+  /** Retries a write until the browser accepts it. Time is paused until then, so nothing is lost. */
   async #insist(work: () => Promise<unknown>): Promise<void> {
     const { onStuck, isLost } = this.#options;
     for (let tries = 0; ; tries++)
@@ -165,7 +168,7 @@ export class DiskLog {
     return this.#next;
   }
 
-  /** Resolves once the group that is being written is in the log. Null if there is none. */
+  /** Resolves once the log transaction in progress has committed. Null if there is none. */
   get writing(): Promise<void> | null {
     return this.#writing;
   }

@@ -1,5 +1,5 @@
-// Reads a stored cluster's disks after a reload: what each contains, and how far its last transaction got. lost-disks.ts
-// handles those that are missing or damaged.
+// Reads a stored cluster's disks after a reload: each one's contents, and the position of its last transaction.
+// lost-disks.ts handles missing or damaged disks.
 
 import type { InputKey } from '../../sim/input-key.ts';
 import { compareKeys, justAfter, startOf } from '../../sim/input-key.ts';
@@ -23,14 +23,14 @@ export interface FoundDisk {
 }
 
 /**
- * A disk is `destroyed` by a command, `lost` if its database is missing or too damaged to show how far it got, and
- * `damaged` if its position is readable but some of its data is not.
+ * `destroyed`: a command destroyed the disk. `lost`: its database is missing, or its last commit position is unreadable.
+ * `damaged`: the position is readable, but some of the data is not.
  */
 export type DiskHealth = 'whole' | 'damaged' | 'lost' | 'destroyed';
 
 /**
- * Reads every node's current disk once no terminating worker holds it, and deletes the leftovers of destroyed disks.
- * Throws DamagedData if a newer Loom wrote one.
+ * Reads every node's current disk, first waiting for any exiting worker to release it. Also deletes what is left of
+ * destroyed disks. Throws DamagedData if a newer Loom wrote a disk.
  */
 export async function findDisks(
   place: { readonly cluster: string; readonly generation: number; readonly locks: Locks },
@@ -75,7 +75,7 @@ export async function readDisk(
   }
 }
 
-/** The point at which a reload cut the history off, and the nodes whose last transaction went beyond it. */
+/** The point where a reload interrupted the history, and the nodes whose last transaction went past it. */
 export interface CutPoint {
   readonly until: InputKey;
   readonly at: number;
@@ -83,8 +83,8 @@ export interface CutPoint {
 }
 
 /**
- * Finds where a reload cut the history off: the latest start of any disk's last transaction, or the stored clock if that
- * is later. (determinism.md#power-cuts)
+ * Finds where a reload interrupted the history: the latest point at which any disk's last transaction starts, or the
+ * stored clock if that is later. (determinism.md#power-cuts)
  */
 export function cutPoint(clock: StoredClock, disks: readonly FoundDisk[]): CutPoint {
   let until = clock.after === null ? startOf(0) : justAfter(clock.after);

@@ -1,5 +1,5 @@
-// Writes the disks of an in-memory history to IndexedDB. Each row takes one request, so large disks report their
-// progress.
+// Writes an in-memory history's disks to IndexedDB. Each row needs its own request, so progress is reported for large
+// disks.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskImage } from '../../tikv/disk.ts';

@@ -7,7 +7,7 @@ import type { DiskOp, DiskStore } from '../../tikv/node/node.ts';
 type Range = Extract<DiskOp, { type: 'delete-range' }>;
 
 export class FinalWrites {
-  /** Range deletions, which are applied before `#rows`. Of the ranges with the same start, only the longest is kept. */
+  /** Range deletions, which are applied before `#rows`. If several have the same start, only the longest is kept. */
   readonly #ranges = new Map<string, Range>();
   readonly #rows = new Map<DiskStore, Map<string, DiskOp>>();
   /** The number of writes that remain after coalescing. */

@@ -1,9 +1,9 @@
 // Stores a node's disk in IndexedDB, as one database with an object store per kind of key, so that it can be browsed in
-// the developer tools. Each window (a slice of virtual time) is one transaction, which holds the writes due in it and
-// records the window's bounds. sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts)
-// Column family keys are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as
-// readable plain data.
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// the developer tools. Each window (a slice of virtual time) is one transaction, which holds that window's writes and
+// records its bounds. sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts) Column
+// family keys are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as readable
+// plain data.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { assert, must } from '../../base/assert.ts';
@@ -51,7 +51,10 @@ export const diskName = (cluster: string, generation: number, node: NodeId, life
 
 export class IdbDisk implements DiskBackend {
   readonly name: string;
-  /** Set if the browser closed the database and a write was dropped. The writer must report it so the cluster is stored again. */
+  /**
+   * Set if the browser closed the database and a write was dropped. The writer must report this, so that the cluster gets
+   * saved again.
+   */
   isLost = false;
   #isInUse = true;
   readonly #database: IDBPDatabase;
@@ -63,7 +66,7 @@ export class IdbDisk implements DiskBackend {
     this.#era = era;
   }
 
-  /** Opens the disk for the given epoch, creating it if needed. Throws DamagedData if this Loom cannot read it. */
+  /** Opens the disk for the given epoch, creating it if needed. Throws DamagedData if this version of Loom cannot read it. */
   static async open(name: string, era = 0): Promise<IdbDisk> {
     return new IdbDisk(must(await openWithFormat(name, DISK_STORES), name), era);
   }

@@ -54,11 +54,11 @@ export const noLocks: Locks = {
 };
 
 const CHANNEL = 'loom';
-/** How long a claim waits by default. A tab that is closing usually releases its lock much sooner. */
+/** How long `claim` waits for a lock by default. A tab that is closing usually releases its lock much sooner. */
 export const CLAIM_TIMEOUT_MS = 5000;
 /**
- * How long to wait for an owning tab to respond when Web Locks are unavailable. Tabs running an older release rely on
- * this alone.
+ * How long to wait for the owning tab to respond when Web Locks are unavailable. Older releases have no other way to
+ * detect an owner.
  */
 export const ANSWER_MS = 400;
 
@@ -75,7 +75,7 @@ export type LockClaim =
 interface ClaimOptions {
   /** Called if the browser later gives the lock to another tab. */
   readonly onLost?: (() => void) | undefined;
-  /** Ends the wait, replacing the default timeout. */
+  /** Aborts the wait. If given, it replaces the default timeout. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -98,7 +98,7 @@ export async function claim(
   });
   const ask = (): void => channel.postMessage({ wanted: name });
   ask();
-  // Keep asking who owns the lock, because it may pass to another tab that was still waiting at the first request.
+  // Keep asking who owns the lock, because another waiting tab may acquire it after the first request was sent.
   const asking = setInterval(ask, RETRY_MS);
   const release = await (locks.exclusive
     ? holdWithRetries(locks, name, signal)

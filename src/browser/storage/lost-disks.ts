@@ -1,6 +1,6 @@
 // Handles disks that are missing, unreadable or changed after a reload. As in TiKV, a store without its disk counts as
-// destroyed, provided that the others hold all its data. Everything else is rewritten from the history.
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// destroyed, provided that the other stores hold all its data. Any other disk is rebuilt from the history.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import type { DiskImage } from '../../tikv/disk.ts';
 import { isPdNode, parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
@@ -38,7 +38,7 @@ export function expendableStores(found: readonly FoundDisk[], history: DiskImage
   return haveMajorities(history, left) ? lost : [];
 }
 
-/** The nodes whose disk is gone or damaged without having been destroyed. Clients are excluded, because they store nothing. */
+/** The nodes whose disk is missing or damaged, other than by a `destroy` command. Clients store nothing, so they are excluded. */
 export const lostDisksOf = (disks: readonly FoundDisk[]): NodeId[] =>
   disks
     .filter(({ state }) => state === 'lost' || state === 'damaged')
@@ -99,9 +99,9 @@ function regionsOn(images: DiskImages): Region[] {
 }
 
 /**
- * Rewrites the disks to match the replayed history, and returns the affected nodes. Throws DisksDiffer if the history is
- * more likely to be wrong: two readable disks contradict it, or the only readable one does, or the replay did not start
- * from the beginning.
+ * Rewrites the disks to match the replayed history, and returns the affected nodes. Throws DisksDiffer instead if the
+ * history is probably at fault: an intact disk contradicts it, and either a second one does too, no store's disk agrees
+ * with it, or the replay did not start from the beginning.
  */
 export async function repairDisks(
   found: readonly FoundDisk[],

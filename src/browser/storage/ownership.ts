@@ -95,7 +95,7 @@ class Ownership {
         if (!(await this.#renew())) return released.signal.aborted ? undefined : onLost();
       }
     };
-    // If the storage fails or is cleared meanwhile, the open token still keeps other tabs out.
+    // If storage later fails or is cleared, the token's open connection still keeps other tabs out.
     void defend()
       .catch(() => aborted(released.signal))
       .then(() => this.end());
@@ -124,7 +124,7 @@ class Ownership {
     return this.#rows.get('rows', this.#name) as Promise<Row | undefined>;
   }
 
-  /** Compare-and-swap: of two tabs that expect the same row, only one replaces it. */
+  /** Compare-and-swap: if two tabs expect the same row, only one replaces it. */
   async #replace(expected: (row: Row | undefined) => boolean, next: Row | undefined) {
     const { store, done } = this.#rows.transaction('rows', 'readwrite');
     const swap = async (): Promise<boolean> => {

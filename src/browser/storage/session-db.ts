@@ -1,7 +1,7 @@
 // The session database, which stores a cluster's recordings (header, commands and clock), one per generation. Starting
 // over creates a new generation. Each command is stored here before it is executed.
 // (determinism.md#write-ahead, #reloads, #one-owner)
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -13,7 +13,7 @@ import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, openWithFormat } from '../protocol/open-database.ts';
 import { isRecord } from '../../base/plain.ts';
 
-/** The start of a recording. `build` is the version of Loom that started it, but any version may continue it. */
+/** A recording's header. `build` is the version of Loom that started the recording, but any version may continue it. */
 export interface RecordingHeader {
   readonly recording: Omit<Recording, 'commands' | 'end'>;
   readonly build: string;
@@ -111,7 +111,7 @@ export class SessionDb {
     return new Map(pairs.filter((pair): pair is [number, RecordingHeader] => isHeader(pair[1])));
   }
 
-  /** Replaces the commands from `index` on with these, and moves the clock to the last of them. */
+  /** Replaces the commands from `index` onward, and sets the stored clock to the time of the last one. */
   async command(
     generation: number,
     index: number,

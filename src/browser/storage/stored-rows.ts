@@ -3,7 +3,7 @@
 import { deleteDatabase, listDatabases, openDatabase } from '../protocol/database-requests.ts';
 import { reasonOf } from '../protocol/open-database.ts';
 
-/** The databases whose names begin with one of these prefixes, in the order of their names. */
+/** Lists the databases whose names start with one of these prefixes, sorted by name. */
 export async function databasesUnder(...prefixes: readonly string[]): Promise<string[]> {
   const names = (await listDatabases()).flatMap(({ name }) => name ?? []);
   return names.filter((name) => prefixes.some((prefix) => name.startsWith(prefix))).toSorted();
@@ -47,7 +47,7 @@ export async function isEmptyUnder(prefix: string): Promise<boolean> {
   return true;
 }
 
-/** Estimates these databases' size in bytes from the text of their keys and values. Null if one cannot be read. */
+/** Estimates the size of these databases in bytes, from their serialized keys and values. Null if one is unreadable. */
 export async function sizeUnder(prefix: string): Promise<number | null> {
   try {
     let bytes = 0;

@@ -3,7 +3,7 @@ import type { TimedCommand } from '../../sim/recording.ts';
 import type { StoredClock } from './session-db.ts';
 import { WriteAhead } from './write-ahead.ts';
 
-/** A fake session database that the test can make reject writes as full. */
+/** A fake session database. The test can make it reject writes with a quota error. */
 function fakeSession() {
   const commands: TimedCommand[] = [];
   const clocks: StoredClock[] = [];

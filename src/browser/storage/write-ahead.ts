@@ -23,7 +23,7 @@ export interface WriteAheadOptions {
 export class WriteAhead {
   readonly #options: WriteAheadOptions;
   #stored: number;
-  /** Commands that could not be stored yet, from number `#stored` on. */
+  /** The commands that have not been stored yet, starting at index `#stored`. */
   #missing: TimedCommand[] = [];
   #clockWallMs: number | null = null;
   #clock: StoredClock | null = null;
@@ -33,7 +33,7 @@ export class WriteAhead {
     this.#stored = options.stored;
   }
 
-  /** Call this before executing command number `index`. Resolves once the command is durable or storing it has failed. */
+  /** Call this before executing the command at `index`. Resolves once the command is durable, or the write has failed. */
   async command(timed: TimedCommand, index: number): Promise<void> {
     const { session, generation, onRefused, settle } = this.#options;
     await settle?.();

@@ -12,9 +12,9 @@ import type { Savepoints } from './savepoints.ts';
 
 export interface ActiveCluster {
   readonly lab: LabCore;
-  /** Replaced when a history that started in memory gets its disks. */
+  /** Replaced when a history that started in memory is written to IndexedDB. */
   live: LiveCluster;
-  /** The engine version to which an older history is upgraded when it continues. */
+  /** The engine version that an older history is upgraded to when it resumes. */
   readonly edition: number;
   /** The number of calls that are advancing time. */
   movers: number;
@@ -24,9 +24,9 @@ export interface ActiveCluster {
   readonly savepoints: Savepoints;
   /** The recording that is being played back, if any. */
   playback: Playback | null;
-  /** The condition that frames are advancing toward, if any. */
+  /** The wait condition that animation frames are advancing time toward, if any. */
   shown: WatchedCondition | null;
-  /** Set just before this cluster is closed by a switch to or from the Traffic view. */
+  /** The cluster's list entry, set just before a switch to or from the Traffic view closes the cluster. */
   parkedAs?: ClusterEntry;
 }
 
@@ -42,7 +42,7 @@ export function setAdvancing(running: ActiveCluster, isAdvancing: boolean): void
   running.live.moves(isAdvancing);
 }
 
-/** Continues the same history on other disks. Call this inside `lab.serve`. */
+/** Continues the same history on a different set of disks. Call this inside `lab.serve`. */
 export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
   running.live = live;
   running.lab.attach(live.conductor);

@@ -20,7 +20,7 @@ export interface FrameContext {
   readonly goal: Goal | null;
 }
 
-/** How a step ended: as requested, at the end of a playback or wait, or at a violation. */
+/** How a frame's step ended: normally, at the end of a playback or wait, or at an invariant violation. */
 type End = 'went' | 'there' | 'promise-broken';
 
 /** Advances time by one frame's step. Returns true if a playback or wait has ended. */
@@ -57,7 +57,7 @@ export async function pumpMax(context: FrameContext, wallMs: () => number): Prom
   return false;
 }
 
-/** During playback, violations are checked at this interval of virtual time, because recorded commands run in between. */
+/** Playback advances in chunks of this much virtual time, so that it can check for violations between chunks. */
 const WATCHED_CHUNK: Micros = 1000;
 
 async function advance(context: FrameContext, to: Micros): Promise<End> {

@@ -1,5 +1,5 @@
-// Checks that for any commands, a cluster's recording can be read back and replays to the same journal, a link to it
-// opens, and it continues after a reload and after an update of Loom. To set the number of clusters and the first seed:
+// Checks that, whatever commands are run, a cluster's recording can be parsed and replays to the same journal, a link to
+// it opens, and the cluster survives a reload and a Loom update. To set the number of clusters and the first seed:
 // LOOM_CLUSTERS=1000 LOOM_FIRST=1
 
 import 'fake-indexeddb/auto';
@@ -35,8 +35,8 @@ import type { ConsoleNames } from '../../lab/syntax/line-args.ts';
 import type { ArgSlot } from '../../lab/syntax/argument-slot.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-// Generates console lines of every kind, word by word from the completions, so a new word, option or setting is covered
-// as soon as the console has it. Names and numbers are drawn from existing ones, bounds, and values just past a bound.
+// Generates console lines of every kind, word by word from the console's completions, so new words, options and settings
+// are covered automatically. Names and numbers are existing values, limits, or values just past a limit.
 
 const KEYS = [
   'a',
@@ -106,13 +106,13 @@ const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10',
 
 /** Commands that advance time or control the page are excluded, because the caller advances time itself. */
 const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
-/** The maximum length of a generated list, which exceeds every list limit. */
+/** The maximum length of a generated list. It is above every limit on list length. */
 const LONG_LIST = 70;
 
 /** The commands that revive a node. Without them, random faults would soon stop the whole cluster. */
 const BACK = { down: 'restart', paused: 'resume' } as const;
 
-/** Generates a line for the cluster's current state. Most such lines are accepted. */
+/** Generates a console line that suits the cluster's current state. Most of these lines are valid. */
 function anyLine(rng: Rng, world: World, names: ConsoleNames): string {
   const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
   if (stopped !== undefined && below(rng, 6) === 0)
@@ -213,7 +213,7 @@ function boundsOf(name: SettingName): readonly (number | boolean)[] {
   return [min - 1, min, min + 0.5, teach, teach, tikv, max, max + 1];
 }
 
-/** Generates any valid cluster configuration. */
+/** Generates a random valid cluster configuration. */
 function anyCluster(rng: Rng): ClusterConfig {
   const cluster = { stores: 1 + below(rng, 7), clients: 1 + below(rng, 4) };
   const settings: Record<string, number | boolean> = {};
@@ -233,7 +233,7 @@ const LONGEST_MS = 600_000;
 
 const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
 
-/** Runs random console lines, and also commands with one value changed, as a program might issue them. */
+/** Runs random console lines. It also issues their commands with one value altered, as a program might. */
 async function ask(lab: ClusterLab, rng: Rng): Promise<void> {
   for (let i = 0; i < LINES; i++) {
     const line = anyLine(rng, lab.world, lab.names());

@@ -16,13 +16,16 @@ import { savepointHook, type ClusterEnv } from './live-cluster.ts';
 import type { ReadersState, Readers } from './readers.ts';
 import type { Savepoints } from './savepoints.ts';
 
-/** A run of journal records, and the cluster state before the first of them. */
+/** A contiguous segment of the journal, and the cluster state before its first record. */
 interface RecordSegment {
   readonly begin: World;
   readonly records: JournalRecord[];
 }
 
-/** The segment size. The page gets only the last two segments, because it would soon drop older records anyway. */
+/**
+ * The number of records per segment. The page gets only the last two segments, because it would soon drop older records
+ * anyway.
+ */
 const SEGMENT_RECORDS = 100_000;
 
 /** A background replay shows its progress only once it has taken this long. */

@@ -17,7 +17,7 @@ const USUAL_SEED = 1;
 
 type TrafficChoice =
   | { readonly open: ClusterEntry | ClusterPlan }
-  /** The cluster's lock is still unavailable, although no other tab has claimed to have the cluster open. */
+  /** The cluster is still locked, although no other tab has said that it has the cluster open. */
   | { readonly waitFor: ClusterEntry };
 
 /**

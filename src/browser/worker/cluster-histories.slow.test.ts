@@ -22,7 +22,7 @@ function ok<T>(answer: Read<T>): T {
   return answer.ok ? answer : expect.fail(answer.reason);
 }
 
-/** Returns a function that opens a tab of one browser. `crash` ends a tab without warning. */
+/** Returns a function that opens tabs in the same fake browser. `crash` kills a tab without warning. */
 function newBrowser(request: Partial<OpenRequest> = {}) {
   const newTab = fakeBrowser({ webLocks: true });
   return async () => {
@@ -167,7 +167,7 @@ test('histories store only their own commands, and survive the deletion of their
   await run(page, 'histories delete 1');
   expect(await recordingOf(page, 3)).toEqual(before);
   expect(ok(readLink(ok(await histories.link(3)).fragment)).moment.hash).toBe(before.hash);
-  // Starting over keeps the old history up to the point that it reached.
+  // Starting over saves the old history, including everything that happened in it.
   await run(page, 'switch to 3', 'kill s3');
   ok(await page.session.clusters.startOver());
   ok(await page.session.clusters.startOver());

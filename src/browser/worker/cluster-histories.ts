@@ -82,7 +82,7 @@ interface HistoryStorage {
 
 type ReplayedDraft = HistoryDraft & { readonly lab: LabCore };
 
-/** These commands run after the new history is shown, so that the page can follow them and the user can cancel them. */
+/** Commands that advance time. They run after the new history is shown, so that the user can watch and cancel them. */
 const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'settle', 'step']);
 
 export class ClusterHistories extends Histories<ReplayedDraft> {
@@ -144,7 +144,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
     return prepare(this.#cluster, must(this.#cluster.running, 'a running cluster'), cut);
   }
 
-  /** A history's recording as the text of a file. */
+  /** Returns a history's recording as file contents. */
   async export(number: number): Promise<Read<{ readonly text: string }>> {
     const read = await this.recording(number);
     return read.ok ? { ok: true, text: writeRecording(read.recording, read.hash) } : read;
@@ -165,13 +165,13 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   const { readLine, runLine } = await import('./lazy-code.ts');
   const read = typeof act.line === 'string' ? readLine(act.line, lab.names()) : null;
   if (read?.ok && MOVES_TIME.has(read.action.type)) return null;
-  // Detach the histories, or a `try` command would run on a copy of the present instead of on this past state.
+  // Detach the histories. Otherwise the `try` console command would run on a copy of the present, not this past state.
   const { histories } = lab;
   lab.histories = null;
   return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
-/** The delay before a trial replay shows its progress. The notice takes space from the diagram, so short waits get none. */
+/** How long a trial replay runs before showing its progress. The notice shrinks the picture, so quick replays show none. */
 const TRIAL_QUIET_MS = 2000;
 
 /** Moves the cluster from one history to another. */
@@ -179,7 +179,7 @@ class HistoryMover {
   settling: Promise<void> = Promise.resolve();
   /** The cluster's new list entry while a new history's disks are being written. That history already counts as running. */
   entering: ClusterEntry | null = null;
-  /** The instant at which a challenge begins, and the number of commands in its script. */
+  /** The virtual time at which a challenge begins, and the number of commands in its setup script. */
   fence: Micros | null = null;
   fenced = 0;
   readonly #cluster: Cluster;
@@ -200,7 +200,7 @@ class HistoryMover {
         }),
         'challenge-forbids',
       );
-    // Reject once old records may have been dropped, because the page needs them all to score the challenge.
+    // Refuse if the page may have dropped old records, because it needs all of them to score the challenge.
     return (this.#cluster.running?.lab.conductor.records ?? 0) > RECORDS_KEPT
       ? refuse(
           t('This attempt has run too long to change its past. Start the challenge again.'),
@@ -285,7 +285,7 @@ class HistoryMover {
     const { last } = nextGeneration(entry);
     await reassignGeneration(historyStore, last, entry.generation);
     this.entering = null;
-    // Mark the skipped generation number as used, because it is part of the new history's key.
+    // Mark the skipped generation number as used, because it is part of the new history's storage key.
     await this.#keeping.keep({ ...this.#keeping.entry(), last });
     await this.#goOn(
       running,

@@ -23,7 +23,7 @@ export class ClusterLocks {
     release();
   }
 
-  /** Call this after the site's data was cleared, because the browser may have started a new set of locks. */
+  /** Call this after the site's data is cleared, because the browser may have replaced its Web Locks with a new set. */
   renew(): void {
     this.#locks = this.#locksAfterLoss;
   }
@@ -43,8 +43,8 @@ export class ClusterLocks {
   }
 
   /**
-   * Waits in the background until the lock is free or its owner answers, replacing any earlier wait. The lock is not
-   * kept, because the page may have chosen another cluster before it can open this one.
+   * Waits in the background until the lock is free or its owner responds, canceling any earlier wait. The lock is
+   * released again, because the user may pick another cluster before this one is opened.
    */
   async wait(id: string): Promise<'free' | 'owned' | 'canceled'> {
     this.cancelWait();

@@ -77,7 +77,7 @@ interface ClusterResources {
 }
 
 export class ClusterSwitcher {
-  /** Queues background work, so that it never overlaps with a call from the page. */
+  /** Queues background work, so that it never overlaps a call from the page. */
   schedule: (work: () => Promise<void>) => void = () => undefined;
   readonly histories: HistoriesLoader;
   readonly #cluster: RunningCluster;
@@ -87,14 +87,14 @@ export class ClusterSwitcher {
   #storeOf = storedHistories;
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
-  /** The id of the last cluster shown outside the Traffic view, which reopens when the user leaves that view. */
+  /** The id of the last cluster shown outside the Traffic view. That cluster reopens when the user leaves the view. */
   #ownId: string | null = null;
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: ClusterResources | null = null;
   /** Reopens the cluster that the last call to `#instead` replaced. */
   #back = (): Promise<void> => this.#openRecent();
-  /** The plan for the cluster to create if none exists yet. */
+  /** The configuration for the first cluster, used if none exists yet. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
   /**
    * Reports when the browser closes or clears a database, or a newer version of Loom wants to upgrade it. It covers the
@@ -178,14 +178,14 @@ export class ClusterSwitcher {
   }
 
   /**
-   * Records that a database was lost or is about to be upgraded, which can happen during any other call. Returns true
-   * if `recover` has new work.
+   * Records that a database was lost or is about to be upgraded, which can happen during any other call. Returns true if
+   * `recover` needs to run.
    */
   interrupt({ kind, where }: Interruption): boolean {
     if (this.#list === null) return false;
     const cluster = this.#cluster;
-    // A newer version of Loom wants to upgrade the databases. If this tab has unsaved work, handle that as a loss
-    // first, so that the work is stored again or the cluster keeps running in memory.
+    // A newer version of Loom wants to upgrade the databases. If this tab has unsaved work, first treat this as a storage
+    // loss, so that recovery either saves the work or keeps the cluster running in memory.
     if (kind === 'upgrade' && !isAllStored(cluster.state)) this.interrupt({ kind: 'lost', where });
     cluster.running?.live.interrupt(kind);
     if (this.#interruptions.has(kind)) return false;
@@ -306,8 +306,8 @@ export class ClusterSwitcher {
     this.#cluster.set({ phase: { name: 'starting' } });
     const held = await this.#claim(entry);
     if (held === null) return;
-    // List a new cluster only now that its lock is held. For an existing cluster, recheck its entry, because another tab
-    // may have changed it before this tab got the lock.
+    // Add a new cluster to the list only after acquiring its lock. For an existing cluster, recheck its entry, because
+    // another tab may have changed it before this tab got the lock.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
@@ -333,7 +333,7 @@ export class ClusterSwitcher {
     return this.#held;
   }
 
-  /** Opens the cluster once its lock is free. Nobody awaits this, so the page can open another cluster meanwhile. */
+  /** Opens the cluster once its lock is free. This is never awaited, so the page can open another cluster in the meantime. */
   async #waitForLock({ id, seed, isTraffic }: ClusterEntry): Promise<void> {
     this.#cluster.abandon();
     this.#cluster.set({ phase: { name: 'waiting' } });
@@ -392,7 +392,7 @@ export class ClusterSwitcher {
     await retireGenerations(session, next).catch(() => undefined);
   }
 
-  /** Creates a cluster, in memory if the storage is full. */
+  /** Creates a cluster, falling back to memory if storage is full. */
   async #make(plan: ClusterPlan): Promise<void> {
     const entry = await newEntry(plan, this.#list);
     try {
@@ -431,7 +431,7 @@ export class ClusterSwitcher {
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
-  /** Starts a new cluster. `start` receives the place to store it, or null if the page runs in memory only. */
+  /** Starts a new cluster. `start` receives its storage location, or null if the page runs in memory only. */
   async #begin(
     entry: ClusterEntry,
     start: (home: StoredCluster | null) => Promise<void>,
@@ -590,7 +590,7 @@ export class ClusterSwitcher {
 
   /**
    * Opens the cluster with this id. Its nodes normally restart as if they had lost power. With `isSwitch` (used by the
-   * Traffic view), both this cluster and, later, the one being closed resume where they left off.
+   * Traffic view), it resumes where it left off instead, and so will the cluster that is being closed.
    */
   async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
@@ -657,7 +657,7 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextGeneration(entry), aside: entry.generation };
-    // Without storage, undo cannot reopen the old run from its databases, so add that run to the saved histories instead.
+    // Without storage, Undo has no databases to reopen the old run from, so add that run to the saved histories instead.
     await this.histories.saveCurrent(this.#list === null);
     if (this.#list === null) {
       await this.#leave();

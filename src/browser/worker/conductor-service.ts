@@ -66,10 +66,10 @@ export interface ServiceOptions {
 }
 
 const notRunning = (): string => t('No cluster is running on this page.');
-/** These calls wait for deferred-code.ts before they join the queue, so that a slow download cannot block saving. */
+/** These calls need deferred-code.ts. They wait for it before joining the queue, so a slow download cannot block saving. */
 const NEEDS_DEFERRED_CODE =
   /^(?:program|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
-/** Commands to PD also need the deferred code, which contains the messages for PD's errors. */
+/** PD commands also need the deferred code, which contains PD's error messages. */
 const needsDeferredCode = (call: string, [first]: readonly unknown[]): boolean =>
   call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_DEFERRED_CODE.test(call);
 /** These calls write nothing, so they are answered from memory while storage is rejecting writes. */
@@ -92,7 +92,7 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
 }
 
 class ConductorService {
-  /** The RPC handlers. Those for replays are added once their code has loaded. */
+  /** The RPC handlers. The replay handlers are added once their code has loaded. */
   readonly calls: RpcHandlers<ConductorCalls>;
   #later: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
@@ -106,7 +106,7 @@ class ConductorService {
   #turn: Promise<unknown> = Promise.resolve();
   /** Resolves once the latest storage interruption has been handled. */
   #recovered: Promise<void> = Promise.resolve();
-  /** The number of calls in progress. Frames do not advance time while there are any. */
+  /** The number of calls in progress. Frames do not advance time while it is nonzero. */
   #waiting = 0;
   /** The calls that report cluster state. Their responses are held back until that state is stored. */
   readonly #lab = this.#labCalls();
@@ -152,7 +152,7 @@ class ConductorService {
     this.calls = this.#table();
   }
 
-  /** Loads the code that a call needs, or returns null if it is already loaded. Saving never waits for a download. */
+  /** Loads the code that a call needs, or returns null if it is already loaded. `export` never waits for a download. */
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
@@ -165,7 +165,7 @@ class ConductorService {
       : null;
   }
 
-  /** The lazily loaded code of deferred-code.ts. Use it only in calls for which `prepare` has awaited the download. */
+  /** The exports of deferred-code.ts. Use them only in calls that `prepare` has made wait for the download. */
   get #deferred() {
     return must(this.#cluster.deferred, 'the code that this call needs');
   }
@@ -328,7 +328,7 @@ class ConductorService {
     await this.#turn;
     if (this.#program.hasNews) return this.#program.news();
     const lost = noCluster()['program.move'];
-    // No waits are pending here, so the script's waits must have been lost when an earlier thread crashed.
+    // The script expects a pending wait. If there is none, it must have been lost when the previous thread crashed.
     if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
     return this.#onLab(({ lab }) => this.#program.move(lab), lost);
   }
@@ -339,7 +339,10 @@ class ConductorService {
     return isStuck(state) ? running : null;
   }
 
-  /** Exports the recording without waiting for storage. A stuck cluster may be mid-command, so its file omits the hash. */
+  /**
+   * Exports the recording without waiting for storage. If storage is stuck, a command may be half done, so the hash is
+   * omitted.
+   */
   async #export(): Promise<string> {
     const recording = this.#stuck?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
@@ -370,7 +373,7 @@ class ConductorService {
         await switcher.recover();
         return await work();
       } catch (error) {
-        // Do not discard the cluster after a storage loss. It may be the only copy, and the next queued task will save
+        // Keep the in-memory cluster after a storage loss. It may be the only copy, and the next queued task will save
         // it.
         if (await switcher.isInterrupted()) throw error;
         await switcher.refresh();
@@ -504,7 +507,7 @@ class ConductorService {
       lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
-      // On a new violation, avoid the `NOT_ENDED` fast path, so that the page hears of it before requesting another
+      // On a new violation, avoid the `NOT_ENDED` fast path, so that the page learns of it before requesting another
       // frame.
       return ended || judging.violations !== violations ? { ended } : NOT_ENDED;
     } catch (error) {
@@ -558,7 +561,7 @@ class ConductorService {
     return this.#cluster.edition;
   }
 
-  /** Opens the URL's link, or the last cluster if that fails. */
+  /** Opens the link in the URL, falling back to the most recent cluster. */
   async #open(asked: OpenRequest): Promise<{ linked: boolean }> {
     const problem = clusterProblem(asked.first);
     const request =

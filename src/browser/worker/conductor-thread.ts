@@ -18,13 +18,13 @@ export interface ConductorThread {
   end(): void;
 }
 
-/** The first message of a conductor's worker. */
+/** The first message that the simulation worker sends. */
 export interface ConductorGreeting {
   /** The name of the lock that the worker holds while it is alive. */
   readonly alive: string;
 }
 
-/** Starts the conductor in a worker. If the browser starts none, as in a sandboxed frame, it runs in this thread. */
+/** Starts the conductor in a worker, or in this thread if the browser blocks workers, as in a sandboxed iframe. */
 export async function startConductor(): Promise<ConductorThread> {
   const endWork = beginWork('worker');
   try {
@@ -48,7 +48,7 @@ async function startInWorker(): Promise<ConductorThread | null> {
     stopWatching();
     worker.terminate();
   };
-  // Terminate the worker after an uncaught error, because it would keep running with its work half done.
+  // Terminate the worker after an uncaught error. Otherwise it would keep running in an inconsistent state.
   void ended.then(end);
   return { port: worker, ended, end };
 }
@@ -73,10 +73,10 @@ function endOf(worker: Worker, lock: string): Promise<string> {
       if (!(await locks.held()).has(lock)) return;
       const release = await locks.hold(lock);
       release();
-      // Untranslated: it is a detail for a bug report.
+      // Untranslated: it is only used in bug reports.
       ended('The cluster’s thread ended without an error message.');
     };
-    // If the browser has no locks, only an error event reveals a crash.
+    // If the browser has no Web Locks, a crash can only be detected through an error event.
     watch().catch(() => undefined);
   });
 }

@@ -1,4 +1,4 @@
-// Removes the databases of clusters that were deleted or never started. `list` is null if the page stores nothing.
+// Removes the databases of clusters that were deleted or never started. `list` is null if the page has no storage.
 
 import type { EngineState } from '../protocol/protocol.ts';
 import type { ClusterList } from '../storage/cluster-list.ts';

@@ -117,13 +117,12 @@ test('PD and a store destroyed, then an update of Loom: both stay destroyed, and
     'destroy pd1',
   );
   await stored.close();
-  // Skipping the replay starts a new recording from the disks. That one is replayed after a reload, and replaced by the
-  // next skip.
+  // Skipping the replay starts a new recording from the disks. The next reload replays it, and the next skip replaces it.
   for (const history of ['replayed', 'skipped', 'replayed', 'skipped'] as const) {
     const room = await stored.open(history);
     const nodes = room.running?.lab.conductor.nodes;
     expect([nodes?.get('s3'), nodes?.get('pd1')]).toEqual(['destroyed', 'destroyed']);
-    // S2 never received the write, and together with an empty S3 it would form a majority.
+    // S2 never received the write. If S3 came back empty, the two would form a majority and lose it.
     await run(room, 'partition s1|s2,s3,pd1,c1', 'wait 12s');
     expect(room.running?.lab.evaluate("leader('r1')")).toMatchObject({ ok: true, value: null });
     await stored.close();

@@ -1,5 +1,5 @@
-// Restarts a cluster from its disks alone, when its history was skipped, is unreadable or replays to different data. The
-// new history starts with the disks' data and any faults that were still active.
+// Restarts a cluster from its disks alone, if its history is unreadable, its replay was skipped, or the replay produced
+// different data. The new history starts with the disks' data and any faults that were still active.
 
 import type { Plain } from '../../base/plain.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
@@ -27,7 +27,7 @@ import { imagesOf, lostDisksOf, type DiskImages } from '../storage/lost-disks.ts
 import type { StoredSession } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 
-/** Builds a stand-in for an unreadable recording, from the cluster's original plan plus every node that has a disk. */
+/** Builds a stand-in for an unreadable recording, from the cluster's original configuration plus every node that has a disk. */
 export async function withoutRecording(
   { entry }: StoredCluster,
   plan: ClusterStart,
@@ -55,7 +55,7 @@ function withStores(
 }
 
 /**
- * Starts a new history from the disks' contents. Nodes without a disk are destroyed right away, because an empty store
+ * Starts a new history from the disks' contents. Nodes without a disk are marked as destroyed, because an empty store
  * that rejoined under its old ids could vote twice.
  */
 export async function startFromDisks(
@@ -111,8 +111,8 @@ const storesOfPd = (base: DiskImages): NodeId[] =>
   });
 
 /**
- * Returns PD's saved timestamp limit, at which time resumes. Starting from 0 would stall timestamps until the clock
- * caught up, so dead clients' locks would not expire.
+ * Returns the upper bound on timestamps that PD saved, which is where virtual time resumes. Starting from 0 would stall
+ * timestamps until the clock caught up, so dead clients' locks would not expire.
  */
 function boundOfPd(base: DiskImages): Micros {
   const bounds = rowsOfPd(base).map(([key, row]) =>

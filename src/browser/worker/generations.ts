@@ -1,7 +1,7 @@
 // Manages a cluster's generations, each of which holds one history with its disks. Only the current generation and the
-// one before the last "start over" have databases. Any other is added to the cluster's saved histories before its
+// one before the last "start over" have databases. Older ones are added to the cluster's saved histories before their
 // databases are deleted.
-// Untranslated file: damage is described for a bug report, and the description is stored.
+// Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import {
   newerEditionProblem,
@@ -90,7 +90,7 @@ const unreadable = (key: string, problem: string): StoredHistory => ({
   problem,
 });
 
-/** The name prefixes of a generation's databases. The dotted form covers disks that replaced destroyed ones. */
+/** The database name prefixes for a generation. The one that ends in a dot matches replacements for destroyed disks. */
 const prefixesOf = ({ id, generation }: StoredCluster['entry']): string[] => [
   `loom/${id}/${generation}/`,
   `loom/${id}/${generation}.`,
@@ -113,7 +113,7 @@ export async function clearGeneration(
 
 /**
  * Archives and deletes all generations except the current one and the one kept for undo. Generation `last + 1` is deleted
- * without archiving, because a tab may have closed while preparing it.
+ * without archiving. It can only be an incomplete leftover from a tab that closed.
  */
 export async function retireGenerations(session: SessionDb, entry: ClusterEntry): Promise<void> {
   const { id, last, aside } = entry;

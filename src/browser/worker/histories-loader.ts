@@ -62,7 +62,7 @@ export class HistoriesLoader {
     await this.loaded?.store(always).catch(() => undefined);
   }
 
-  /** Call this when the histories move to another storage. */
+  /** Call this when the histories move to a different storage backend. */
   reset(): void {
     this.#cached = null;
   }

@@ -1,5 +1,5 @@
 // Lets the page inspect a store's disk at any point in time. Past states are rebuilt by replaying from the running
-// cluster's savepoints (in-memory snapshots), yielding to other calls meanwhile.
+// cluster's savepoints (in-memory snapshots). The replay yields to other calls.
 
 import { inspectorOf, lookInside } from '../../lab/explain/look-inside.ts';
 import { beginLine } from '../../lab/run-line.ts';
@@ -22,7 +22,7 @@ function withInspector({ lab, savepoints }: Live): Live['lab'] {
 export const inside = (live: Live, asked: ReplicaQuery, cut: Cut): Promise<ReplicaDisk> =>
   lookInside(withInspector(live), asked, cut);
 
-/** Starts a console line. The disk inspector is set up first, in case the line is an `inside` command. */
+/** Starts running a console line. It sets up the disk inspector first, in case the line is the `inside` console command. */
 export const beginOn = (
   live: Live,
   line: unknown,

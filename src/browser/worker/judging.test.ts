@@ -101,8 +101,8 @@ describe('a rule that is broken on purpose', () => {
 });
 
 /**
- * The leader has an entry that nobody else has, loses power, and is reelected in a later term. The entry is too large to
- * be sent together with the new term's first entry, so for a moment a majority has only the old one.
+ * The leader has an entry that no other peer has, loses power, and is reelected in a later term. The entry is too large
+ * to be sent with the new term's first entry, so for a moment a majority has the old entry but not the new one.
  */
 test('mut:M03 commits an entry of an older term by counting, and inv:R7 stops time there', async () => {
   const pumped = await setUp();

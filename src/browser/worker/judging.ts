@@ -1,5 +1,5 @@
-// Runs the judges (invariant checkers) over every record of the page's cluster, and reports violations. While a rule is
-// switched off, time moves one input at a time, so that it can stop directly after a violation.
+// Runs the judges (invariant checkers) on every record of the page's cluster, and reports violations. While a protocol
+// rule is disabled, time advances one input at a time, so that it can stop right after a violation.
 // (determinism.md#single-steps) The first screen's cluster starts before the judges' code has loaded, so its records are
 // buffered here until then.
 
@@ -75,7 +75,7 @@ export class Judging {
       if (event.type !== 'command/given') continue;
       const { command } = event;
       if (command.type !== 'mutate' && command.type !== 'write-rule') continue;
-      // Untranslated: it is a key of a set.
+      // Untranslated: it is only used as a set key.
       const [name, isOn] =
         command.type === 'mutate'
           ? [command.rule, command.on]

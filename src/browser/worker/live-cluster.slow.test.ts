@@ -75,7 +75,7 @@ function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
 /** The databases that the tab has used. */
 const connections = new Set<IDBDatabase>();
 const dead = new WeakSet<IDBDatabase>();
-/** Decides whether the next write is stored. `last` means that it is, but no later one will be. */
+/** Decides whether the next write is stored. `last` means that this write is stored, but no later ones are. */
 let onWrite: (() => 'yes' | 'last' | 'no') | null = null;
 const transaction = Object.getOwnPropertyDescriptor(IDBDatabase.prototype, 'transaction');
 Object.defineProperty(IDBDatabase.prototype, 'transaction', {

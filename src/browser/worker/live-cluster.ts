@@ -46,13 +46,13 @@ export interface ClusterEnv {
   readonly room: () => Promise<void> | null;
   /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
   readonly rushes?: () => boolean;
-  /** Announces that the following records belong to a history that starts from these disks. */
+  /** Signals that the next records belong to a history that starts from these disk images. */
   readonly onBase: (base: NonNullable<Recording['base']>) => void;
   /** The journal readers whose state goes into checkpoints, and the number of records between checkpoints. */
   readonly followers: JournalReaders;
   readonly checkpointEvery: number;
   readonly savepoints: Savepoints;
-  /** Reports the progress of a recording's replay: `done` out of `of`. */
+  /** Reports replay progress, with `done` as the virtual time replayed so far and `of` as the total. */
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
   readonly onFilling?: OnFilling;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
@@ -78,7 +78,7 @@ export interface LiveCluster {
   readonly hosts: BrowserHosts | null;
   /** Stores the engine's current time, at most once a second unless `now` is set. */
   noteClock(now: boolean): void;
-  /** Resolves once everything so far is stored and may be shown. Null if it already is. */
+  /** Resolves once everything so far is stored, and is therefore safe to show. Returns null if it already is. */
   settle(): Promise<void> | null;
   /** Takes a checkpoint if one is due, and otherwise returns null. */
   checkpoint(): Promise<void> | null;
@@ -88,9 +88,9 @@ export interface LiveCluster {
   moves(does: boolean): void;
   /** Stops retrying writes that the browser rejects. */
   leave(): void;
-  /** Handles a storage interruption. After a loss the nodes keep running from memory, but an upgrade aborts even a long wait. */
+  /** Handles a storage interruption. After a loss, the nodes keep running from memory. An upgrade aborts any wait in progress. */
   interrupt(kind: Interruption['kind']): void;
-  /** Ends every node, as closing the tab would. */
+  /** Stops every node, as closing the tab would. */
   stop(): Promise<void>;
 }
 
@@ -252,7 +252,7 @@ export async function finishStartup(
   }
 }
 
-/** Starts a cluster at time zero, stored or in memory, on empty disks or those that its recording begins with. */
+/** Starts a stored or in-memory cluster at time zero. Its disks are empty, unless the recording includes initial images. */
 export async function startAtBeginning(
   home: StoredCluster | null,
   plan: ClusterStart,
@@ -288,8 +288,8 @@ export async function startNew(
 }
 
 /**
- * Returns a hook that takes periodic savepoints of an in-memory cluster. Unless `isEager` is set, the first one
- * comes a full checkpoint interval later, so that short replays take none.
+ * Returns a hook that takes periodic savepoints of an in-memory cluster. Unless `isEager` is set, the first one is
+ * delayed by a full checkpoint interval, so that short replays take none.
  */
 export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, isEager = true) {
   const { savepoints, followers, checkpointEvery: every, wallMs } = environment;

@@ -17,7 +17,7 @@ export class RecordOutbox {
   readonly #wallMs: () => number;
   #batch: JournalRecord[] = [];
   #reached: Micros | null = null;
-  /** When the batch got its first record. */
+  /** The wall-clock time at which the batch got its first record. */
   #begunMs = 0;
   /** Whether the last batch was sent in the middle of a call. */
   #rushes = false;
@@ -78,7 +78,7 @@ export class RecordOutbox {
     this.#send(last.at, true);
   }
 
-  /** Posts the pending records and the time `reached`, unless the page already has both. */
+  /** Sends the pending records and the virtual time `reached`, unless the page already has both. */
   flush(reached: Micros): void {
     const isKnown = this.#batch.length === 0 && this.#reached !== null && reached <= this.#reached;
     if (this.#rushes || !isKnown) this.#send(reached, false);
@@ -94,7 +94,7 @@ export class RecordOutbox {
     if (settled === null && this.sent === null) return this.#post(news);
     const sent = Promise.all([this.sent, settled]).then(
       () => {
-        // After a reset, the batch belongs to the previous history and is dropped.
+        // Skip the batch if there has been a reset, because it belongs to the previous history.
         if (this.#waiting.delete(news)) this.#post(news);
         if (this.sent === sent) this.sent = null;
       },

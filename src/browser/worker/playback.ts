@@ -37,7 +37,7 @@ export class Playback {
     this.#conductor = conductor;
   }
 
-  /** Runs everything up to the instant `to`, including the recording's commands. True if its end is reached. */
+  /** Runs everything up to time `to`, including the recorded commands. Returns true if the recording has ended. */
   async advance(to: Micros): Promise<boolean> {
     for (;;) {
       const next = this.#next();
@@ -50,7 +50,7 @@ export class Playback {
     return false;
   }
 
-  /** The instant of the next command, or of the end. Null once the end is reached. */
+  /** The time of the next command, or else of the recording's end. Null once the recording has ended. */
   nextAt(): Micros | null {
     return this.#next()?.at ?? null;
   }

@@ -1,6 +1,6 @@
 // Mirrors a playground (a shared cluster on a server) by replaying its commands in this thread's cluster and comparing
-// hashes. The user's commands go to the playground, and come back like everybody else's. The connection closes once the
-// local cluster diverges.
+// hashes. The user's commands are sent to the playground, and are replayed here like everyone else's. The connection
+// closes if the local cluster diverges.
 
 import {
   TAB_MESSAGE_MAX,
@@ -31,11 +31,14 @@ export interface FollowerOptions {
   readonly connect: () => FeedSocket;
   /** Replaces the open cluster with one at the start of this recording. */
   readonly open: (recording: Recording) => Promise<Done>;
-  /** Queues work with the page's calls that open and close clusters. `join` already runs in that queue. */
+  /** Adds work to the queue of calls that open and close clusters. `join` already runs in that queue. */
   readonly inTurn: (work: () => Promise<void>) => Promise<void>;
 }
 
-/** While the user views the past, the local copy advances by at most this many records, so that those on screen are kept. */
+/**
+ * While the user views the past, the local copy advances by at most this many records, so that the page does not drop the
+ * ones on screen.
+ */
 const HELD_RECORDS = 20_000;
 /** The replay time budget per frame. */
 const BUDGET_MS = 200;

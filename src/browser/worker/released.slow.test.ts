@@ -1,5 +1,5 @@
-// Tests that the first release's recordings and clusters continue to run, and what happens when they are damaged.
-// testing/release/samples.test.ts checks that the samples of all releases open.
+// Tests that recordings and clusters from the first release still run, and what happens when they are damaged.
+// testing/release/samples.test.ts checks that the samples from every release open.
 
 // @ci
 import { IDBFactory } from 'fake-indexeddb';
@@ -24,7 +24,7 @@ const { samples, expected } = storedBy('820c564');
 const file = (name: string): string => must(samples[name]);
 const hashOf = (name: string): string => (expected[name] as { hash: string }).hash;
 
-/** The first release gave this hash for the stored cluster before its tab closed. */
+/** The stored cluster's hash, as the first release reported it before the tab closed. */
 const CLUSTER_HASH = '7e9c95543d9a3886';
 
 function must<T>(value: T | null | undefined): T {
@@ -132,7 +132,7 @@ test('whoever skips the replay keeps the faults, and can replay the history late
   const tab = await openTab(replaySkippingCluster());
   expect(tab.room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
   await expectAsItWas(tab);
-  // Starting over repeatedly never deletes a history that contains commands.
+  // Starting over never deletes a history that contains commands, no matter how often it is repeated.
   for (let i = 0; i < 3; i++) await tab.desk.startOver();
   const { id, histories } = await tab.row();
   expect(histories).toMatchObject([{ kind: 'earlier', commands: 4 }, { kind: 'earlier' }]);

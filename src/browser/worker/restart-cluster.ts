@@ -29,7 +29,7 @@ import {
   type ClusterEnv,
 } from './live-cluster.ts';
 
-/** Reads a stored cluster's disks, once no terminating worker holds them. */
+/** Reads a stored cluster's disks, first waiting for any exiting worker to release them. */
 export function disksOf(
   home: StoredCluster,
   stored: StoredSession,
@@ -45,7 +45,7 @@ export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
   return clusterAfter(head.recording.cluster, commands);
 }
 
-/** The position at which this page left a cluster that will resume without a power cut. */
+/** Where a cluster was when this page switched away from it, so that it can resume without a power cut. */
 export interface ParkedPosition {
   readonly commands: readonly TimedCommand[];
   readonly stand: StoredClock;

@@ -1,4 +1,4 @@
-// Retries work on the databases after the browser has closed or deleted them.
+// Retries database operations after the browser has closed or deleted the databases.
 
 import { DamagedData, isQuotaExceeded } from '../protocol/open-database.ts';
 

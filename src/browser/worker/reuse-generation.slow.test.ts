@@ -1,4 +1,4 @@
-// Tests switching history on large disks, which the new history reuses.
+// Tests switching histories when the disks are large enough for the new history to reuse them.
 
 import 'fake-indexeddb/auto';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
@@ -15,7 +15,7 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 
 afterEach(() => vi.restoreAllMocks());
 
-/** A dump of three stores with more than a thousand rows. Near the end of its history, a fourth joins and one is destroyed. */
+/** A database dump of a three-store cluster with over 1,000 rows. Late in its history, S4 joins and S3 is destroyed. */
 let dump = '';
 let id = '';
 
@@ -85,7 +85,7 @@ test('disks come and go with the stores of each history', async () => {
   await tab.room.end();
 }, 60_000);
 
-/** Lets the tab begin this many writes to the browser's storage, and refuses all later ones. */
+/** Lets the tab start this many writes to browser storage, and rejects all later ones. */
 function endAfter(writes: number): void {
   let left = writes;
   const count = (): void => {
@@ -104,7 +104,7 @@ function endAfter(writes: number): void {
   vi.spyOn(indexedDB, 'deleteDatabase').mockImplementation((name) => (count(), remove(name)));
 }
 
-/** Returns a digest of the stored disks, which a user who skips the replay would continue from. */
+/** Returns a digest of the stored disks, which is the data that a user would get by skipping the replay. */
 async function storedDisks(): Promise<string> {
   await redoLog({ id, generation: 1 }, { at: 0, after: null });
   const disks = ['s1', 's2', 'pd1'].map((node) => readDisk(diskName(id, 1, node)));

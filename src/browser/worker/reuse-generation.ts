@@ -1,7 +1,7 @@
 // Switches history in place, by overwriting the current generation (the stored recording and its disks) with only the
 // rows that differ. (architecture.md#changing-history) Until the last step, the new history stays marked as the next
-// generation. If the tab closes before then, the next tab replays it into new databases (unfinished-move.ts). Every
-// release can do that without the half-written databases.
+// generation. If the tab closes before then, the next tab replays it into new databases (unfinished-move.ts). That
+// recovery works in every release, and does not need the half-written databases.
 
 import type { WithStorage } from '../../lab/histories/history-storage.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -24,7 +24,7 @@ interface Reuse {
   readonly writes: DiskWrites;
 }
 
-/** Plans the writes that turn the stored disks into these images. Returns null if new disks would be about as fast. */
+/** Plans the writes that turn the stored disks into these images. Returns null if writing new disks would be about as fast. */
 export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
   const rows = countRows(disks);
   if (rows < FEW_ROWS) return null;
@@ -50,9 +50,10 @@ export async function overwriteGeneration(
   { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
-  // Unlink the old history first, or the next tab could mistake the new recording for its continuation.
+  // Unlink the old history first. Otherwise the next tab could mistake the new recording for a continuation of it.
   await reassignGeneration(historyStore, entry.generation, null);
-  // Write through the log, so that the disks stay consistent for a user who skips the replay after an interruption.
+  // Write through the log, so that the disks are consistent even if this is interrupted and the user then skips the
+  // replay.
   const log = await replaceLog(entry, conductor.stand, writes);
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);

@@ -42,7 +42,7 @@ export interface EngineOptions {
   readonly locks: Locks;
   readonly loom: string;
   readonly build: string;
-  /** The fingerprint that checkpoints are stamped with. */
+  /** The engine's source hash, which is stored in each checkpoint. */
   readonly engine: string;
   readonly wallMs: () => number;
   /** The number of records between two checkpoints. */
@@ -80,7 +80,7 @@ export class RunningCluster {
   onInterrupted: ClusterEnv['onInterrupted'] = () => undefined;
   /** The exports of deferred-code.ts, or null until it has loaded. */
   deferred: typeof deferredCode | null = null;
-  /** Where each temporarily closed cluster left off, by id. The rest of its state is in its databases. */
+  /** Where each cluster left off when the page switched away from it, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
   #notices = 0;
@@ -120,7 +120,10 @@ export class RunningCluster {
     this.set({ notices: [...this.#state.notices, notice] });
   }
 
-  /** Resolves once all records so far are stored and sent to the page, or returns null if they are. Rejects if storing fails. */
+  /**
+   * Resolves once all records so far are stored and sent to the page, or returns null if they already are. Rejects if
+   * storing fails.
+   */
   sent(): Promise<unknown> | null {
     const settled = this.running?.live.settle() ?? null;
     const { sent } = this.outbox;
@@ -183,7 +186,7 @@ export class RunningCluster {
 
   #showHistory({ judging: { violations } }: Readers): void {
     if (this.#state.violations.length + violations.length > 0) this.set({ violations });
-    // Divergence notices apply only to the history that was on the screen.
+    // Dismiss any “replay differs” notices, because they apply only to the previous history.
     for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
   }
 
@@ -265,7 +268,7 @@ export class RunningCluster {
       },
       followers: {
         save: () => readers.save(),
-        // Restores the readers, and sends the page the restored cluster state as its starting point.
+        // Restores the journal readers, and sends the page the restored cluster state as its starting point.
         load: (known: ReadersState) => {
           readers.load(known);
           this.outbox.reset(lab.world);
@@ -290,7 +293,7 @@ export class RunningCluster {
     };
   }
 
-  /** Returns a throttled progress reporter for long work. It also yields, so that the page's calls are answered meanwhile. */
+  /** Returns a throttled progress reporter for long-running work. It also yields, so that the page's calls still get answered. */
   #seldom(quietMs = 0): (report: () => void) => Promise<void> {
     const { wallMs } = this.#options;
     let reportedMs = wallMs() + quietMs;
@@ -328,7 +331,7 @@ export class RunningCluster {
     this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason });
   }
 
-  /** After a bug, ends the cluster immediately and sends nothing more. */
+  /** Shuts the cluster down immediately after an internal error, and sends nothing more to the page. */
   abandon(): void {
     const { running } = this;
     this.running = null;
@@ -368,8 +371,8 @@ export class RunningCluster {
   }
 
   /**
-   * Continues a stored cluster. If its history cannot be replayed, continues from its disks in a new generation. Throws
-   * DamagedData if a newer Loom wrote it, CannotStart, or RerunEnded.
+   * Resumes a stored cluster. If its history cannot be replayed, restarts it from its disks in a new generation. Throws
+   * CannotStart, RerunEnded, or DamagedData if a newer Loom wrote the data.
    */
   async reopen(
     entry: ClusterEntry,
@@ -454,7 +457,7 @@ export class RunningCluster {
     const { stored, checkpoint } = found;
     const { build } = this.#options;
     let reason = '';
-    // If a replay from the checkpoint does not match the disks, a replay of the whole history still may.
+    // If replaying from the checkpoint does not match the disks, fall back to replaying the whole history.
     const attempts: Partial<ReloadState>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
     const left = this.left.get(home.entry.id);
     if (left?.generation === home.entry.generation && isUnchangedSinceParked(found, left))

@@ -1,6 +1,6 @@
 // Stores a cluster's saved histories (alternative timelines) in IndexedDB, until the user deletes them or the cluster.
-// Each is stored as a full recording, as the commands that it adds to another history, or as a dump if its databases were
-// unreadable.
+// Each is stored as a full recording, as the commands that it adds to another history, or as a raw dump if its databases
+// were unreadable.
 
 import {
   memoryStorage,
@@ -45,7 +45,7 @@ export const storedHistories =
       },
     };
     const working = work(historyStore).catch((error: unknown) => {
-      // Abort, so that a partial change is not committed. A transaction that has its own error is already aborted.
+      // Abort, so that a partial change is not committed. If the transaction itself failed, it is already aborted.
       if (change.error === null) change.abort();
       throw error;
     });
@@ -69,7 +69,7 @@ export function memoryHistoryStores(): (cluster: string) => WithStorage {
 export const savedHistoryRows = (historyStore: WithStorage): Promise<NumberedHistory[]> =>
   historyStore('read', numberedRows).catch(() => []);
 
-/** Moves the history in generation `from` to generation `to`, or to no generation if `to` is null. */
+/** Reassigns the history that is linked to generation `from` to generation `to`, or unlinks it if `to` is null. */
 export const reassignGeneration = (
   historyStore: WithStorage,
   from: number,

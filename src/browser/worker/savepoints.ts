@@ -1,5 +1,5 @@
 // Savepoints are in-memory checkpoints of the running history, so that going back in time needs only a short replay.
-// Inactive histories have none, and take only as much memory as their commands.
+// Inactive histories have no savepoints, so they only use memory for their commands.
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -12,7 +12,7 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
   readonly at: Micros;
 }
 
-/** Past either limit, savepoints are thinned out. The number of disk rows is a proxy for a savepoint's size. */
+/** Savepoints are evicted once either limit is exceeded. The number of disk rows is a proxy for a savepoint's size. */
 const POINTS_MAX = 48;
 const ROWS_MAX = 1_000_000;
 const NEAR = 4;
@@ -21,7 +21,7 @@ export class Savepoints {
   /** The savepoints, oldest first. They are immutable, so histories can share them. */
   readonly #points: Savepoint[];
 
-  /** A few extra savepoints just before the moment that the user is viewing. They are not thinned out. */
+  /** A few extra savepoints just before the moment that the user is viewing. These are exempt from eviction. */
   #near: readonly Savepoint[] = [];
 
   constructor(points: Savepoint[] = []) {
@@ -32,7 +32,7 @@ export class Savepoints {
     return this.#points.at(-1) ?? null;
   }
 
-  /** Returns the savepoints that are shared with a history that branches off at this instant. */
+  /** Returns the savepoints that remain valid for a history that branches off at this instant. */
   before(instant: Micros): Savepoints {
     const all = [...new Set([...this.#points, ...this.#near])].filter(({ at }) => at < instant);
     return new Savepoints(all.toSorted((a, b) => a.records - b.records));

@@ -38,8 +38,8 @@ interface ImportTarget {
 }
 
 /**
- * Replays the recording to its end and returns any divergence from the original, or starts playing it from the beginning.
- * In that case, a divergence is reported by a notice when playback ends.
+ * With `end`, replays the whole recording and returns any divergence from the original. With `beginning`, starts
+ * playback, and reports any divergence in a notice when playback ends.
  */
 export async function startRecording(
   opened: ImportedRecording,

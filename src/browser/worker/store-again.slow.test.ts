@@ -127,7 +127,7 @@ test('a clearing may leave a transaction without an answer', async () => {
     if (!this.db.name.endsWith('/log')) return;
     committing.mockRestore();
     const dispatch = this.dispatchEvent.bind(this);
-    // fake-indexeddb accepts only events of its own shape.
+    // fake-indexeddb only accepts events with its own internal fields.
     this.dispatchEvent = ({ type }) =>
       type === 'complete' ||
       dispatch({ type, initialized: true, eventPath: [], AT_TARGET: 2 } as never);

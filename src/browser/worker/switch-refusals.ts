@@ -49,7 +49,7 @@ export const bugRefusal = (error: unknown): Refused =>
 export const storageFullRefusal = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), freeSpaceAdvice(state)]), 'storage-full');
 
-/** Converts a mismatched or canceled replay to an error result. Returns null for any other error. */
+/** Converts the error from a diverged or canceled replay to an error result. Returns null for any other error. */
 export function replayRefusal(error: unknown): Refused | null {
   if (error instanceof ReplayRefused) return refuse(mismatchWords(error.misfit), 'replay-differs');
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;

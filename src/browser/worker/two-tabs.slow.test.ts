@@ -19,10 +19,7 @@ afterEach(() => {
 
 const realTimeout = setTimeout;
 
-/**
- * Makes the timeouts for claiming a cluster 100 times shorter, so that many responses arrive too late. Other timers are
- * unchanged.
- */
+/** Makes the cluster lock timeouts 100 times shorter, so that many responses arrive too late. Other timers are unchanged. */
 function speedUpClaims(): void {
   vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
     realTimeout(work, ms === ANSWER_MS || ms === CLAIM_TIMEOUT_MS ? ms / 100 : ms),
@@ -33,9 +30,9 @@ async function turns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise(setImmediate);
 }
 
-/** Tracks the writes that were confirmed to the tabs, and any problems that occurred. */
+/** Tracks the writes that were acknowledged to the tabs, and any problems that occurred. */
 class Browser {
-  /** The confirmed keys of each cluster that has run. */
+  /** The keys of the acknowledged writes, for each cluster that has run. */
   readonly confirmed = new Map<string, string[]>();
   readonly problems: string[] = [];
   readonly pages = new Set<Page>();
@@ -75,7 +72,7 @@ class Page {
     return this.room.running === null ? null : (this.room.state.cluster?.id ?? null);
   }
 
-  /** Runs one action in this tab, and records the cluster that it then owns, which must never be lost. */
+  /** Runs one action in this tab, and records the cluster that the tab owns afterward. That cluster must never be lost. */
   async does(action: () => Promise<unknown>): Promise<void> {
     await this.tab.run(action);
     const { confirmed } = this.#browser;
@@ -112,7 +109,7 @@ class Page {
   }
 }
 
-/** Simulates one user's random clicks, in one tab after another. */
+/** Simulates one user clicking at random, in a series of tabs. */
 async function visit(browser: Browser, rng: Rng): Promise<void> {
   let page = new Page(browser);
   const open = (id: string | null | undefined) => page.clusters.open(id ?? '');

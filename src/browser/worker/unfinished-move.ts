@@ -16,7 +16,7 @@ interface Move {
   readonly generation: number;
 }
 
-/** Returns true if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one stays saved. */
+/** Returns true if the cluster now runs in `generation`. Otherwise it keeps its old history, and the new one remains saved. */
 export async function finishMove(
   cluster: RunningCluster,
   { historyStore, from, generation }: Move,
@@ -26,7 +26,8 @@ export async function finishMove(
   const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
   const complete = async (): Promise<void> => {
-    // Delete the old generation if no history points to it, since it was being overwritten (reuse-generation.ts).
+    // Delete the old generation if no history points to it, which means that it was partly overwritten
+    // (reuse-generation.ts).
     if (rows.every((each) => each.generation !== from.entry.generation)) await dropGeneration(from);
     await flip();
   };

@@ -21,7 +21,7 @@ async function open(...[request, tab]: Parameters<typeof fakePage>) {
   return page;
 }
 
-/** Runs `work` with the timeout for claiming a cluster's lock set to zero. */
+/** Runs `work` with the cluster lock timeout set to zero. */
 async function impatiently<T>(work: () => Promise<T>) {
   vi.stubGlobal('setTimeout', (run: () => void, ms = 0) =>
     realTimeout(run, ms === CLAIM_TIMEOUT_MS ? 0 : ms),

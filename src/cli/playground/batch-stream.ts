@@ -20,7 +20,7 @@ import {
 export type GrpcStream = ServerDuplexStream<Buffer, Buffer>;
 
 interface Host {
-  /** Handles one command. If the response has no field for an error, reports that error and rejects. */
+  /** Handles one command. If it fails and its response type has no error field, reports the error and rejects. */
   readonly answer: (called: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
 }
@@ -73,7 +73,7 @@ export class BatchStream {
     this.#stream.on('end', () => this.#endIfDone());
   }
 
-  /** A long batch is served in parts, so that it does not exceed the in-flight limit by itself. */
+  /** Serves a large batch in parts, so that a single batch cannot exceed the in-flight limit. */
   async #serveBatch(bytes: Buffer): Promise<void> {
     const { requests, requestIds } = this.#call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
     if (requests.length !== requestIds.length)
@@ -103,7 +103,7 @@ export class BatchStream {
       if (called.response === 'GetHealthFeedbackResponse') this.#feedbackDue = 0;
       this.#reply(id, asOnlyField(field.number, answer));
     } catch (error) {
-      // Break the connection only if the node is unreachable. Otherwise the other requests would lose their responses.
+      // Fail the stream only if the node is unreachable, because that also drops the responses to all other requests.
       const { live, node } = this.#call;
       if (error instanceof Unavailable && !live.isReachable(node)) fail(this.#stream, error);
       else this.#reply(id, NO_COMMAND);

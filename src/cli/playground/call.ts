@@ -36,21 +36,21 @@ export interface PlaygroundServices {
   readonly codec: Codec;
   /** The Unix time in milliseconds at virtual time 0. It is unique to each playground, so it doubles as the cluster id. */
   readonly origin: number;
-  /** The port that a node has, or had when it last ran. */
+  /** Returns a node's current port, or its last one if it is down. */
   readonly portOf: (node: NodeId, kind: PortKind) => number | undefined;
 }
 
 export interface ServerCall extends PlaygroundServices {
   readonly rpc: string;
-  /** The node whose port was called. */
+  /** The node that received the call. */
   readonly node: NodeId;
   readonly caller: CallerStatus;
   readonly connection: Connection;
-  /** The host name by which the program reached this computer. */
+  /** The host name that the client program used to reach this machine. */
   readonly host: () => string;
 }
 
-/** A node's address, under the host name that the program used. */
+/** Returns a node's address, using the same host name as the client program did. */
 export const nodeAddress = (call: ServerCall, node: NodeId, kind: PortKind = 'main'): string =>
   `${call.host()}:${call.portOf(node, kind) ?? 0}`;
 

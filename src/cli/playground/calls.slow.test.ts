@@ -130,7 +130,7 @@ test('a client that looks for PD’s microservices finds none, and is not refuse
   expect([kvs, said]).toEqual([[], []]);
 });
 
-/** The route of a stale read to a follower of the key's Region. */
+/** Returns a route for a stale read from a follower of the key's Region. */
 async function staleRoute(key: string): Promise<StoreRoute> {
   const { client } = running;
   const { region, leader } = await client.pd('GetRegion', { regionKey: encodeBytes(key) });

@@ -1,4 +1,4 @@
-// Measures a client request in the form in which the playground records it, so that size limits can be enforced.
+// Measures a client request as the playground records it, so that size limits can be enforced.
 
 export interface CommandSize {
   /** The approximate size in memory, which also indicates how much work the command causes. */

@@ -1,5 +1,6 @@
 // Handles SplitRegions, which does not say whether its keys are raw or transactional (raw keys may look encoded too). The
-// more likely key space is split right away. The other is split only once a request shows that it also has encoded keys.
+// more likely key space is split immediately. The other is split only if a later request shows that it also contains
+// encoded keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
@@ -9,7 +10,7 @@ import { isUnencoded, type RoutedRequest } from './space-guesses.ts';
 type Split = (keys: readonly Bytes[]) => Promise<void>;
 
 interface DeferredSplit {
-  /** The split keys. Each is already a Region boundary in the other key space, so the Region limit bounds this set. */
+  /** The split keys. Each one has already split a Region in the other key space, so the Region limit caps this set's size. */
   readonly keys: ReadonlySet<Bytes>;
   readonly split: Split;
 }
@@ -22,7 +23,7 @@ export class EncodedSplits {
     return this.#hasEncodedKeys.raw && connection.space !== 'txn' ? 'raw' : 'txn';
   }
 
-  /** Splits now if the space is known to have encoded keys, and otherwise as soon as that becomes known. */
+  /** Splits now if the key space is known to contain encoded keys. Otherwise, defers the split until it is. */
   async owe(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
     if (this.#hasEncodedKeys[space]) return split(keys);
     const earlier = this.#debts.get(space)?.keys ?? [];

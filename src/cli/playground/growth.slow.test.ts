@@ -106,7 +106,7 @@ const lock = (keys: string[]): Request => ({
   waitTimeoutMs: null,
 });
 
-/** A commit timestamp far enough ahead that no safe-ts reaches it before the commit. */
+/** A commit timestamp so far in the future that no safe-ts reaches it before the commit. */
 const COMMIT_TS = composeTs(60_000, 0);
 
 const commit = (keys: string[]): Request => ({
@@ -169,8 +169,8 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
 };
 
 /**
- * Functions that may look quadratic here. A range delete checks each key that an invariant checker remembers, and the cap
- * on those keys is above these sizes.
+ * Functions that are allowed to look quadratic. A range delete checks every key that an invariant checker tracks. That
+ * set is capped, but the cap is above the sizes tested here.
  */
 const BOUNDED = /^base\/bytes.ts (?:isInRange|get)?@/;
 

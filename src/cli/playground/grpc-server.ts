@@ -22,7 +22,7 @@ import { unsupported, RequestRefusal } from './wire/codec.ts';
 export interface ServerOptions {
   readonly node: NodeId;
   readonly services: PlaygroundServices;
-  /** The reads and writes in flight on all stores together. */
+  /** The total of reads and writes in flight across all stores. */
   readonly inFlight: { requests: number; bytes: number };
   /** Returns the connection from this `address:port`. */
   readonly connectionOf: (peer: string) => Connection;
@@ -33,7 +33,7 @@ export interface ServerOptions {
 type Surface = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
 
 const UNLISTED = '/unlisted';
-/** A refusal quotes this much of a method's path. */
+/** The maximum length of a method path that is quoted in an error message. */
 const PATH_SHOWN = 120;
 
 const TOO_LARGE = `A request may have at most ${REQUEST_BYTES_MAX / MIB} MiB. Send less at a time.`;
@@ -41,13 +41,19 @@ const BUSY = `The playground takes at most ${IN_FLIGHT_MAX} requests, or ${IN_FL
 
 const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).slice(0, PATH_SHOWN);
 
-/** The largest request that is decoded right away. Larger ones each get an event loop turn, since a batch may hold hundreds. */
+/**
+ * Requests up to this size are decoded immediately. Each larger one waits for its own event loop turn, since a batch may
+ * hold hundreds.
+ */
 const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
   readonly #largeRequests = new TurnQueue();
   readonly #options: ServerOptions;
-  /** Other calls are counted separately, so that busy stores never block a timestamp or a health check. */
+  /**
+   * Calls other than store reads and writes are counted separately, so that busy stores never block a timestamp or health
+   * check.
+   */
   readonly #othersInFlight = { requests: 0, bytes: 0 };
   readonly #server = watchedServer(
     {
@@ -84,8 +90,8 @@ export class GrpcServer {
               ),
           );
       }
-    // Reject an unknown stream only on its first request, because every Go client opens an unused one to PD's resource
-    // manager.
+    // Wait for the first request before rejecting an unknown stream, because every Go client opens an idle stream to PD's
+    // resource manager.
     this.#register(UNLISTED, 'bidi', (stream: GrpcStream) =>
       stream.once('data', () => this.#refuseUnlisted(stream)).on('end', () => stream.end()),
     );
@@ -105,8 +111,8 @@ export class GrpcServer {
     const { services, node, connectionOf } = this.#options;
     const connection = connectionOf(surface.getPeer());
     const host = (): string => surface.getHost().replace(/:\d+$/, '');
-    // Keep the spread last. In Node 20, a literal that starts with one gets its own hidden class, which slows its
-    // readers.
+    // Keep the spread last. In Node 20, a literal that starts with a spread gets a new hidden class each time, which is
+    // slow.
     return { rpc, node, caller: surface, connection, host, ...services };
   }
 

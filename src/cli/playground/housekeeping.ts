@@ -13,16 +13,16 @@ const PERIOD: Micros = 250_000;
 const PERIODS_UNMEASURED = 6;
 
 export class Housekeeping {
-  /** PD's safe points, kept here so that they survive the start of a new recording segment. */
+  /** PD's safe points. They are kept here so that they survive when the cluster restarts for a new recording. */
   txnSafePoint = 0;
   gcSafePoint = 0;
-  /** The resolved timestamps of the cluster and of each store. PD forgets them on restart, which every new segment causes. */
+  /** The cluster-wide and per-store resolved timestamps. PD forgets them when the cluster restarts for a new recording. */
   minResolvedTs = 0;
   readonly resolvedTsByStore = new Map<StoreId, number>();
   readonly services = new ServiceSafePoints();
   readonly #lifeTime: Micros;
   #measured = 0;
-  /** Bytes that were written in the last periods, the newest first. */
+  /** The bytes written in each recent period, newest first. */
   #unmeasured = [0];
   #period = 0;
   /** When a transaction last wrote anything, and the time up to which garbage has been collected. */

@@ -1,5 +1,5 @@
-// Implements PD's HTTP API. The responses are those of the console's pd-ctl, with the addresses and keys that programs
-// get over gRPC. (PD: server/api)
+// Implements PD's HTTP API. The responses match the console's pd-ctl output, but use the addresses and keys that programs
+// see over gRPC. (PD: server/api)
 
 import { bytesOfHex, type Bytes } from '../../base/bytes.ts';
 import { configJson } from '../../lab/pd-ctl/pd-config-json.ts';
@@ -74,7 +74,7 @@ function atLeader(answer: Answer): HttpRoute {
   };
 }
 
-/** Defines how responses write addresses, keys and sizes. Without `space`, each bound uses its own key space's format. */
+/** Defines how responses format addresses, keys and sizes. Without `space`, each bound uses its own key space's format. */
 function notationOf(call: HttpCall, space: KeySpace | null = null): PdNotation {
   const urlOf = (member: NodeId): string => `http://${nodeAddress(call, member)}`;
   return {
@@ -117,7 +117,7 @@ function storeFields(call: HttpCall, store: StoreInfo): object {
   const state = stateNumber(store);
   return {
     address: nodeAddress(call, storeNode(store.id)),
-    // PD leaves out a state of 0.
+    // PD omits the state when it is 0.
     state: state === 0 ? undefined : state,
     version: TIKV_VERSION,
     status_address: nodeAddress(call, storeNode(store.id), 'status'),

@@ -1,4 +1,4 @@
-// Answers the HTTP requests to one port from a table of paths. Every path is read-only.
+// Serves the HTTP requests on one port, using a route table. Every route is read-only.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import { Unavailable } from './playground-cluster.ts';
 import { FOREIGN_NAME, urlOf } from './host-check.ts';
 
 export interface HttpCall extends ServerCall {
-  /** The text in place of the path's `ID` or `KEY`, still percent-encoded. */
+  /** The value of the path's `ID` or `KEY` placeholder, still percent-encoded. */
   readonly argument: string;
   readonly query: URLSearchParams;
 }
@@ -91,7 +91,7 @@ async function answer(
   return { status: 200, body, isJson: body !== '' };
 }
 
-/** The path as it was sent. `URL` would treat the dots and backslashes in a key as directories. */
+/** Returns the raw request path. `URL` would treat dots and backslashes in a key as path syntax. */
 const pathOf = ({ url = '/' }: IncomingMessage): string => url.replace(/\?.*/, '');
 
 function routeOf({ routes }: HttpApi, path: string): { route: HttpRoute; argument: string } | null {

@@ -1,4 +1,4 @@
-// Sizes and durations as PD and TiKV write them in JSON. Their clients parse these strings.
+// Formats sizes and durations the way PD and TiKV do in JSON, because clients parse these strings.
 
 import { MIB } from './limits.ts';
 
@@ -10,7 +10,7 @@ export function pdSize(bytes: number): string {
   return `${Number((bytes / 1024 ** power).toPrecision(4))}${SIZE_UNITS[power]}`;
 }
 
-/** PD counts a Region in whole MiB, and a small one as 1. (PD: RegionFromHeartbeat) */
+/** PD reports a Region's size in whole MiB, with a minimum of 1 unless it is empty. (PD: RegionFromHeartbeat) */
 export const pdRegionSize = (bytes: number): number =>
   bytes === 0 ? 0 : Math.max(1, Math.floor(bytes / MIB));
 

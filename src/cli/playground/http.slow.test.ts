@@ -1,4 +1,4 @@
-// Tests the playground's HTTP API against what gRPC reports to the same program.
+// Tests that the playground's HTTP API agrees with what the same client sees over gRPC.
 
 import { once } from 'node:events';
 import { request, type IncomingMessage, type RequestOptions } from 'node:http';

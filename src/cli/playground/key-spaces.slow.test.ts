@@ -183,7 +183,7 @@ test('a wrong guess of SplitRegions is reported and made good when a raw request
   await client.store(await client.route('raw', 'plain'), 'RawGet', { key: 'plain' });
   expect([startsKnown(), said]).toEqual([['txn m'], []]);
   await putEncodedRawKey();
-  // The notice comes last, once PD knows both parts of the split.
+  // The notice is printed only after PD knows both halves of the split.
   await expect
     .poll(() => said, { timeout: 20_000 })
     .toEqual(['SplitRegions may have meant raw keys. PD has split those too.']);

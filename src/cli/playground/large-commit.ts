@@ -1,5 +1,5 @@
-// Detects whether a large transaction is committing, so that the playground can postpone starting a new recording
-// segment. The invariant checkers can follow a transaction only within one segment, and the switch would delay the
+// Detects whether a large transaction is committing, so that the playground can postpone restarting its cluster for a new
+// recording. The invariant checkers cannot follow a transaction across recordings, and the restart would delay the
 // client.
 
 import type { Micros } from '../../tikv/ids.ts';
@@ -12,7 +12,10 @@ export class LargeCommit {
   #startTs: number | null = null;
   #until: Micros = 0;
 
-  /** Extends the commit on each of its requests. Small ones count too, since a Region split makes clients divide large ones. */
+  /**
+   * Tracks a large commit through its requests. Its small ones count too, since clients break up large ones after a
+   * Region split.
+   */
   note(queued: QueuedRequest, now: Micros): void {
     const { message } = queued.request;
     if (message.type !== 'txn-request') return;

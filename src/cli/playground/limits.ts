@@ -9,9 +9,9 @@ export const MIB = 1024 * KIB;
 export const REQUEST_BYTES_MAX = 16 * MIB;
 /** TiKV's default for raftstore.raft-entry-max-size. */
 export const ENTRY_BYTES_MAX = 8 * MIB;
-/** client-go packs up to 128 requests into one gRPC message. A larger one is refused before it is read. */
+/** The maximum gRPC message size. client-go packs up to 128 requests into one. Larger messages are refused unread. */
 export const MESSAGE_BYTES_MAX = 128 * REQUEST_BYTES_MAX;
-/** The limits on concurrent requests and their bytes. Further requests are refused with ServerIsBusy. */
+/** The limits on the number and total size of concurrent requests. Further requests are refused with ServerIsBusy. */
 export const IN_FLIGHT_MAX = 1024;
 export const IN_FLIGHT_BYTES_MAX = 64 * MIB;
 /** The maximum number of connections to one port. Further ones are closed immediately. */
@@ -22,30 +22,30 @@ export const STORED_BYTES_MAX = 64 * MIB;
 export const LOOKUPS_MAX = 10_000;
 /** The maximum number of ranges in one RawBatchScan or RawChecksum. */
 export const RANGES_MAX = 256;
-/** The maximum number of services that hold back garbage collection. */
+/** The maximum number of services that can register a GC safe point. */
 export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
-/** The lag behind the wall clock at which a warning is printed, and at which the cluster skips ahead in a new segment. */
+/** How far the cluster may lag behind the wall clock before a warning is printed, and before it restarts to skip ahead. */
 export const LAG_MS_REPORTED = 2000;
 export const LAG_MS_MAX = 60_000;
 
-/** A recording segment ends when its commands reach this many bytes, or its journal this many records. */
+/**
+ * The playground starts a new recording (a segment) when the commands reach this many bytes, or the journal this many
+ * records.
+ */
 export const SEGMENT_BYTES_MAX = 8 * MIB;
 export const SEGMENT_RECORDS_MAX = 1_000_000;
-/** While a large transaction commits, a segment may grow to this many times those limits. */
+/** While a large transaction is committing, a recording segment may grow to this multiple of the usual limits. */
 export const SEGMENT_STRETCH_MAX = 6;
-/** The hard limit on a segment's command text, which leaves room in the recording for console commands. */
+/** The hard limit on a recording segment's command text. It leaves room in the recording for console commands. */
 export const SEGMENT_CHARACTERS_MAX = 48 * MIB;
-/** The number of earlier segments that stay in memory. */
+/** The number of finished recording segments to keep in memory. */
 export const SEGMENTS_KEPT = 2;
 /** Old versions stay readable for this long, unless `--gc-life-time` says otherwise. */
 export const GC_LIFE_TIME_MS = 120_000;
 
-/**
- * Uses TiKV's own values where a program would notice the difference. Regions are sized so that a thousand 1 kB records
- * split one.
- */
+/** Uses TiKV's own values where a program would notice the difference. A Region splits after about 1,000 records of 1 kB. */
 export const PLAYGROUND_SETTINGS: SettingChanges = {
   'network.latency': 1,
   'network.jitter': 0,
@@ -53,7 +53,8 @@ export const PLAYGROUND_SETTINGS: SettingChanges = {
   'disk.fsync-jitter': 0,
   'client.lease-reads': true,
   'resolved-ts.enable': true,
-  // Keep this short. Garbage collection waits for the cache, and under load each new segment would abort a longer wait.
+  // Keep this short. Each GC round waits for clients' cached safe points to expire. Under load, the cluster often
+  // restarts for a new recording, which would abort a long wait every time.
   'client.gc-state-cache-interval': 1500,
   'replication.max-replicas': 3,
   'schedule.leader-tolerance': 10,

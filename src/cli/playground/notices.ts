@@ -1,8 +1,8 @@
-// Prints each notice once, however long a client retries, so that a program cannot flood the terminal.
+// Prints each notice once, no matter how long a client retries, so that a program cannot flood the terminal.
 
 import { escapeControls } from '../../base/printable.ts';
 
-/** A notice is repeated only after this long without an occurrence, which is longer than any client's retry interval. */
+/** A notice is printed again only if it has not occurred for this long, which exceeds any client's retry interval. */
 const QUIET_MS = 30_000;
 /** The maximum number of distinct recent notices. It is larger than the number of TiKV and PD methods. */
 export const NOTICES_MAX = 500;

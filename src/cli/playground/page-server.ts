@@ -1,5 +1,5 @@
-// Serves the playground's page, and the WebSocket over which tabs follow the cluster. Any website can make a browser
-// connect to this computer, so requests under a foreign host name or from another origin are refused.
+// Serves the playground's page, and the WebSocket that tabs use to mirror the cluster. Any website can make a browser
+// connect to this machine, so requests with an unknown Host header or from another origin are refused.
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';

@@ -17,7 +17,7 @@ export const TIKV_VERSION = '8.5.0';
 /** Where TiDB keeps the transaction safe point in etcd. */
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
 
-/** Waits until the called node is reachable, then returns the cluster state. */
+/** Waits until the node that received the call is reachable, then returns the cluster state. */
 async function awaitReachable(call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   return call.live.lab.world;
@@ -107,7 +107,7 @@ async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, ca
 
 export const ETCD_RANGE = method('Range', readEtcd);
 
-/** client-go calls this at startup to look for PD's microservices, and would retry an error for five seconds. */
+/** client-go calls this at startup to look for PD's microservices. On an error, it would keep retrying for five seconds. */
 export const META_STORAGE_GET = method('meta_storagepb.Get', readEtcd);
 
 export const ETCD_MEMBERS = method('MemberList', async (_, call) => {

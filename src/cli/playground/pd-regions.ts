@@ -51,7 +51,10 @@ async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
-/** Scans the Regions in a range, without a limit if `limit` is below 1. `isWhole` is false if PD's Regions leave a gap. */
+/**
+ * Scans the Regions in a range, with no limit if `limit` is below 1. `isWhole` is false if the Regions that PD knows
+ * leave a gap.
+ */
 async function scan(call: ServerCall, range: Decoded<'KeyRange'>, limit: number) {
   const sampleKey = isUnencoded(range.endKey) ? range.endKey : range.startKey;
   const guess = call.spaces.forKey(call.connection, sampleKey);
@@ -92,7 +95,7 @@ async function query(
     for (const each of found) if (each.region) regions.set(each.region.id ?? 0, each);
     return found.map(({ region }) => region?.id ?? 0);
   };
-  // Look up the keys first, because they can reveal which key space the client uses for the ids.
+  // Look up the keys before the ids, because the keys can reveal the client's key space, which the id lookups need.
   const keyIdMap = await idsOf(keys, byKey);
   const prevKeyIdMap = await idsOf(prevKeys, beforeKey);
   await idsOf(ids, byId);

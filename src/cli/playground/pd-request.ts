@@ -38,7 +38,7 @@ export async function askPd<PdCall extends OutsidePdCall>(
   return answer as AnswerTo<PdCall>;
 }
 
-/** Returns PD's view of the cluster once the called member is reachable. The member must be the leader. */
+/** Returns PD's view of the cluster once the member that received the call is reachable. That member must be the leader. */
 export async function leaderPdState(call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   const { world } = call.live.lab;

@@ -145,8 +145,7 @@ test('a suspended cluster says that it is behind, and catches up in short turns'
   expect(Object.keys(live.lab.world.regions)).toHaveLength(41);
   expect(onLag.mock.calls).toEqual([[expect.closeTo(25_000_000, -6)], [null]]);
   const turns = records.slice(1).map((count, i) => count - records[i]!);
-  // Allow a few long turns, because a turn always finishes its window of simulated time and the split's windows are
-  // large.
+  // Allow a few long turns. A turn cannot stop in the middle of a simulation step, and the split's steps are large.
   expect(turns.filter((count) => count > 2000).length).toBeLessThan(5);
 });
 

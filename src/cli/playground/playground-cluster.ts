@@ -38,7 +38,7 @@ import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-r
 import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
 import { WallClock } from './wall-clock.ts';
 
-/** The simulated client node that stands for all external programs. `c1` is reserved for Loom's console. */
+/** The simulated client node that represents all external programs. `c1` is reserved for Loom's console. */
 export const PROGRAM: NodeId = 'c2';
 
 export const outsideCommand = ({ to, rpc, message }: OutsideRequest): Command => ({
@@ -64,9 +64,9 @@ export interface PlaygroundClusterOptions {
   readonly onSegmentEnd: (lab: ClusterLab) => Promise<void> | void;
   /** Called with the lag when the cluster falls behind the wall clock, and with null when it has caught up. */
   readonly onLag?: (lag: Micros | null) => void;
-  /** Called after each advance of time, while the cluster is stopped. */
+  /** Called each time the simulation has advanced, before it runs again. */
   readonly onTick: () => Promise<void> | void;
-  /** The size of a segment's commands, in bytes, at which it ends. */
+  /** A new recording segment starts when the current one's commands reach this many bytes. */
   readonly segmentSize?: number;
 }
 
@@ -80,8 +80,8 @@ interface PendingRequest extends QueuedRequest {
 /** The tick interval while no request is in flight. */
 const IDLE_TICK_MS = 100;
 /**
- * The most virtual time that one catch-up round may cover. Stores get new requests only between rounds, so overload
- * delays requests rather than the clock.
+ * The maximum virtual time per catch-up round. Stores get new requests only between rounds, so an overload delays
+ * requests instead of slowing the clock.
  */
 const ROUND_MAX: Micros = 1_000_000;
 const CAUGHT_UP: Micros = 100_000;
@@ -99,7 +99,7 @@ export class PlaygroundCluster {
   readonly #open = new Map<number, PendingRequest>();
   /** The request that is being issued. Its operation number is not known until its journal record arrives. */
   #giving: PendingRequest | null = null;
-  /** The total size of this segment's requests. */
+  /** The total size of the requests in the current recording segment. */
   #size = NO_SIZE;
   /** The virtual time at which the current catch-up round ends, or null between rounds. */
   #roundEnd: Micros | null = null;
@@ -184,8 +184,8 @@ export class PlaygroundCluster {
   }
 
   /**
-   * Waits until the node is reachable. Polling calls use this instead of a simulation command, so that they do not fill
-   * the recording. @throws Unavailable on timeout.
+   * Waits until the node is reachable. Calls that clients poll use this instead of a simulation command, so that they do
+   * not bloat the recording. @throws Unavailable on timeout.
    */
   async reach(node: NodeId, caller: CallerStatus, since = this.now): Promise<void> {
     while (!this.isReachable(node)) {
@@ -312,7 +312,7 @@ export class PlaygroundCluster {
 
   // ---- rollovers -------------------------------------------------------------------------------------------
 
-  /** Checks whether to start a new segment. That copies the disks, so a cluster with more data gets longer segments. */
+  /** Checks whether to start a new recording segment. Starting one copies the disks, so the limits grow with the data. */
   #isFull(): boolean {
     if (this.#size.characters >= SEGMENT_CHARACTERS_MAX) return true;
     const { conductor, world } = this.lab;
@@ -343,7 +343,10 @@ export class PlaygroundCluster {
     }
   }
 
-  /** Lets in-flight requests finish, except those waiting for a lock, which may depend on a request that is held back here. */
+  /**
+   * Lets in-flight requests finish. Those waiting for a lock are skipped, because they may depend on a request that is
+   * still queued.
+   */
   async #drain(): Promise<void> {
     const isDrained = (): boolean => [...this.#open.values()].every(waitsForLock);
     const end = this.now + DRAIN;

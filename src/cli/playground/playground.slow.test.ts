@@ -105,7 +105,7 @@ test('raw and transactional clients share a port, and each sees only its own key
     (await client.pd('BatchScanRegions', { ranges, containAllKeyRange: true })).regions,
   ).toHaveLength(2);
 
-  // After reconnecting, a transactional client asks for a Region before it takes a timestamp.
+  // After reconnecting, a transactional client looks up a Region before it requests a timestamp.
   client.close();
   const route = await client.route('txn', 'k');
   expect((await client.store(route, 'Get', { key: 'k', version })).value).toBe('txn');

@@ -78,7 +78,8 @@ export class Playground implements PlaygroundControl {
   static async start(options: PlaygroundOptions): Promise<Playground | null> {
     const { edition = NEWEST_EDITION, seed, cluster } = options;
     const plan = { edition, seed, cluster };
-    // The first election is fast-forwarded, so measure it in a dry run and set PD's clock back by that much.
+    // The first election is fast-forwarded, which would put PD's clock ahead of real time. Time it in a dry run, and set
+    // the clock back by that much.
     const dryRun = await startSegment(plan, () => undefined);
     if (!(await getReady(dryRun))) return null;
     const origin = Date.now() - Math.ceil(dryRun.lab.now());
@@ -147,7 +148,7 @@ export class Playground implements PlaygroundControl {
     clearTimeout(this.#settling);
   }
 
-  /** Warns about locks that remain after a program disconnects. It cannot tell which connection created them. */
+  /** Warns about locks that remain after a program disconnects. This is a guess, since locks do not record their connection. */
   #afterHangUp(): void {
     const before = this.#locks();
     clearTimeout(this.#settling);

@@ -1,4 +1,4 @@
-// Tests which closed connections count as the end of a program.
+// Tests which closed connections are treated as a program exiting.
 
 import { connect } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -25,7 +25,10 @@ export interface PortsOptions {
   readonly port: number;
   readonly say: (text: string) => void;
   readonly onRefusal: (text: string) => void;
-  /** Called when a program closes the connection on which it got timestamps. Closing any other does not mean that it has quit. */
+  /**
+   * Called when a program closes the connection that it used for timestamps. Closing other connections does not imply
+   * that it has quit.
+   */
   readonly onHangUp: () => void;
 }
 
@@ -58,7 +61,7 @@ export class Ports {
     return this.#find(node, kind)?.number;
   }
 
-  /** Open gRPC connections to PD. */
+  /** The number of open gRPC connections to PD. */
   get programs(): number {
     const sizes = this.#ports.map(({ node, connections }) => (isPd(node) ? connections.size : 0));
     return Math.max(0, ...sizes);
@@ -131,7 +134,10 @@ export class Ports {
     return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
-  /** Picks a node's preferred port: its usual default if PD uses its default, or else any. Clients learn the ports from PD. */
+  /**
+   * Picks a node's preferred port: the standard one if PD is on its standard port, or else any. Clients get the ports
+   * from PD.
+   */
   #wanted(node: NodeId, kind: PortKind): number {
     const { port } = this.#options;
     if (node === PD_NODE) return port;
@@ -199,7 +205,7 @@ export class Ports {
 
 const isPd = (node: NodeId): boolean => parseNodeId(node)?.kind === 'pd';
 
-/** Waits for the first bytes of a socket, and leaves them for its next reader. */
+/** Peeks at the first bytes of a socket without consuming them. */
 function peek(socket: Socket, count: number, then: (start: string) => void): void {
   socket.on('readable', function look(): void {
     const start = socket.read(count) as Buffer | null;

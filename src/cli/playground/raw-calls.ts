@@ -74,7 +74,7 @@ async function scan(
     ...(asked.reverse && { reverse: true }),
     ...(asked.keyOnly && { keyOnly: true }),
   });
-  // Reject a truncated scan, because the client would take the short response for the end of the Region and skip keys.
+  // Reject a truncated scan, because the client would mistake the short response for the end of the Region and skip keys.
   if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
     throw new RequestRefusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
   return pairsOnWire(pairs);

@@ -1,4 +1,4 @@
-// Tests what the program and the terminal receive when the playground refuses a request, alone or in a batch.
+// Tests what the client receives and the terminal prints when the playground refuses a request, alone or in a batch.
 
 import { once } from 'node:events';
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';

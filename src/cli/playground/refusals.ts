@@ -47,8 +47,8 @@ function inWords(
   message: string,
   { response, requestBytes, isBatched }: RefusedCall,
 ): object | null {
-  // Fail an unbatched raw scan with a gRPC status, because the Python client treats any response as success. Like the
-  // Rust client, it sends no batches and does not retry this call.
+  // Fail an unbatched raw scan with a gRPC status, because the Python client treats any response as success. The Python
+  // and Rust clients never batch, and neither one retries this call.
   if (response === 'RawScanResponse' && !isBatched) return null;
   // Use RaftEntryTooLarge, the only Region error that the Go, Rust and Python clients all report instead of retrying.
   const final = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };

@@ -1,6 +1,6 @@
-// Queues the programs' requests before they enter the cluster. The simulation does all work of one instant before any of
-// the next, so a timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a
-// time. The ports limit the queue's length with `IN_FLIGHT_MAX`.
+// Queues the programs' requests before they enter the cluster. The simulation finishes all work at one instant before
+// moving on, so a TSO request would wait for every request that entered with it. Store requests are therefore admitted a
+// few at a time. The ports limit the queue's length with `IN_FLIGHT_MAX`.
 
 import { requestKeys } from '../../projections/topics/programs/wire.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
@@ -12,14 +12,14 @@ export interface QueuedRequest {
   readonly size: CommandSize;
 }
 
-/** Work is measured in written keys. These are the bytes, and the scanned keys, that cost about as much as one written key. */
+/** Work is measured in written keys. One written key costs about as much as this many bytes, or this many scanned keys. */
 const BYTES_PER_KEY = 400;
 const SCANNED_PER_KEY = 16;
 const SMALL_WORK_MAX = 32;
 const WORK_PER_ROUND = 256;
-/** The approximate time until a write is applied. Its cost does not show up as lag before then. */
+/** Roughly how long a write takes to be applied. Only then does its CPU cost show up as lag. */
 const WRITE_TIME: Micros = 5000;
-/** A pause after a full batch, so that the calls that piled up behind it need not wait for the next batch too. */
+/** The pause after a full batch, so that calls that piled up behind it are served before the next batch starts. */
 const REST: Micros = 6000;
 
 function workOf({ request: { message }, size }: QueuedRequest): number {
@@ -36,7 +36,10 @@ class Lane<Item> {
   #opensAt: Micros = 0;
   #needsRest = false;
 
-  /** Takes a batch of the oldest requests. After a full batch, nothing is taken until it is done and a short pause has passed. */
+  /**
+   * Takes a batch of the oldest requests. After a full batch, it takes none until that batch is done and a short pause
+   * has passed.
+   */
   takeShare(now: Micros, due: Micros): Item[] {
     if (now < this.#opensAt) return [];
     if (this.#needsRest) {

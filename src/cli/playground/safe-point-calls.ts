@@ -1,4 +1,4 @@
-// PD's calls that read and move the safe points of garbage collection. (PD: server/gc_service.go)
+// Implements the PD calls that read and advance the GC safe points. (PD: server/gc_service.go)
 
 import { checkKeyspace, NO_KEYSPACE, checkedTs, type ServerCall, type RpcMethod } from './call.ts';
 import { askPd, leaderPdState, HeaderRefusal, leaderMethod } from './pd-request.ts';

@@ -28,9 +28,9 @@ export type OnRecords = (records: readonly JournalRecord[]) => void;
 /** The time limits for electing leaders in a new cluster, and for re-electing them after a restart. */
 const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
-/** The time that every store needs to report a resolved timestamp, with the default intervals. */
+/** How long to wait for every store to report a resolved timestamp, assuming the default intervals. */
 const FIRST_ROUNDS: Micros = 5_000_000;
-/** The time that the stores need to register with a single PD, if there are no faults. */
+/** How long the stores take to register with a single PD when there are no faults. */
 const STORE_START: Micros = 10_000;
 
 /** Starts the cluster for one recording segment. `hosts` must already hold the plan's disks. */
@@ -54,7 +54,7 @@ export async function startSegment(
   };
   lab.attach(await Conductor.start({ ...plan, hosts: inTurns, onRecords: take }));
   await breaks.take();
-  // Later restarts do not follow heavy work, so a short yield is enough.
+  // A node that restarts later is not preceded by heavy work, so a short yield is enough.
   beforeBoot = nextTurn;
   return { lab, hosts };
 }
@@ -81,7 +81,7 @@ export async function getReady({ lab: { conductor, world } }: PlaygroundSegment)
 }
 
 export interface SegmentHandover {
-  /** When the next segment begins. The default is the end of this one. */
+  /** The virtual time at which the next recording segment begins. Defaults to the end of the current one. */
   readonly begins?: Micros;
   readonly firstReserved?: number | undefined;
 }
@@ -105,7 +105,7 @@ async function nextPlan(
   return { ...planOf(recording), cluster, base };
 }
 
-/** Starts the stores, yielding after each one, because a starting store is slow to count all its data. */
+/** Starts the stores, yielding after each one, because a store counts all its data at startup, which is slow. */
 async function startStores({ conductor, journal }: ClusterLab): Promise<void> {
   const end = conductor.now + STORE_START;
   const started = (): number => journal.ofType('raftstore/store-started').length;
@@ -156,7 +156,7 @@ async function restoreLeaders(
 ): Promise<void> {
   const { settings } = world;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-  // A store that has just started ignores votes for one election timeout, so earlier campaigns would be wasted.
+  // A store that has just started ignores vote requests for one election timeout, so campaigning earlier would be wasted.
   const votesFrom =
     (world.cluster.begins ?? 0) + settings['raftstore.raft-election-timeout-ticks'] * tick;
   const end = conductor.now + REELECTIONS;

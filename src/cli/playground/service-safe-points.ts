@@ -31,7 +31,10 @@ export interface ServiceSafePoint {
 }
 
 export class ServiceSafePoints {
-  /** How far clients have advanced PD's safe points. Kept here because PD cannot tell apart times before its start. */
+  /**
+   * How far clients have advanced PD's safe points. Kept here because the simulated PD cannot represent times before its
+   * start.
+   */
   readonly reached = { txnSafePoint: UNSET, gcSafePoint: UNSET };
   readonly #services = new Map<Bytes, ServiceSafePoint>();
   /** The highest safe point that garbage collection has been allowed to use. It may not have reached PD yet. */
@@ -51,14 +54,14 @@ export class ServiceSafePoints {
     return point;
   }
 
-  /** Like `allowPoint`, in the cluster's own timestamps. */
+  /** Like `allowPoint`, but takes and returns the simulation's own timestamps. */
   allow(target: number, now: Micros): number {
     return inCluster(this.allowPoint(BigInt(target), now));
   }
 
   /**
-   * Sets a service's safe point, or removes it if it has expired. One that GC has already passed is ignored, which the
-   * client learns from `oldest`.
+   * Sets a service's safe point, or removes it if it has expired. A safe point that GC has already passed is ignored. The
+   * client can detect that from the result of `oldest`.
    */
   set(service: ServiceSafePoint, now: Micros): void {
     const { id, safePoint, until } = service;

@@ -40,7 +40,7 @@ export function healthFeedbackOf({ live, node }: ServerCall): Encodable<'HealthF
   return { storeId, feedbackSeqNo: live.now, slowScore };
 }
 
-/** Answers from the known cluster state, because client-go polls every two seconds and would bloat the recording. */
+/** Answers from the known cluster state. client-go polls this every two seconds, so simulating it would bloat the recording. */
 async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: ServerCall) {
   await call.live.reach(call.node, call.caller);
   const startKey = startInEngine('txn', keyRange.startKey);

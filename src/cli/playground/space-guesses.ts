@@ -1,7 +1,7 @@
-// Guesses whether a raw or a transactional client is calling PD, which the call does not say. Each guess is checked when
-// the client's request reaches a store, where its kind is clear. Most Regions lie in one key space, so a request from the
-// other is obviously misrouted. One Region may span both, and for that one PD encodes its guess in the peer ids, which
-// clients send back unchanged.
+// Guesses whether a PD call comes from a raw or a transactional client, since the call does not say. Each guess is
+// checked when the client's next request reaches a store, where the client's type is obvious. Most Regions lie in one key
+// space, so a request from the other is clearly misrouted. One Region may span both. For that Region, PD encodes its
+// guess in the peer ids, which clients send back unchanged.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../../tikv/kv/memcomparable.ts';
@@ -42,7 +42,7 @@ export const markFor = ({ space, isTrusted }: KeySpaceGuess, region: Region): nu
 
 export const marked = (peer: Peer, mark: number): Peer => ({ ...peer, id: peer.id + mark });
 
-/** Checks whether a key is not memcomparable-encoded, in which case it can only come from a raw client. */
+/** Checks whether a key lacks memcomparable encoding, in which case it can only come from a raw client. */
 export const isUnencoded = (key: Bytes): boolean => key !== '' && decodeBytes(key) === null;
 
 export class SpaceGuesses {
@@ -70,7 +70,7 @@ export class SpaceGuesses {
     return lookup;
   }
 
-  /** Guesses the client's key space when it looks a Region up by id. */
+  /** Guesses the client's key space for a Region lookup by id. */
   forRegion(connection: Connection, region: Region): KeySpaceGuess {
     const likely = this.#likelySpace(connection);
     const space = connection.space ?? (reachesInto(likely, region) ? likely : OTHER[likely]);
@@ -100,7 +100,8 @@ export class SpaceGuesses {
     if (region === undefined) return false;
     if (!reachesInto(space, region)) return true;
     if (space === 'txn' || !this.#isUsed.txn || !hasTwoViews(region)) return false;
-    // The first raw client is misrouted if it looked its key up while PD still took all encoded keys for transactional.
+    // Until a raw client appears, PD assumes that encoded keys are transactional. A raw key looked up back then was
+    // misrouted.
     return keys().some((key) => key !== '' && this.#lookups.get(key)?.isTrusted === true);
   }
 
@@ -113,8 +114,8 @@ export class SpaceGuesses {
   }
 
   /**
-   * Returns an earlier correction for this key. One from another client does not override this client's known key space,
-   * because the two may use the same bytes in different spaces.
+   * Returns the key space that an earlier wrong guess for this key was corrected to. Another client's correction does not
+   * override this client's known key space, because the two may use the same bytes in different spaces.
    */
   #correctionFor(connection: Connection, key: Bytes): KeySpace | null {
     const last = this.#lookups.get(key);

@@ -1,5 +1,5 @@
-// Implements the calls with which a program prepares Regions for a load: it splits them, has PD scatter them, and waits
-// for that. They become console commands, because Loom's nodes accept such requests only in that form. (TiKV:
+// Implements the calls that a program uses to prepare Regions for a bulk load: split them, have PD scatter them, and wait
+// for the scatter. They become console commands, because Loom's nodes accept such requests only in that form. (TiKV:
 // src/server/service/kv.rs split_region; PD: server/grpc_service.go)
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -24,7 +24,7 @@ import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 /** A split or a report to PD that takes longer than this is assumed to have hit a fault. */
 const TIMEOUT: Micros = 2_000_000;
 const POLL_MS = 5;
-/** Splits are retried, because a Region may split by itself or change its leader just as PD asks it to split. */
+/** Splits are retried, because a Region may split on its own or change leaders just as PD asks it to split. */
 const SPLIT_ATTEMPTS = 3;
 
 async function issue({ live }: ServerCall, command: Command) {
@@ -51,7 +51,7 @@ const regionOn = (call: ServerCall, isIt: (region: Region) => boolean): Region |
     .flatMap(({ described }) => described ?? [])
     .find(isIt);
 
-/** Returns the Region error that keeps the called store from splitting this version of the Region, or null. */
+/** Returns the Region error that prevents this store from splitting this version of the Region, or null. */
 function splitError(call: ServerCall, regionId: number, version: number): RegionError | null {
   const replica = replicasOn(call)[regionId];
   if (!replica?.described) return { type: 'RegionNotFound', regionId };
@@ -146,10 +146,7 @@ async function splitSpace(
 
 const KINDS = { raw: 'raw', txn: 'transactional' } as const;
 
-/**
- * Splits at the same keys in the other key space. The client may have had its response long ago, so the outcome is only
- * printed.
- */
+/** Splits at the same keys in the other key space. The client may already have its response, so the outcome is only printed. */
 async function splitOtherSpace(
   call: ServerCall,
   space: KeySpace,

@@ -12,7 +12,7 @@ import type { Decoded, Encodable } from './wire/codec.ts';
 type WireRegionError = Encodable<'errorpb.Error'>;
 type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 
-/** Ends a call with a Region error, which makes the client look the Region up or back off, and try again. */
+/** Ends a call with a Region error, which makes the client refresh its Region cache or back off, and then retry. */
 export class RegionRefusal extends Error {
   readonly regionError: WireRegionError;
   /** A message to print in the terminal, or null if the error is routine. */

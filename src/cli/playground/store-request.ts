@@ -63,7 +63,7 @@ function regionNamed({ live, node }: ServerCall, wire: Decoded<'Context'>): Regi
   return known.find((each) => each?.epoch.version === wire.regionEpoch.version) ?? undefined;
 }
 
-/** Rejects a request if PD misjudged its client as raw or transactional. Otherwise the store would silently clip the range. */
+/** Rejects a request if PD guessed the wrong key space for its client. Otherwise the store would silently clip the range. */
 export function checkSpace(
   call: ServerCall,
   wire: Decoded<'Context'>,
@@ -103,7 +103,7 @@ export function checkedKey(key: Bytes): Bytes {
   return key;
 }
 
-/** The message omits the key's length, so that the terminal prints it only once for many such keys. */
+/** The message omits the key's length, so that all oversized keys give the same text, which the terminal prints only once. */
 const tooLarge = (): RequestRefusal =>
   new RequestRefusal(`KeyTooLarge: a key may have at most ${KEY_BYTES_MAX} bytes.`);
 

@@ -1,5 +1,5 @@
 // Serves timestamps from a reserved batch while the playground restarts its cluster for a new recording segment. They are
-// the last ones that PD issued, and no store runs until PD is back, so each is still above every commit timestamp.
+// the last ones that PD issued, and no store runs until PD is back, so they are still higher than every commit timestamp.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -16,7 +16,10 @@ export const timestampsAsked = ({ message }: OutsideRequest): number =>
   message.type === 'pd-request' && message.call.type === 'tso' ? message.call.count : 0;
 
 export class TimestampReserve {
-  /** The first usable timestamp. The one before it is skipped, because an async commit may have computed the same value. */
+  /**
+   * The first usable timestamp. The batch's very first is skipped, because an async commit may have picked it as its
+   * commit timestamp.
+   */
   readonly first: number;
   readonly #from: NodeId;
   readonly #last: number;

@@ -6,7 +6,7 @@ import type { Steps } from '../../base/steps.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** The work per turn, in journal records or similar units. It takes a few milliseconds. */
+/** The amount of work per turn, in journal records or similar units. One turn takes a few milliseconds. */
 export const WORK_PER_TURN = 1000;
 
 /** The pause between turns. A single event loop pass would not be enough, because a gRPC call needs several. */

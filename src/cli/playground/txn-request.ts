@@ -85,7 +85,7 @@ export function mutationsOf(call: ServerCall, asked: Decoded<'PrewriteRequest'>)
   );
   if ([...constraints.keys()].some((index) => index >= asked.mutations.length))
     throw new RequestRefusal('An entry of for_update_ts_constraints has no mutation.');
-  // Do not check the number of actions, because the Rust client sends the whole transaction's to every Region.
+  // Do not check the number of actions, because the Rust client sends the whole transaction's actions to every Region.
   const actions = asked.forUpdateTs === 0 ? [] : asked.pessimisticActions;
   return asked.mutations.map(({ op, key, value, assertion }, i) => {
     if (op !== 'Put' && op !== 'Del' && op !== 'Lock' && op !== 'Insert' && op !== 'CheckNotExists')

@@ -3,14 +3,14 @@
 import type { Micros } from '../../tikv/ids.ts';
 
 /**
- * A jump in the system clock within this range means that the computer slept, during which the monotonic clock stops. A
+ * If the system clock jumps by an amount in this range, the computer was asleep, which stops the monotonic clock. A
  * larger jump means that the clock was reset.
  */
 const SLEEP_MS_MIN = 1000;
 const SLEEP_MS_MAX = 30 * 24 * 3_600_000;
 
 export class WallClock {
-  /** The virtual time that matches the last reading. */
+  /** The virtual time at the last clock reading. */
   #time: Micros;
   #monotonicMs = performance.now();
   #timeOfDayMs = Date.now();
@@ -32,7 +32,7 @@ export class WallClock {
     return Math.floor(this.#time);
   }
 
-  /** Returns the virtual time that the cluster should have reached. A cluster that has got ahead runs at half speed. */
+  /** Returns the virtual time that the cluster should have reached. If the cluster is ahead, it runs at half speed. */
   due(now: Micros): Micros {
     const passed = this.read() - this.#lastDue;
     this.#lastDue += passed;

@@ -1,5 +1,5 @@
 // A gRPC server that reports the calls that grpc-js rejects before any handler sees them. grpc-js has no hook for this,
-// so this file, and no other, relies on its internals.
+// so this file relies on its internals. No other file does.
 
 import {
   Server,
@@ -24,7 +24,7 @@ export function watchedServer(options: ServerOptions, { fallback, onUnreadable }
   return server;
 }
 
-/** Reports the error statuses that grpc-js sends by itself. Statuses from handlers bypass this patched `sendStatus`. */
+/** Reports the error statuses that grpc-js sends on its own. Statuses from handlers bypass this patched `sendStatus`. */
 const reportOwnStatus =
   (report: Watcher['onUnreadable']): ServerInterceptor =>
   ({ path }, call) => {

@@ -11,7 +11,7 @@ import { blocks, code, codes, table, type ManualParts } from './markup.ts';
 
 interface RecordKind {
   readonly functions: readonly string[];
-  /** An expression that returns such a record in the sample cluster. Its fields must match those listed. */
+  /** An expression that returns a record of this type in the sample cluster. Its fields must match the documented ones. */
   readonly sample: string;
   /** Descriptions by field name. A key may list several fields, separated by spaces. */
   readonly fields: Readonly<Record<string, string>>;

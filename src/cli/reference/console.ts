@@ -1,4 +1,4 @@
-// Generates the manual's reference of console commands, from the same table as `help`.
+// Generates the manual's console command reference, from the same table as `help`.
 
 import { MESSAGE_KINDS } from '../../lab/verbs/network.ts';
 import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';

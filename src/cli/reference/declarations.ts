@@ -11,7 +11,7 @@ interface Source {
   readonly parsed: ReturnType<typeof parseSync>;
 }
 
-/** A type, and the file in which its names are looked up. */
+/** A type, and the source file in which the names that it mentions are resolved. */
 export interface DeclaredType {
   readonly node: ESTree.TSType | ESTree.TSInterfaceDeclaration | ESTree.Class;
   readonly source: Source;

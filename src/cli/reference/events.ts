@@ -1,4 +1,4 @@
-// Generates the manual's reference of journal events, from their type declarations and doc comments.
+// Generates the manual's journal event reference, from the events' type declarations and doc comments.
 
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import {
@@ -24,7 +24,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   C: 'a command, as in a recording',
 };
 
-/** An object with more alternatives than this is described by its first few. */
+/** For a union with more variants than this, only the first few are listed. */
 const TYPES_SHOWN = 8;
 
 /** A field shared by at least this many events is described only once, at the top of the page. */
@@ -53,7 +53,7 @@ function commonLines(fields: readonly DeclaredField[]): string[] {
   });
 }
 
-/** The value of a variant's tag field, if that is one literal. */
+/** Returns the value of a variant's tag field, if it is a single literal. */
 export function tagOf({ fields }: UnionVariant, tag = 'type'): string {
   const type = fields.find(({ name }) => name === tag)?.type;
   return type?.node.type === 'TSLiteralType'

@@ -1,4 +1,4 @@
-// Generates the manual's tables of settings, grouped by the part of their name before the dot.
+// Generates the manual's settings tables, grouped by the prefix before the dot.
 
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';

@@ -47,7 +47,7 @@ export function shapesSource(): string {
 const scalarFields = (names: string): Record<string, Shape> =>
   Object.fromEntries(names.split(' ').map((name) => [name, 0]));
 
-/** Returns the shapes that the manual's field tables do not give: nested records, lists, and optional fields. */
+/** Returns the shapes that the manual's field tables do not describe: nested records, lists, and optional fields. */
 function extraFields(title: string): Record<string, Shape> {
   if (title === 'Entry') return scalarFields('key value');
   if (title === 'Peer')
@@ -66,7 +66,7 @@ const recordShape = (title: string): Shape => ({
   ...extraFields(title),
 });
 
-/** The nesting depth to which fields are listed. Below that, any field is accepted. */
+/** The nesting depth to which fields are listed. At deeper levels, any field is accepted. */
 const DEPTH = 3;
 
 function objectShape(variants: readonly UnionVariant[], depth: number): Shape {

@@ -23,9 +23,9 @@ export interface Axes extends ChartSize {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  /** The top of the columns' labels, below the strips. */
+  /** The top edge of the column labels, which sit below the plot and its extra rows. */
   readonly base: number;
-  /** The font size of the axes' text. */
+  /** The font size of the axis text. */
   readonly type: number;
   readonly value: ValueAxis;
   readonly columns: readonly ChartColumn[];
@@ -37,11 +37,11 @@ export interface Axes extends ChartSize {
 const NARROW = 880;
 const LINE = 18;
 const GAP = 10;
-/** The labels of the columns and the title of their axis take at most this height. */
+/** The maximum combined height of the column labels and the axis title. */
 const FOOTER_MAX = 72;
 const TICK_WIDTH_MAX = 110;
 
-/** Lists the strips needed above and below the plot. A yes/no measure always has both of its own, so the axes do not jump. */
+/** Lists the strips (extra rows) needed above and below the plot. A yes/no measure always gets both, so the axes do not jump. */
 function stripsInUse(plotted: PlotData): { above: StripKind[]; below: StripKind[] } {
   const used = new Set(
     plotted.points.flatMap(({ runs }) => runs.map((run) => stripOf(plotted, run))),

@@ -1,4 +1,4 @@
-// The translated text of an experiment's chart: how to read it, and the names of its parts.
+// The translated text of an experiment's chart: reading instructions and labels.
 
 import { clippedTo } from '../../language/text-width.ts';
 import { paragraph, t } from '../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Lays out an experiment chart's horizontal axis: a column for each varied value, and the columns' labels.
+// Lays out an experiment chart's horizontal axis: a labeled column for each value of the varied parameter.
 
 import { extent, pairs, rank, scaleLinear, scaleLog } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
@@ -9,10 +9,10 @@ import { variedWords } from '../value-words.ts';
 export type Spacing = 'linear' | 'log' | 'even' | 'named';
 
 export interface ChartColumn {
-  /** An index into the varied values. */
+  /** An index into the varied parameter's values. */
   readonly index: number;
   readonly x: number;
-  /** The width over which the column's dots can spread without touching a neighbor's. */
+  /** The width that the column's dots can spread across without touching the next column's. */
   readonly room: number;
 }
 
@@ -26,7 +26,7 @@ export interface ColumnLabel {
 const GAP_MIN = 0.02;
 const WIDTH_MAX = 104;
 const LABEL_GAP = 8;
-/** Up to this many numeric labels may be staggered over two rows. With more, omitting some is easier to read. */
+/** Up to this many numeric labels may be staggered over two rows. Beyond that, it is more readable to omit some. */
 const STAGGERED_MAX = 12;
 
 /** Maps each value to a position from 0 to 1. */

@@ -26,7 +26,7 @@ const pathThrough = (positions: readonly (ChartPoint | null)[]): string =>
     .defined((position) => position !== null)
     .digits(1)(positions) ?? '';
 
-/** Draws one point's interval: an error bar for a proportion, or a box for a median. */
+/** Draws the uncertainty interval for one point: an error bar for a proportion, or a box for a median. */
 function intervalMarks(
   { measure }: PlotData,
   { summary, marker, series, room }: PlacedPoint,

@@ -20,7 +20,7 @@ export interface Dot extends ChartPoint {
 // Untranslated: these are SVG paths. A line without length is drawn as its round cap.
 const SHAPES = { dot: 'h0', arrow: 'v-11m-3,3l3,-3l3,3', cross: 'm-2.5,-2.5l5,5m0,-5l-5,5' };
 
-/** Up to this many runs in a column, the dots are large and keep clear of the markers. */
+/** With up to this many runs in a column, the dots are large and avoid the summary markers. */
 export const FEW = 40;
 const MANY = 300;
 const SIZE_MIN = 3;
@@ -107,7 +107,7 @@ function swarmDots(
 }
 
 /**
- * Packs the dots of a yes or no strip into one block per point. All blocks use the same grid, so their heights are
+ * Packs the dots in the “yes” or “no” row into one block per point. All blocks use the same grid, so their heights are
  * comparable.
  */
 function stripDots(

@@ -29,7 +29,7 @@ export interface ChartLabel {
   readonly note: string;
   readonly paint: Paint;
   readonly swatch: (at: ChartPoint) => ChartMark;
-  /** Returns the value that the label's line has at a point, if it has one. */
+  /** Returns the labeled line's value at a point, if it has one. */
   readonly valueAt: (point: PlottedPoint) => number | null | undefined;
 }
 

@@ -78,7 +78,7 @@ export const lineMark = (from: ChartPoint, to: ChartPoint, style: ChartMarkStyle
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** Returns the attributes of a mark's SVG element, by their DOM names. The mark's kind is the element's name. */
+/** Returns the attributes of a mark's SVG element, by their DOM names. The mark's kind is the tag name. */
 export function attributesOf(mark: ChartMark, colorOf: (paint: Paint) => string): Attributes {
   if (mark.kind === 'text')
     return {

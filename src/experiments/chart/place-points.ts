@@ -9,11 +9,11 @@ import type { PlotData, PlottedPoint } from './plot-data.ts';
 
 export type ColumnSlot = Pick<ChartColumn, 'x' | 'room'>;
 
-/** Series drawn as lines share their column, so that their `x` stays accurate. Other series are placed side by side. */
+/** A point with its position. Series joined by lines share the column's `x`, to keep it accurate. Others sit side by side. */
 export interface PlacedPoint extends PlottedPoint, ColumnSlot {
   /** The part of the column that belongs to this point alone. */
   readonly lane: ColumnSlot;
-  /** The position of the median's or share's marker. Markers that would overlap are moved apart. */
+  /** The position of the marker for the median or proportion. Markers that would overlap are moved apart. */
   readonly marker: ChartPoint | null;
 }
 

@@ -27,7 +27,7 @@ export interface PlottedPoint extends SweepPoint {
   /** An index into the experiment's points. */
   readonly index: number;
   readonly summary: PointSummary;
-  /** Sorted by value, with the runs that have none first. */
+  /** The runs, sorted by value. Runs without a value come first. */
   readonly runs: readonly ExperimentRun[];
 }
 
@@ -77,7 +77,8 @@ export function plotDataOf(
   const measured = points.flatMap(({ runs, summary: { estimate } }) =>
     measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
   );
-  // Ignore the theories' values until there is a run, because an axis scaled to fit them would give them away.
+  // Ignore the theories' predictions until there is a run, because scaling the axis to fit them would give away the
+  // answer.
   const predicted =
     runs.length === 0
       ? []
@@ -90,7 +91,7 @@ export function plotDataOf(
   return { experiment, measure, series, points, theories, guess, span, valueOf, dotsEach };
 }
 
-/** A run that has no place on the value axis is drawn on a strip above or below it. */
+/** The extra rows above and below the plot, for runs that cannot be placed on the value axis. */
 export type StripKind = 'late' | 'yes' | 'no' | 'empty' | 'failed';
 
 export function stripOf({ measure, valueOf }: PlotData, run: ExperimentRun): StripKind | null {

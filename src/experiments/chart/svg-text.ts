@@ -14,7 +14,7 @@ const MARGIN = 32;
 const TITLE_SIZE = 22;
 const ABOUT_SIZE = 14;
 const LINE = 20;
-/** Always include Chinese fonts, because a title may be in Chinese whatever the UI language is. */
+/** Always include Chinese fonts, because a title may be in Chinese regardless of the UI language. */
 const FONTS =
   "Inter, Helvetica, Arial, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Source Han Sans SC', sans-serif";
 

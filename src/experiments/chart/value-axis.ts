@@ -48,7 +48,7 @@ const fitsLog = ({ scale, summary }: Measure, values: readonly number[]): boolea
 export const givenEnds = (measure: Measure): AxisEnds | null =>
   measure.range ?? (measure.percent ? [0, 1] : null);
 
-/** Returns a round axis range with enough padding that it does not give away the sample values. */
+/** Returns an axis range with round endpoints, padded enough that it does not give away the sample values. */
 export function paddedEnds(measure: Measure, sample: readonly number[]): AxisEnds {
   if (fitsLog(measure, sample)) {
     const [low = 1, high = 1] = extent(sample.filter((value) => value > 0));
@@ -59,7 +59,7 @@ export function paddedEnds(measure: Measure, sample: readonly number[]): AxisEnd
   return [low < 0 ? -roundUp(-low * 1.4) : 0, high > 0 ? roundUp(high * 1.4) : 0];
 }
 
-/** Computes the axis range. It keeps the `fixed` ends, and extends only where a value lies beyond them. */
+/** Computes the axis range. It starts from the `fixed` range, and extends it only to include values that fall outside. */
 export function axisSpanOf(
   measure: Measure,
   values: readonly number[],
@@ -99,7 +99,7 @@ function logTicks([low, high]: AxisEnds, most: number): number[] {
   return decades.filter((_, i) => i % Math.ceil(decades.length / most) === 0);
 }
 
-/** Chooses linear ticks, using fewer if that puts one on the end of the axis. */
+/** Chooses ticks for a linear axis, using fewer if that makes the last tick land on the end of the axis. */
 function linearTicks({ ends, isWhole }: AxisSpan, fitting: number): number[] {
   const ticksFor = (count: number): number[] =>
     scaleLinear()

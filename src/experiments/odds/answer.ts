@@ -1,5 +1,5 @@
-// Writes the Odds screen's answer to “When was it decided?” The odds of an outcome come from rerunning a run from many
-// points with new random numbers, so the text describes those samples and claims no certainty.
+// Writes the Odds screen's answer to “When was it decided?” The odds are estimated by rerunning the simulation from many
+// points with new random numbers, so the text describes those samples and never claims certainty.
 
 import { must } from '../../base/assert.ts';
 import { paragraph, rich, t, type TextPart } from '../../language/translate.ts';
@@ -22,9 +22,8 @@ import type { RunScan } from './work/scan-run.ts';
 export type OddsVerdict =
   | { readonly kind: 'step'; readonly step: OddsStep }
   /**
-   * With `gradual`, no single random draw clearly changed the odds. With `no-chance` and `earlier`, every rerun ended
-   * like the original run. `earlier` adds that the search did not go back to the run's beginning, so chance may have
-   * played a part before the first moment tried.
+   * `gradual`: no single random draw clearly changed the odds. `no-chance`: every rerun had the original run's outcome.
+   * `earlier`: like `no-chance`, but the search did not reach the start of the run, so chance may have mattered earlier.
    */
   | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
 

@@ -1,6 +1,5 @@
-// Determines which random draw changed an outcome's odds when one simulation step made several. For example, a candidate
-// draws both a timeout and a disk write time. If a draw matters, continuations (reruns) that drew a similar value also
-// end like the original run.
+// Determines which of a simulation step's random draws changed an outcome's odds. For example, a candidate draws both a
+// timeout and a disk write time. If a draw matters, reruns that drew a similar value tend to have the original outcome.
 
 import { must } from '../../base/assert.ts';
 import { oddsOf, type OddsStep } from './odds.ts';
@@ -8,10 +7,7 @@ import { drawnValue, type Draw } from './work/draws.ts';
 
 /** A draw counts as significant if it moves the odds by this many standard errors. */
 const CLEAR = 2.5;
-/**
- * The fractions of reruns to treat as having a similar value. Several are tried, as the range that matters may be narrow
- * or wide.
- */
+/** The fractions of reruns whose draws count as close to the original. Several are tried, since how close matters varies. */
 const NEAR = [0.05, 0.15, 0.4];
 
 /** The fallback order if no draw is significant: kinds with the widest range of values come first. */
@@ -58,7 +54,7 @@ function influenceOf(
   return Math.max(...scores);
 }
 
-/** Ranks the draws that caused a jump. `redrawn` has a row for each rerun from `before`, and a column for each draw. */
+/** Ranks the draws behind a jump in the odds. `redrawn` has a row per rerun from `before` and a column per draw. */
 export function responsibleDraws(
   draws: readonly Draw[],
   redrawn: readonly (readonly (number | null)[])[],

@@ -149,7 +149,7 @@ test('a lost write is decided before it is made', LONG, async () => {
 });
 
 const STEADY = { 'network.jitter': 0, 'disk.fsync-jitter': 0, 'network.latency': 30 };
-/** A prefix after which the client has cached the leader, by 2 s. */
+/** Setup commands that leave the client with the leader cached by the 2 s mark. */
 const WARM = [...S1_LEADS, 'put a 0', 'wait 400ms'];
 
 describe('a deciding draw that is known by construction', LONG, () => {

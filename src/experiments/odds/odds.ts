@@ -62,11 +62,11 @@ export function biggestStep({ survey, steps }: Odds): OddsStep | null {
   );
 }
 
-/** Finds the first point from which every rerun ended like the original run, or null if there is none. */
+/** Finds the point from which all reruns have the same outcome as the original run, or null if there is none. */
 export const settledPoint = ({ survey, points }: Odds): OddsPoint | null =>
   points[points.findLastIndex((point) => agreement(survey, point) < 1) + 1] ?? null;
 
-/** Picks a rerun with the opposite result, preferably one from just before the biggest jump, or else the latest. */
+/** Picks a rerun with the opposite outcome, from just before the biggest jump in the odds or else as late as possible. */
 export function oppositeRun(odds: Odds): Continuation | null {
   const isOther = ({ holds }: ContinuationResult): boolean => holds === !odds.survey.happened;
   const samples = [...odds.points, biggestStep(odds)?.before];

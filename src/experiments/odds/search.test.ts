@@ -25,7 +25,7 @@ const survey = {
   settings: {},
 } as unknown as RunScan;
 
-/** Runs the search with fake reruns, of which `before` or `after` have the outcome. Those also have the fastest disks. */
+/** Runs the search on fake reruns. `before` and `after` are how many have the outcome; those get the shortest disk times. */
 function search(runs: number, before: number, after: number, happened = true) {
   const threads = thisThread<Jobs>({
     ...JOBS,

@@ -17,7 +17,7 @@ import { gridOf, runsPerJob } from './plan.ts';
 import type { OddsBatch } from './work/continuations.ts';
 import type { RunScan } from './work/scan-run.ts';
 
-/** Significance thresholds in standard errors: for bisecting an interval, and for reporting a jump. */
+/** Significance thresholds, in standard errors, for bisecting an interval and for reporting a jump in the odds. */
 const ERRORS = { halve: 2, step: 3 };
 
 export interface OddsProgress {
@@ -83,7 +83,10 @@ class Search {
     return sample;
   }
 
-  /** Checks whether the odds changed significantly. A change to certainty needs less evidence, since some draw must cause it. */
+  /**
+   * Checks whether the odds changed significantly. The bar is lower if the outcome became certain, as some draw must have
+   * decided it.
+   */
   #differ(before: OddsSample, after: OddsSample, errors: number): boolean {
     const { runs } = this.#options;
     const change = Math.abs(after.hits - before.hits) / runs;

@@ -3,7 +3,7 @@
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** Names the election outcome that follows a random event, given the consecutive records starting with that event. */
+/** Names the election outcome that follows a random event, given the journal records from that event onward. */
 function electionAfter([first, ...later]: readonly JournalRecord[]): string | null {
   if (first === undefined) return null;
   const { event } = first;

@@ -59,8 +59,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const varied = choicesOf(knobs, setup.varied, 'vary');
   const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
   checkChoices(varied, fixed, namesUsed(original, setup));
-  // Keep the theory if only the varied values changed. The author's remarks may no longer hold, so they are always
-  // dropped.
+  // Keep the theory if only the varied values changed. Always drop the author's remarks, which may no longer be true.
   const withoutValues = (each: Setup): unknown => ({
     ...each,
     seeds,
@@ -141,7 +140,7 @@ function clusterOf(
   varied: readonly Choice[],
 ): object {
   const { config: settings, mutations, accounts, ...counts } = original;
-  // Copy only the original's placeholders, because its constant values come from the form's rows.
+  // Copy only the placeholders from the original, because the form's rows supply the constant values.
   const placeholders = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
     Object.fromEntries(
       Object.entries(inlineFixed(fields, fixed)).flatMap(([id, value]) =>
@@ -159,7 +158,7 @@ function clusterOf(
   return { ...sizes, config, ...inlineFixed(Object.fromEntries(lists), fixed) };
 }
 
-/** Evaluates a placeholder that no longer uses any variable, so that the form next shows it as a plain value. */
+/** Evaluates a placeholder that no longer uses a variable, so that the form shows it as a plain value from now on. */
 function constantOr(placeholder: string): VariedValue {
   const filled = fill(placeholder, evaluateWith({}));
   return (filled.ok ? settingValue(filled.text) : null) ?? placeholder;

@@ -10,7 +10,7 @@ import { variedIn, type Experiment, type VariedParam, type VariedValue } from '.
 import { unitOf } from '../value-words.ts';
 
 export interface Knob {
-  /** The id is a field of `cluster`, the name of a setting, or a name with a `$`. */
+  /** A `cluster` field, a setting name, or a variable name that starts with `$`. */
   readonly id: string;
   readonly kind: 'name' | 'size' | 'setting';
   readonly label: string;
@@ -42,7 +42,7 @@ export function knobsOf(experiment: Experiment): Knob[] {
 
 const USUAL_STORES = 3;
 
-/** Returns a new cluster's default for a variable that stands for the store count or a setting. */
+/** Returns the default value of a variable that stands for the store count or a setting, as used in a new cluster. */
 function defaultFor(name: string, { cluster }: Experiment): VariedValue | undefined {
   const placeholder = `{{${name}}}`;
   if (cluster.stores === placeholder) return USUAL_STORES;
@@ -84,7 +84,7 @@ function valuesAround(setting: Setting, usual: number): VariedValue[] {
   return [...new Set(steps.map((value) => Math.min(setting.max, value)))];
 }
 
-/** Returns a parameter's variable name, which also heads its CSV column. `network.latency` becomes `$networkLatency`. */
+/** Returns a parameter's variable name, which is also its CSV heading. `network.latency` becomes `$networkLatency`. */
 export const variedName = ({ id, kind }: Knob): string =>
   kind === 'name'
     ? id

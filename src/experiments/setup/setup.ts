@@ -65,10 +65,7 @@ export const fixedRow = ({ id, usual }: Pick<Knob, 'id' | 'usual'>): KnobRow => 
   values: `${usual}`,
 });
 
-/**
- * Returns the form's fixed-value rows. A variable that is used but no longer varied gains one, and a varied parameter
- * loses its row.
- */
+/** Returns the form's fixed-value rows, adding one for each used variable that is no longer varied and dropping varied ones. */
 export function fixedRowsOf(
   experiment: Experiment,
   knobs: readonly Knob[],

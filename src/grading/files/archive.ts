@@ -88,10 +88,10 @@ function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number
   ];
 }
 
-/** The characters from 0x80 up in the DOS code pages, which Windows uses for file names in zip archives. */
+/** The DOS code page characters from 0x80 upward. Windows uses these code pages for file names in zip archives. */
 const DOS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ';
 
-/** Decodes a file name. Unflagged names arrive as raw bytes, which may be UTF-8 (from macOS) or a DOS code page. */
+/** Decodes a file name. Without the zip UTF-8 flag, it arrives as raw bytes in UTF-8 (from macOS) or a DOS code page. */
 function pathOf(name: string): string {
   const isBytes = !/[\u0100-\uFFFF]/.test(name);
   const bytes = Uint8Array.from(isBytes ? name : '', (char) => char.charCodeAt(0));

@@ -7,7 +7,7 @@ import type { SheetRow } from './table.ts';
 
 export const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
-/** Matches the East Asian scripts in which the family name comes first, with no space after it. */
+/** Matches the East Asian scripts whose names put the family name first, with no space after it. */
 export const EAST_ASIAN = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}]+$/u;
 
 export const isFullName = (cell: string): boolean =>

@@ -33,7 +33,7 @@ export type Source =
     };
 
 export type Payload =
-  /** A link, repaired and stripped of its site, such as `?challenge=…#m=1.…`. Any letter may take the place of `m`. */
+  /** A repaired link without the site address, such as `?challenge=…#m=1.…`. The `m` may be any letter. */
   | { readonly kind: 'link'; readonly link: string }
   /** A file's contents: JSON, or a lesson or challenge in YAML. */
   | { readonly kind: 'file'; readonly text: string }
@@ -184,8 +184,8 @@ async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission
 }
 
 /**
- * Whether a text is a list from several people, in which case duplicate links count separately. In one person's text or a
- * quoted reply, they do not.
+ * Whether the text lists several people's submissions, so that duplicate links count separately. Duplicates in one
+ * person's text or in a quoted reply count once.
  */
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
@@ -262,7 +262,7 @@ function* ofLinks(
   what: Container,
   keepsEqual: boolean,
 ): Generator<Submission> {
-  // If the text contains a submitted run, ignore the link that assigned the task.
+  // If the text contains a submitted run, ignore the link that the teacher sent to assign the task.
   const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
   const hasHandIn = found.some(isHandIn);
   const all = found

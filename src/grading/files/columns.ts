@@ -38,7 +38,7 @@ const TITLES_MAX = 20;
 
 const hasLink = ({ cells }: SheetRow): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
 
-/** Matches the word “name” in several languages, which marks a heading because no person's name contains it. */
+/** Matches the word “name” in several languages. It indicates a heading, because no person's name contains it. */
 const NAME_WORD = /\b(?:name|naam|nombre)\b|姓名|名称|昵称/i;
 
 /** Detects a weak header candidate: a row that spans the table and has a heading such as `Name on badge`. */
@@ -59,7 +59,7 @@ function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): n
     meanings.includes(one),
   );
   if (only === undefined) return seemsHeader(cells, rows) ? 0.5 : 0;
-  // Favor a row with a name heading, because a meeting report may start with a table that has only an ID and an address.
+  // Favor a row with a name heading, because a meeting report may start with a table that has only ID and email headings.
   if (more.length > 0) return more.length + (NAMING.includes(only) ? 1.5 : 1);
   const at = meanings.indexOf(only);
   const heading = cells[at] ?? '';
@@ -122,7 +122,7 @@ function columnScore(
 ): number {
   if (meaning === null) return new Set(cells).size;
   if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
-  // Rank an address or ID column low if all rows share one value, which then belongs to the host or the meeting.
+  // Rank an email or ID column low if every row has the same value, which must be the host's or the meeting's.
   if (meaning === 'email' || meaning === 'id') return Number(new Set(cells).size > 1);
   // Rank display names lower, because people make them up.
   return Number(!/display/i.test(heading));
@@ -162,7 +162,7 @@ export function headedNames(table: PeopleTable): number[] {
   const half = first ?? last;
   const name = named ?? person;
   if (name !== undefined && (first === undefined || last === undefined)) {
-    // Next to a first or last name column, a column called Name holds either the full name or the other half.
+    // If there is also a first or last name column, a column called Name holds either the full name or the missing part.
     if (half === undefined || encloses(table, name, half)) return [name];
   }
   return [first ?? name, middle, last ?? name, secondLast].filter((column) => column !== undefined);
@@ -178,7 +178,7 @@ function formsOf(name: string, heading: string): string[] {
   return mentionsName(heading.split(/[(（]/)[1] ?? '') ? [main, note] : [];
 }
 
-/** Adds the person to each row. Without usable headings or columns, it takes the first cell that looks like a name. */
+/** Identifies the person in each row. Without usable headings or columns, it takes the first cell that looks like a name. */
 export function peopleOf(
   table: PeopleTable,
   names: readonly number[] = headedNames(table),

@@ -1,5 +1,4 @@
-// Tests that files as people save and send them give the same result as a clean file, and that nothing is dropped
-// silently.
+// Tests that real-world files give the same result as a clean file, and that nothing is dropped silently.
 
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';

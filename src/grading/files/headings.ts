@@ -58,7 +58,10 @@ export const NAMING: readonly ColumnRole[] = [
   'person',
 ];
 
-/** Filler words that do not change a heading's meaning. They are removed in this order so `Your user name` stays a user name. */
+/**
+ * Filler words that do not affect a heading's meaning. They are removed in this order so that `Your user name` still
+ * means a user name.
+ */
 const FILLERS = [
   /^(?:whats?|is|please|enter|your|the|of|legal|real|original|required|optional|and|und|et|[yi]|dein|ihr|votre|[st]u|seu|de[lrs]?|d[ou]|请输入|请填写|[你您]的|真实)$/,
   /^(?:(?:student|learner|participante?|attendee|registrant|member|candidate|employee|trainee|pupil|teilnehmer|l?etudiant|l?eleve)s?|estudiante|alumno|aluno|studente|deelnemer|студента|участника|学生|學生|学员|成员|参[会与加][者人])$/,
@@ -145,6 +148,6 @@ export const mentionsName = (heading: string): boolean =>
 const OTHERS =
   /\b(?:host|organi[sz]\w+|buyer|purchaser|billing|teacher|instructor|tutor|manager|parent|guardian|emergency|partner|company|school|team|group|meeting|session|event|course|class|ticket|project|file|device|country)s?\b|会议|课程|班级|教师|家长|主持|公司/;
 
-/** Whether a heading is about something other than the row's person, as `Host email` and `Meeting name` are. */
+/** Whether a heading describes something other than the row's person, such as `Host email` or `Meeting name`. */
 export const isAboutOthers = (heading: string): boolean =>
   OTHERS.test(nameWords(heading.replace(/\b(?:as|on|for|in)\b.*/i, '')).join(' '));

@@ -1,6 +1,5 @@
-// Finds Loom links in submitted text, even after email has wrapped and quoted them, scanners have rewritten them, or
-// punctuation follows them. The fixed-length checksum marks the end of a link and confirms that it was reassembled
-// correctly.
+// Finds Loom links in submitted text, even if they were wrapped, quoted, rewritten by an email scanner, or followed by
+// punctuation. The fixed-length checksum marks the end of a link and confirms that it was reassembled correctly.
 
 import { isCompleteBody } from '../../lab/recording/link-body.ts';
 import { normalizeLines } from '../../lab/files/decode.ts';
@@ -87,7 +86,7 @@ function bodyAt(text: string, start: number): Span {
   return { text: rest, end: start + rest.length };
 }
 
-/** Decodes the source of an email that was pasted without its header. */
+/** Decodes quoted-printable email source that was pasted without its headers. */
 function withoutQuotedPrintable(text: string): string {
   const joined = text.replace(/=\n/g, '');
   if (!/#[a-z]=3D\d+\.|[?&]url=3Dhttp/.test(joined)) return text;
@@ -96,7 +95,7 @@ function withoutQuotedPrintable(text: string): string {
 
 const charOf = (hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
 
-/** Undoes one round of percent-encoding. Non-ASCII bytes stay encoded until the name is parsed. */
+/** Undoes one round of percent-encoding. Spaces and non-ASCII bytes stay encoded until the student's name is parsed. */
 const unescaped = (text: string): string =>
   text.replace(/%([2-7][\da-f])/gi, (all, hex: string) => (hex === '20' ? all : charOf(hex)));
 

@@ -1,4 +1,4 @@
-// Parses a saved email or mailbox into senders, text and attachments, so that emailed hand-ins can be graded.
+// Extracts the sender, text and attachments from a saved email or mailbox, so that emailed submissions can be graded.
 
 import PostalMime from 'postal-mime';
 import { textOfMarkup } from './markup.ts';

@@ -28,7 +28,7 @@ const ANCHORS =
  * may be shortened. Otherwise, a link in the visible text is used.
  */
 export function textOfMarkup(markup: string): string {
-  // Skip the head if the body has the link, because a redirect page contains the same link in both.
+  // Skip the HTML `<head>` if the body has the link, because a redirect page contains the same link in both.
   const [, body = ''] = markup.split(/<\/head>/i);
   const text = (COMPLETE_LINK.test(body) ? body : markup)
     .replace(ANCHORS, (_, tag: string, shown: string) =>
@@ -145,6 +145,6 @@ function cellsOf(row: string, shared: readonly string[]): string[] {
   return cells;
 }
 
-/** Whether the text is the single-file build of Loom. */
+/** Whether the text is Loom's single-file build. */
 export const isClassFile = (text: string): boolean =>
   /^\s*<!doctype html>\s*<html data-single/i.test(text);

@@ -21,7 +21,7 @@ export const readFailure = (kind: ReadFailure['kind'], reason: () => string): Re
   reason,
 });
 
-/** Runs a link or recording parser. Parsers translate errors immediately, so `reason` parses again in the current language. */
+/** Runs a link or recording parser. Its errors come already translated, so `reason` reparses to get the current language. */
 export function tryRead<T>(reader: () => Read<T>): SubmissionRead<T> {
   const read = reader();
   if (read.ok) return read;

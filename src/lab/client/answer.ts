@@ -8,7 +8,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 
 /** The result of sending one request to a simulated client. */
 export type RequestResult =
-  /** `outcome` is null if the client lost power before the request ended. */
+  /** `outcome` is null if the client lost power before the request finished. */
   | {
       readonly ok: true;
       readonly client: NodeId;
@@ -34,7 +34,7 @@ export interface ClientError {
 
 /** Maps each error type to advice on how a program should handle it. */
 const REMEDIES = {
-  /** The transaction lost to another one and definitely did not commit. (client-go: ErrWriteConflict, ErrDeadlock) */
+  /** The transaction conflicted with another one and definitely did not commit. (client-go: ErrWriteConflict, ErrDeadlock) */
   conflict: 'Begin a new transaction and do everything again.',
   /** Another transaction holds a lock on a key. (client-go: ErrLockAcquireFailAndNoWaitSet, ErrLockWaitTimeout) */
   locked: 'Try again later, or wait longer for the lock.',

@@ -1,6 +1,6 @@
-// Tracks which of a user program's pending client calls should advance virtual time. Once the program has finished an
-// explicit wait, pending calls are parked: they advance time only when awaited. This lets the program write a file or
-// take a screenshot in the middle of a commit.
+// Tracks which of a user program's pending client calls should advance virtual time. After the program finishes an
+// explicit wait, pending calls advance time only when awaited. This lets the program write a file or take a screenshot in
+// the middle of a commit.
 
 import type { Answer } from './answer.ts';
 import { RawClient } from './raw-client.ts';

@@ -82,7 +82,7 @@ test('TxnKV: set, get, scan, delete, each in a transaction of its own', async ()
   await got(remove.delete('key1'));
   await got(remove.delete('key2'));
   expect(await got(remove.commit())).toMatchObject({ path: '1pc' });
-  // The transaction keeps reading the data as of its start, and a snapshot does the same outside a transaction.
+  // The transaction keeps seeing the data as of its start time. A snapshot does the same without a transaction.
   expect(await got(read.batchGet(['key1', 'key3']))).toEqual([['key1', 'value1']]);
   await got(read.rollback());
   const then = client.snapshot(must(commitTs, 'it wrote something'));

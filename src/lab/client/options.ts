@@ -81,7 +81,7 @@ type Methods<T> = {
   [Name in keyof T]: T[Name] extends (...args: never[]) => unknown ? Name : never;
 }[keyof T];
 
-/** Makes each method of a class refuse wrong arguments, such as `put('n', 5)` or `get('a', { store: 's2' })`. */
+/** Makes each method of a class reject invalid arguments, as in `put('n', 5)` or `get('a', { store: 's2' })`. */
 export function checkArguments<T extends object>(
   prototype: T,
   signatures: Readonly<Record<Methods<T>, Signature>>,

@@ -42,14 +42,14 @@ export interface PageLab {
   events(since?: number): Promise<EventsAnswer>;
   /** The journal's fingerprint: sixteen hexadecimal digits. */
   hash(): Promise<string>;
-  /** Whether the lab is idle: no operation is open, no command is pending, and the newest record has been drawn. */
+  /** Whether the lab is idle: no operation is in progress, no command is pending, and the newest record has been rendered. */
   idle(): Promise<IdleAnswer>;
   /** The recording as canonical JSON text. */
   export(): Promise<string>;
   /** A client for reads, writes and transactions, modeled on TiKV's own clients (library.md in the manual). */
   readonly client: Client;
   /**
-   * Opens a recording, given as JSON text or as data. Any error rejects the whole recording, with its location and a
+   * Opens a recording, given as JSON text or as data. An invalid one is rejected with the error's location and a
    * suggested fix.
    */
   import(recording: unknown): Promise<ImportAnswer>;

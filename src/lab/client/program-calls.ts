@@ -8,7 +8,7 @@ import type { StartedCall } from '../core/waits.ts';
 import { beginRequest } from './send-request.ts';
 import type { SendRequest } from './client.ts';
 
-/** The calls that may wait for time to pass. A non-string argument becomes null, since it might not transfer between threads. */
+/** The calls that may wait for time to pass. Non-string arguments become null, since they might not transfer between threads. */
 export type ProgramCall =
   | { readonly type: 'run'; readonly line: string | null }
   | {

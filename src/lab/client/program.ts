@@ -16,7 +16,7 @@ export interface ProgramHost {
   /** Resolves once all pending promise callbacks have run, however long their chains are. */
   quiet(): Promise<void>;
   warn(warning: string): void;
-  /** Whether the current call may never return, so that saving or leaving the cluster must not queue behind it. */
+  /** Whether the current call might never return, in which case saving or leaving the cluster must not wait for it. */
   isStuck?(): boolean;
   /** If true, a client call does not advance time until the program awaits it. */
   readonly isLazy?: boolean;
@@ -32,7 +32,7 @@ interface OpenCall {
   readonly lost: (refused: Refused) => unknown;
 }
 
-/** After this many consecutive reads, assume that the program is polling and advance time, or it would wait forever. */
+/** After this many consecutive reads, assume that the program is polling and advance time, so that it cannot spin forever. */
 const READS_MAX = 1000;
 
 export const textOrNull = (text: unknown): string | null =>
@@ -137,7 +137,7 @@ export class Program {
     else start();
   }
 
-  /** Lets the program react to its answers, and then starts its next call or advances time. */
+  /** Lets the program handle its results, and then starts its next call or advances time. */
   #goOn(): void {
     const changes = ++this.#changes;
     if (this.#isInTurn || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
@@ -163,7 +163,7 @@ export class Program {
     this.#goOn();
   }
 
-  /** Delivers the cluster's answers. If the cluster fails or is gone, ends the calls with these ids. */
+  /** Delivers the cluster's results to the program. If the cluster fails or is gone, ends the calls listed in `ids`. */
   async #hear(coming: Promise<ProgramProgress>, ids: readonly number[]): Promise<void> {
     try {
       const progress = await coming;

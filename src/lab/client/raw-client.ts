@@ -49,8 +49,8 @@ function writtenBy(
 }
 
 /**
- * Combines the results of a batch's requests. The error reports any writes that succeeded or may have succeeded, so that
- * the caller does not assume that nothing happened.
+ * Combines the results of a batch's requests. The error reports any writes that succeeded or may have, so that the caller
+ * does not mistake a failed batch for a no-op.
  */
 function allWritten(parts: readonly [Answer<void>, number][], keys: number): Answer<void> {
   const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));

@@ -46,7 +46,7 @@ export async function beginRequest(
   return { type: isPart ? 'part' : 'request', goal, answer };
 }
 
-/** Builds error messages on the cluster's side, so that the page's client need not load the text for every failure. */
+/** Builds error messages on the cluster's side, so that the client in the page does not have to load every failure message. */
 function messagesOf(outcome: ClientOutcome | null, hiddenCause: HiddenCause | null) {
   if (outcome === null || outcome.status === 'ok') return {};
   const say = (failed: typeof outcome): string =>
@@ -65,7 +65,7 @@ function commandFor(world: World, request: ClientRequest, client: NodeId | null)
   return { type: 'join', node, labels: [] };
 }
 
-/** A transaction without a name gets the next letter, as in the console. */
+/** Names an unnamed transaction with the next letter, as the console does. */
 const named = (world: World, request: ClientRequest): ClientRequest =>
   request.type === 'begin' && request.name === null
     ? { ...request, name: nextTransaction(world) }

@@ -59,7 +59,7 @@ export class Transaction {
     return response;
   }
 
-  /** The value is null if the key does not exist for this transaction. */
+  /** The value is null if the key does not exist in this transaction's view. */
   async get(key: string): Promise<Answer<string | null>> {
     const response = await this.#ask({ type: 'txn-get', key: bytesOf(key) });
     return answerOf(response, 'get', ({ value }) => textOfValue(value));

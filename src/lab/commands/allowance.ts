@@ -1,5 +1,5 @@
-// Decides which commands the user may still issue in a challenge. An allowance is plain data, so that the referee (goal
-// checker) and the thread that parses console lines reach the same decision.
+// Decides which commands the user may still issue in a challenge. The allowance is plain data, so that the goal checker
+// and the thread that parses console lines reach the same decision.
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
@@ -11,11 +11,11 @@ export interface Allowance extends Permit {
   /** The safety rule that the user has switched off, if any. */
   readonly rule: string | null;
   readonly actionsLeft: number;
-  /** The reason that the attempt is over, or null while it continues. */
+  /** Why the attempt is over, or null while it continues. */
   readonly over: string | null;
 }
 
-/** The reason that a challenge does not allow a command. */
+/** Why a challenge does not allow a command. */
 export type AllowanceViolation =
   | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
   | { readonly kind: 'verb-not-allowed'; readonly verb: string };
@@ -27,7 +27,7 @@ export function verbOf(command: Command): string {
   return allowWord(line.split(' ')[0] ?? '');
 }
 
-/** Returns the reason that the challenge forbids this command regardless of the attempt's state, or null. */
+/** Returns why the challenge always forbids this command, regardless of the attempt's state, or null if it does not. */
 export function banOf({ allow, rules }: Permit, command: Command): AllowanceViolation | null {
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };

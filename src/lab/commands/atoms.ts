@@ -18,13 +18,13 @@ export const integer = (
     v.check((value) => Number.isSafeInteger(value) && value >= min && value <= max, wrong),
   );
 
-/** A count, or a number of microseconds for which `sim/commands` enforces a tighter bound. */
+/** A count, or a duration in microseconds, for which `sim/commands` enforces a tighter bound. */
 export const count = integer(0, Number.MAX_SAFE_INTEGER);
 /** A point in time or a duration. */
 export const time = integer(0, TIME_MAX, () => t('must be a time of at most 300 days'));
-/** The number of a store. */
+/** A store number. */
 export const store = integer(1, 9999);
-/** The id of a Region. */
+/** A Region ID. */
 export const region = integer(1, Number.MAX_SAFE_INTEGER);
 
 export const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>

@@ -30,7 +30,7 @@ const txnName = v.pipe(
   v.string(() => t('must be a name')),
   v.regex(TXN_NAME, () => t('must be a name of letters, digits and hyphens')),
 );
-/** A transaction's name. Null lets the client choose one, or means the open transaction. */
+/** A transaction name. Null lets the client choose one, or refers to the open transaction. */
 const name = v.nullable(txnName);
 
 const paths = {
@@ -76,7 +76,7 @@ const printModes = (req: TxnMode): string[] => [
   ...(req.asyncCommit ? ['async'] : []),
   ...(req.onePc ? ['1pc'] : []),
 ];
-/** A timestamp as PD issues it. */
+/** A timestamp issued by PD. */
 const timestamp = count;
 const keys = nonEmptyListOf(bytes, KEYS_MAX, () => t('must name a key'));
 const ofKeys = entry({ keys }, (req) => `${req.type} ${req.keys.map(wordOf).join(' ')}`);
@@ -169,7 +169,7 @@ const request = unionSpec<ClientRequest>(
 /** Prints a request without its client, as in `get a`. */
 export const printRequest = (req: ClientRequest): string => request.line(req, null);
 
-/** Matches the person names that a `load names` workload writes as keys. */
+/** Matches the personal names that the `load names` workload uses as keys. */
 export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
 
 const load = v.pipe(

@@ -1,5 +1,4 @@
-// Defines the stored form and console line of each command for nodes, disks and clocks, and of the failures that hosts
-// report.
+// Defines the recorded form and console line of each node, disk and clock command, and of host-reported failures.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';

@@ -12,7 +12,7 @@ import { bytes, count, node, oneOf, integer } from './atoms.ts';
 import { clientPrefix } from './clients.ts';
 import { unionSpec, entry, type SpecTable } from './table.ts';
 
-/** The largest accepted timestamp. It is past the end of virtual time, but leaves room below 2^53 for a store to add to it. */
+/** The largest accepted timestamp. It exceeds any virtual time, but leaves headroom below 2^53 for a store to add to it. */
 export const OUTSIDE_TS_MAX = 8e15;
 /** The maximum TTL, size or limit. */
 export const OUTSIDE_COUNT_MAX = 2 ** 32 - 1;

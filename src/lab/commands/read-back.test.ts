@@ -1,5 +1,5 @@
-// Tests that a cluster's recording can always be read back and replays to the same journal. A command that cannot be
-// recorded is rejected up front.
+// Tests that a cluster's recording can always be read back and replayed to produce the same journal. A command that
+// cannot be recorded is rejected up front.
 
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';

@@ -1,4 +1,4 @@
-// Tests each read path: it is chosen in the console line, used by the store, and recorded on the operation.
+// Tests that each read path can be chosen in a console line, is used by the store, and is recorded on the operation.
 
 import { expect, test } from 'vitest';
 import type { ClusterLab } from '../lab.ts';

@@ -11,7 +11,7 @@ export const PROTOCOL_NAMES: Readonly<Record<CommitPath, () => string>> = {
   '1pc': () => t('One-phase commit'),
 };
 
-/** Counts the sequential round trips until the client learns, or would have learned, that it committed. */
+/** Counts the sequential round trips until the client learns, or would have learned, that its transaction committed. */
 export const roundTrips = ({ trace }: ProtocolRun): number =>
   trace.spans.filter(({ isDeciding, kind }) => isDeciding && kind !== 'wait').length;
 

@@ -23,7 +23,7 @@ test('fewer round trips until the client hears yes, in the order of the protocol
     ['async', 2],
     ['1pc', 2],
   ]);
-  // After the commit, the response needs only one trip back from the deciding store.
+  // After the commit point, the response takes just one hop from the deciding store to the client.
   for (const way of ways) expect(way.trace.to).toBe(way.committedAt + latency);
 });
 

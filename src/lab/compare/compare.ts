@@ -32,9 +32,9 @@ export interface TransferToCompare {
 
 export interface ProtocolRun {
   readonly path: CommitPath;
-  /** Both accounts, the primary first. */
+  /** Both account keys, primary first. */
   readonly keys: readonly Bytes[];
-  /** The trace ends when the client learns that it committed, or dies. */
+  /** The trace ends when the client either learns of the commit or dies. */
   readonly trace: Trace;
   /** The time of the commit point, after which the transfer can no longer fail. */
   readonly committedAt: Micros;

@@ -73,7 +73,7 @@ export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation 
   return { ok: true, value: result.value, parts: parts.slice(0, PARTS_MAX) };
 }
 
-/** Whether the value would be too long to print, counting a shared part each time that it appears. */
+/** Whether the value would be too long to print, counting every occurrence of a shared part. */
 function isTooLarge(value: Value): boolean {
   const rest: Value[] = [value];
   let written = 0;

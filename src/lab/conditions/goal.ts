@@ -1,6 +1,5 @@
-// Implements a goal: a condition that Loom waits for while advancing virtual time. It is checked after every simulation
-// input, and settles when it holds, fails to evaluate or times out. The caller that advances time does the checking,
-// whether at full speed or at playback speed.
+// Implements a goal: a condition that Loom waits for while advancing virtual time. The caller that advances time, at full
+// or playback speed, checks it after every simulation input until it holds, fails to evaluate or times out.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
@@ -14,7 +13,7 @@ import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
 import { notTextWords, placedMistakeWords } from './evaluation.ts';
 import { unknownFields } from './unknown-fields.ts';
 
-/** The default time limit of a condition. */
+/** The default timeout when waiting for a condition. */
 export const WITHIN: Micros = 30_000_000;
 
 interface GoalOptions {
@@ -45,7 +44,7 @@ export class Goal {
   readonly #text: string;
   readonly #vocabulary: Vocabulary;
   readonly #within: Micros;
-  /** The reason for failure. Null while waiting, and after the condition holds. */
+  /** Why the wait failed. Null while waiting, and if the condition was met. */
   #unmet: { readonly kind: UnmetKind; readonly why: string } | null = null;
   #settled = false;
 
@@ -61,7 +60,7 @@ export class Goal {
     this.limit = now + within;
   }
 
-  /** Checks the condition after an input. True if the wait is over. */
+  /** Checks the condition after a simulation input. Returns true if the wait is over. */
   look(): boolean {
     if (this.#settled) return true;
     const result = evaluate(this.#expression, this.#vocabulary);
@@ -82,8 +81,8 @@ export class Goal {
   }
 
   /**
-   * Checks after an animation frame whether the wait is over. Evaluates the condition only at the time limit, because
-   * frames end at arbitrary instants.
+   * Checks whether the wait is over after an animation frame. Frames end at arbitrary times, so the condition itself is
+   * evaluated here only on timeout.
    */
   isOverAt(now: Micros): boolean {
     return now >= this.limit ? this.lookAt(now) : this.#settled;
@@ -96,7 +95,7 @@ export class Goal {
     this.#unmet = { kind, why };
   }
 
-  /** Returns the result once the goal has settled. `at` is in milliseconds. */
+  /** Returns the result of a finished wait. `at` is in milliseconds. */
   answer(at: number): UntilAnswer {
     if (this.#unmet === null) return { met: true, at };
     const unmet = { met: false, at, ...this.#unmet } as const;

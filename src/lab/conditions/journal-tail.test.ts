@@ -54,7 +54,7 @@ test('a condition that is asked again looks at new records only, however many th
   expect(ask()).toEqual({ ok: true, value: 495 });
   for (let n = 1000; n < 40_000; n++) {
     tail.take(record(n));
-    // When evaluated after each record, the condition never exceeds its budget.
+    // The condition stays within its evaluation budget if it is evaluated regularly as records arrive.
     if (n % 500 === 0) expect(ask().ok).toBe(true);
   }
   expect(ask()).toEqual({ ok: true, value: 495 + 38_610 });

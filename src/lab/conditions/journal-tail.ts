@@ -21,7 +21,7 @@ interface OfType {
   readonly kept: JournalRecord[];
 }
 
-/** The cached result of one predicate over the first `seen` records of its type. */
+/** A predicate's cached result for the first `seen` records of one event type. */
 interface Scan {
   seen: number;
   count: number;
@@ -50,7 +50,7 @@ export class JournalTail {
     return { total: this.#total, totals };
   }
 
-  /** Restores the counts, but not the records, into an empty tail. */
+  /** Restores the counts, but not the records, into an empty `JournalTail`. */
   load({ total, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
     this.#wholeFrom = total;
@@ -85,7 +85,7 @@ export class JournalTail {
   take(record: JournalRecord): void {
     this.#total = record.n + 1;
     this.#newest.push(record);
-    // Trim in batches, because removing one record from the front each time would move all the others.
+    // Trim in batches, because each removal from the front shifts all the remaining records.
     if (this.#newest.length > KEPT * 1.25) this.#newest.splice(0, this.#newest.length - KEPT);
     const { type } = record.event;
     let ofType = this.#byType.get(type);
@@ -167,7 +167,7 @@ export class JournalTail {
     return { count: scan.count, first: viewOf(scan.first), last: viewOf(scan.last) };
   }
 
-  /** Caches the scan of a predicate that depends only on the event, so that it runs once per event. */
+  /** Returns the cached scan for a predicate that depends only on the event, so that each event is tested only once. */
   #scanOf(predicate: PredicateArg, type: string): Scan {
     const scans = this.#scans.get(predicate.site) ?? new Map<string, Scan>();
     this.#scans.set(predicate.site, scans);

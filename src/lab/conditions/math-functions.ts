@@ -6,7 +6,7 @@ import { t } from '../../language/translate.ts';
 
 const ARGUMENTS_MAX = 100;
 
-/** As in the rest of the language, a result is null if an argument is null or the result is not a finite number. */
+/** As elsewhere in the expression language, the result is null if an argument is null or the result is not finite. */
 export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
   sum: overNumbers('sum', 0, (a, b) => a + b),
   max: overNumbers('max', -Infinity, (a, b) => Math.max(a, b)),
@@ -20,9 +20,9 @@ export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
       return x === undefined ? null : finite(Math.round(x));
     },
   },
-  // Untranslated: a usage is an expression.
+  // Untranslated: the usage string is code.
   pow: overPair('pow(x, n)', power),
-  // Untranslated: a usage is an expression.
+  // Untranslated: the usage string is code.
   choose: overPair('choose(n, k)', binomial),
 };
 

@@ -20,7 +20,7 @@ test('conditions measure a leader that cannot keep up', async () => {
     'stores().filter(s => round(cpu(s.id, 2).copying * 10) == 5).length == 2',
     'traffic(2).skipped > 0 && traffic(2).skipped < traffic(2).wanted',
     "seen('cpu/served', e => e.node == leader())",
-    // A script may use the functions' names for its own values.
+    // A script may reuse these function names for its own variables.
     '[1].every(traffic => [2].every(cpu => [3].every(round => traffic + cpu == round)))',
   ])
     expect(lab.evaluate(condition), condition).toMatchObject({ value: true });

@@ -71,7 +71,7 @@ const heldView = ({ key, region, lock, txn, isExpired, waiting }: LockedKey): Va
   waiting: waiting.map(({ name }) => name),
 });
 
-/** Committed versions, the newest first. */
+/** Returns a key's committed versions, newest first. */
 export const versionViews = (world: World, key: CallArgument | undefined): Value =>
   committedOf(rowsOf(world, bytesOf(keyArgument(key, 'versions'))));
 

@@ -12,7 +12,7 @@ import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
 
 export type Scope = ReadonlyMap<string, Shape>;
 
-/** Returns the shape of the condition's value, and a message for each unknown name. `scope` has the bound names. */
+/** Returns the condition's result shape and a message for each unknown name. `scope` holds the variables in scope. */
 export function unknownFields(
   expression: Expression,
   text: string,

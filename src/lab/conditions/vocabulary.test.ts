@@ -6,7 +6,7 @@ import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 const STEADY = { 'network.latency': 20, 'network.jitter': 0, 'disk.fsync-jitter': 0 };
 
-/** Runs the lines starting at 2700 ms, when S1 leads term 6 and its empty entry has index 6. */
+/** Runs the lines starting at 2700 ms, when S1 is the leader in term 6 and its empty entry is at index 6. */
 const after = (lines: string, settings: Parameters<typeof labAfter>[2] = {}): Promise<ClusterLab> =>
   labAfter(lines.split('; '), [], { ...STEADY, ...settings });
 
@@ -130,7 +130,7 @@ test('an operation has its request, its times and its result', async () => {
   const lab = await after(lines.join('; wait 500ms; '));
   expectValues(lab, {
     'op(2)': { op: 2, client: 'c2', type: 'get', key: 'a', value: '5', ok: true, status: 'ok' },
-    // A read takes one round trip to the leader, and one from there to a follower.
+    // A read takes one round trip from the client to the leader, plus one from the leader to a follower.
     'op(3)': { started: 3700, at: 3780, attempts: 1, to: 's1', sum: 3, reason: null },
     "[op(4).pairs.map(p => p.join('=')), op(4).sum]": [['a=5', 'b=-2', 'c=x'], null],
     '[4, 5, 6].map(n => op(n).succeeded)': [null, false, true],
@@ -184,7 +184,7 @@ test('versions come newest first, with long values and deletes but without the l
   expectValues(lab, {
     "key('ann')": { exists: true, value: long, region: 1 },
     "txn('B')": { phase: 'failed', conflict: 'A', waits: null, committed: false, ended: true },
-    // Positions start at 2, because the leader took the first timestamp to sync its max_ts.
+    // Timestamp ranks start at 2, because the leader used the first timestamp to sync its max_ts.
     "[txn('A').startTs, txn('B').startTs, txn('A').commitTs].map(ts => position(ts))": [2, 3, 4],
     "versions('ann').map(v => [position(v.startTs), position(v.commitTs)])": [[2, 4]],
   });

@@ -104,7 +104,7 @@ function stateFunctions(context: ConditionContext): Record<string, VocabularyFun
     peer: fn('peer(store, [region])', ([at, id]) =>
       peerView(world, store(at), regionId(id, oldestRegion(world))),
     ),
-    // Untranslated: a usage is an expression.
+    // Untranslated: the usage string is code.
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),
@@ -122,7 +122,7 @@ function stateFunctions(context: ConditionContext): Record<string, VocabularyFun
     locks: fn('locks()', () => lockViews(world)),
     versions: fn('versions(k)', ([key]) => versionViews(world, key)),
     position: fn('position(timestamp)', ([ts]) => positionView(world, ts)),
-    // Untranslated: a usage is an expression.
+    // Untranslated: the usage string is code.
     link: fn('link(from, to)', ([from, to]) =>
       linkView(world, nodeId(world, from, null), nodeId(world, to, null)),
     ),
@@ -139,7 +139,7 @@ function stateFunctions(context: ConditionContext): Record<string, VocabularyFun
 
 const messageView = (flight: Flight): Value => {
   const { id, from, to, kind, region, term, beads } = flight;
-  // A condition may compare the label, so it must not depend on the reader's language.
+  // Conditions may compare against the label, so it must not depend on the UI language.
   const label = inEnglish(() => messageLabel(flight.message));
   return { id, from, to, kind, label, region, term, entries: beads };
 };
@@ -176,7 +176,7 @@ function journalFunctions({ journal }: ConditionContext): Record<string, Vocabul
   };
 }
 
-/** If an event type never occurred, lists the types with the same prefix (such as `raft/`) that did, as a hint. */
+/** If an event type never occurred, returns a hint listing the types with the same prefix (such as `raft/`) that did. */
 function othersOf(journal: JournalTail, type: Value): { text: string; value: string } | null {
   if (typeof type !== 'string' || journal.types().includes(type)) return null;
   const chapter = type.replace(/\/.*/, '/');
@@ -245,7 +245,7 @@ const peerStore = (replica: Replica) => replica.store;
 /** Up to this engine version, `region().stores` included removed replicas on dead stores, and old scripts may rely on that. */
 const LAST_EDITION_WITH_GHOSTS = 2;
 
-/** Checks for a removed replica that is still in the state, because its store is gone for good and never learned of it. */
+/** Checks for a removed replica that lingers in the state because its store is permanently gone and never saw the removal. */
 function isGhost(world: World, { store, region }: Replica): boolean {
   const id = parseNodeId(store)?.number ?? 0;
   const isGone =
@@ -422,7 +422,7 @@ function operationView(operation: Operation | null): Value {
     pairs: pairsIn(result)?.map(([key, at]) => [textOf(key), textOf(at)]) ?? null,
     sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
-    // A condition may compare the reason, so it must not depend on the reader's language.
+    // Conditions may compare against the reason, so it must not depend on the UI language.
     reason:
       outcome !== null && outcome.status !== 'ok'
         ? inEnglish(() => whyWords(outcome, operation.setback))
@@ -436,7 +436,7 @@ const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
     ? pairs.reduce((sum, [, value]) => sum + Number(value), 0)
     : null;
 
-/** Returns a key's value once every replica has caught up, or the committed value for a transactional key. */
+/** Returns the value that a key will have once every replica catches up, or a transactional key's committed value. */
 function keyView(world: World, given: CallArgument | undefined): Value {
   const key = keyArgument(given, 'key');
   const bytes = bytesOf(key);
@@ -466,7 +466,7 @@ function linkView(world: World, from: NodeId, to: NodeId): Value {
   };
 }
 
-/** Whether only heartbeats are happening: no open operation, pending write, uncommitted entry or election. */
+/** Whether the cluster is idle except for heartbeats: no open operation, pending write, uncommitted entry or election. */
 export function isQuiet(world: World): boolean {
   if (openOperations(world).length > 0) return false;
   const stores = storesOf(world);

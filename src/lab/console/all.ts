@@ -64,7 +64,7 @@ const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
 export const verbOf = (word: string): NamedVerb | null =>
   VERBS.find((verb) => verb.word === word || verb.aliases.includes(word)) ?? null;
 
-/** Explains why the challenge forbids every line that begins with these words. Returns null if any is allowed. */
+/** Explains why the challenge forbids every line that begins with these words, or returns null if it allows some. */
 export function whyVerbForbidden(verb: string, words: readonly string[] = []): string | null {
   const limit = adviceLimit();
   if (limit === null || mayAdvise(verb)) return null;

@@ -37,7 +37,7 @@ export interface Completion {
 }
 
 export interface Completions {
-  /** The characters of the line that a completion replaces. */
+  /** The character range that a completion replaces. */
   readonly from: number;
   readonly to: number;
   /** The most likely option comes first. */

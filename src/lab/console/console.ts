@@ -24,7 +24,7 @@ export type LineRead =
       readonly ok: true;
       readonly action: LineAction;
       readonly background: boolean;
-      /** Set if later editions (engine versions) reject the line or interpret it differently. */
+      /** Set if later engine versions reject the line or interpret it differently. */
       readonly warning?: string;
     }
   | Omit<LineRefused, 'at'>;
@@ -73,8 +73,8 @@ function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
 }
 
 /**
- * Parses a line as engine version 1 did, so that old scripts keep their meaning. Falls back to today's result if version
- * 1 rejects the line.
+ * Parses a line as engine version 1 did, so that old scripts keep their meaning. If that fails, uses the current parser's
+ * result.
  */
 function asFirstEdition(line: string, names: ConsoleNames, today: LineRead): LineRead {
   const then = readAsTyped(line, names, { isFirstEdition: true });
@@ -163,7 +163,7 @@ function actionOf(
   return action;
 }
 
-/** Reads `c2:` before the command. The default is c1. */
+/** Parses a client prefix such as `c2:`. The default is c1. */
 export function readClientPrefix(words: Token[], names: ConsoleNames): NodeId {
   const first = words[0];
   const parts = first?.type === 'word' ? /^([a-z]+\d*):(.*)$/i.exec(first.text) : null;

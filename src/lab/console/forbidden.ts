@@ -13,7 +13,7 @@ import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
 import { consoleNamesIn } from './world-names.ts';
 
-/** What a suggested action would do, as far as that is known in advance. */
+/** What a suggested action would do, to the extent known in advance. */
 export interface OfferEffects {
   readonly commands?: readonly Command[] | undefined;
   /** A console line, which may be incomplete. */
@@ -21,7 +21,7 @@ export interface OfferEffects {
   readonly verbs?: readonly string[] | undefined;
 }
 
-/** Explains why the challenge forbids the offer, or returns null if it is allowed. */
+/** Explains why the challenge forbids a suggested action, or returns null if it is allowed. */
 export function whyForbidden(
   world: World,
   { commands = [], line, verbs = [] }: OfferEffects,

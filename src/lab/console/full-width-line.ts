@@ -17,7 +17,10 @@ const DATA_OR_CHARACTER =
 const corrected = (words: string): string =>
   words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? toHalfWidth(char) : all));
 
-/** Prefixes a parse error with the full-width character that was converted, because the error quotes only the ASCII form. */
+/**
+ * Adds a note to a parse error about the full-width character that was converted, because the error quotes only its ASCII
+ * form.
+ */
 function withCause(read: Refused, typed: string, line: string): Refused {
   for (let at = read.from ?? 0; at < (read.to ?? 0); at++) {
     if (typed[at] === line[at]) continue;

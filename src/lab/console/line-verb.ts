@@ -1,4 +1,4 @@
-// Finds the verb of a partly typed console line, and the part of its usage that is still to come.
+// Finds the verb of a partly typed console line, and the part of its usage text that remains to be typed.
 
 import { toHalfWidth } from '../../base/full-width.ts';
 import { usageFor } from '../syntax/line-usage.ts';
@@ -7,7 +7,7 @@ import { withoutTools } from './console.ts';
 
 export interface LineVerb {
   readonly verb: NamedVerb;
-  /** The words after the verb, converted from full width. A quoted string or an expression counts as one word. */
+  /** The words after the verb, with full-width characters converted to ASCII. A quoted string or expression is one word. */
   readonly words: readonly string[];
 }
 

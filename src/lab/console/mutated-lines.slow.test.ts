@@ -46,7 +46,7 @@ test('1,000 mutated lines: a refusal changes nothing, and names place and remedy
       }
       refused += 1;
       expect(answer.reason, line).toMatch(TEACHES);
-      // A command that PD itself refuses did reach PD, so it is recorded and replayed.
+      // A command that PD rejects is still recorded and replayed, because it did reach PD.
       if (!read.ok || read.action.type !== 'command' || read.action.command.type !== 'pd')
         expect({ hash: lab.hash(), recording: lab.export() }, line).toEqual(before);
       if (answer.from === null) return;

@@ -1,5 +1,5 @@
-// Tests that no control creates a key as both raw and transactional, and that the console suggests an alternative to a
-// command that would.
+// Tests that no UI control creates both a raw and a transactional key with the same name, and that the console suggests
+// an alternative if a command would.
 
 // @ci
 import { expect, test } from 'vitest';

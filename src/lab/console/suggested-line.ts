@@ -23,7 +23,10 @@ export interface LineSuggestion {
   /** Null if no single line does what the user intended. */
   readonly line: string | null;
   readonly reason: string;
-  /** A warning about what the typed line actually does. Omitted for plain reads, whose result already explains the miss. */
+  /**
+   * A warning about what the typed line actually does. Omitted for plain reads, whose result already says why nothing was
+   * found.
+   */
   readonly effect?: string;
 }
 
@@ -141,7 +144,7 @@ function lineFor(world: World, client: NodeId, request: ClientRequest): string |
     case 'move':
       if (keys.some((each) => isMissed(world, 'txn', each) && !world.samples.raw.includes(each)))
         return null;
-      // `try move` takes no commit modes, so only suggest converting the keys. The user can then retype the transfer.
+      // `try move` accepts no commit modes, so just suggest converting the keys. The user can then retype the transfer.
       return request.pessimistic || request.asyncCommit || request.onePc
         ? printTry({ type: 'prepare' })
         : printTry({ type: 'move', client, payment: request });

@@ -68,11 +68,11 @@ export interface LabOptions {
   readonly functions?: Vocabulary['functions'];
   /** Whether the page advances time itself and handles `run`, `stop` and `speed`. */
   readonly paced?: boolean;
-  /** Reports the progress of a replay for a link to a past moment, and null when it ends. May yield the thread. */
+  /** Reports progress while replaying to create a link to a past moment, then null when done. May yield the thread. */
   readonly onLinking?: (place: LinkProgress | null) => Promise<void>;
 }
 
-/** The progress of a replay for a link: `done` out of `of` microseconds. */
+/** Replay progress while creating a link: `done` out of `of` microseconds. */
 export interface LinkProgress {
   readonly done: Micros;
   readonly of: Micros;
@@ -81,7 +81,7 @@ export interface LinkProgress {
 }
 
 interface IssueOptions extends Marked {
-  /** The client for programs passes `inEnglish`. */
+  /** Sets the language of error messages. The client API passes `inEnglish`. */
   readonly inLanguage?: <T>(write: () => T) => T;
 }
 
@@ -160,7 +160,7 @@ export class LabCore {
     Object.assign(this.world, worldOnDisks(disks));
   }
 
-  /** Returns the state derived from the journal, ready for a structured clone. */
+  /** Returns the state derived from the journal, in a form that `structuredClone` accepts. */
   save() {
     return { world: this.world, journal: this.journal.save() };
   }
@@ -250,7 +250,7 @@ export class LabCore {
     return lineRefused({ kind, reason }, this.now());
   }
 
-  /** Begins `wait until`. A syntax error is reported at its position in the line. */
+  /** Starts a `wait until` command. A syntax error is reported at its position in the line. */
   beginUntilLine({
     expression,
     from,
@@ -290,7 +290,8 @@ export class LabCore {
     const { mark, inLanguage = (write) => write() } = options;
     const unfit = inLanguage(() => this.#unfit(command));
     if (unfit !== null) return lineRefused(unfit, this.now());
-    // Engine version 1 accepts commands that exceed a limit, so prepare a warning. Later versions rejected them above.
+    // Engine version 1 accepts commands that exceed a limit, so prepare a warning. Later versions have already rejected
+    // them.
     const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
     const { refused } = this.world.pd;
     const before = this.journal.total;
@@ -321,7 +322,7 @@ export class LabCore {
     return { ok: true, kind: 'command', line, command, record, op: issued.op, at, ...warned };
   }
 
-  /** Returns the reason that the command must not reach the cluster, or null if it may. */
+  /** Returns why the command must not be sent to the cluster, or null if it is allowed. */
   #unfit(command: Command): Refused | null {
     const forbidden =
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
@@ -381,8 +382,8 @@ export class LabCore {
   /** Binds a value to a name, such as `$term`, for use in later expressions. */
   bind(name: string, value: Value): void {
     assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');
-    // Do not inline `read`. V8 allocates a closure assigned directly to a property in the old generation, which would
-    // keep the whole lab alive.
+    // Do not inline `read`. V8 allocates closures that are assigned directly to a property in the old generation, where
+    // this one would keep the whole lab alive.
     const read = (): Value => value;
     this.#bound[name] = read;
   }
@@ -393,7 +394,7 @@ export class LabCore {
     return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
   }
 
-  /** Moves time until the expression holds. */
+  /** Advances time until the expression is true. */
   until(expression: string, options: UntilOptions = {}): Promise<UntilAnswer> {
     return this.waits.finish(() => this.beginUntil(expression, options.within));
   }
@@ -405,7 +406,7 @@ export class LabCore {
       : { type: 'condition', goal, answer: () => goal.answer(this.now()) };
   }
 
-  /** Reports whether nothing is pending. `hasOpenCalls` lets the caller account for calls that have not arrived here yet. */
+  /** Reports whether the lab is idle. `hasOpenCalls` lets the caller account for calls that have not reached the lab yet. */
   idle(hasOpenCalls = false): IdleAnswer {
     if (hasOpenCalls || this.#waiting > 0 || !this.waits.isEmpty)
       return {

@@ -78,7 +78,7 @@ test.each(seeds(30))(
       const lines = [line, ...fault, 'settle within 10s'];
       given.push(`${lab.now()} ${line} ${fault.join()}`);
       await runAll(lab, lines);
-      // After a fault, wait for the election explicitly, because `settle` ignores elections that no client needs.
+      // After a fault, wait for the election explicitly, because `settle` does not wait for one unless a client needs it.
       if (hasFault) await runAll(lab, ['wait 4s', 'settle']);
       if (below(rng, 2) === 0) continue;
       const before = factsOf(world);

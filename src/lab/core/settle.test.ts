@@ -1,4 +1,4 @@
-// Tests where `settle` stops time, and what it says if it cannot settle.
+// Tests when `settle` stops advancing time, and what it reports if the cluster does not settle.
 import { expect, test } from 'vitest';
 import { clientStatus } from '../../projections/topics/clients/client-status.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';

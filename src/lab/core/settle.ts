@@ -1,4 +1,4 @@
-// Implements `settle`, which advances virtual time just until every client is idle or blocked. (determinism.md#settling)
+// Implements `settle`, which advances virtual time only until every client is idle or blocked. (determinism.md#settling)
 
 import { isSettled } from '../../projections/topics/clients/client-status.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
@@ -8,7 +8,7 @@ import type { LabCore } from './lab-core.ts';
 import { answered, type StartedCall } from './waits.ts';
 
 /**
- * Equals one simulation window at the default latency, so polling adds no worker round trips. Changing it would change
+ * At the default latency, workers sync at this interval anyway, so polling adds no round trips. Changing it would change
  * the journal hashes of existing scripts.
  */
 const POLL_INTERVAL: Micros = 20_000;
@@ -35,8 +35,8 @@ export function beginSettle<Answer>(
 }
 
 /**
- * Waits until the clients are idle, for a caller already inside `serve` or a lab that mirrors a remote playground.
- * Returns false on timeout.
+ * Waits until the clients are idle, or returns false on timeout. Call it from inside `serve`, or on a lab that mirrors a
+ * remote playground.
  */
 export async function settleInTurn(
   lab: LabCore,

@@ -10,7 +10,7 @@ import type { Upstream } from '../recording/feed.ts';
 
 /** A pending wait for virtual time. `answer` computes its result at the instant that it ends. */
 export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } &
-  /** A `part` is one of several requests for one batch. */
+  /** A `part` is one of the requests that a large batch was split into. */
   (
     | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
     /** The wait restarts whenever `repeats` returns true at the end of the duration. */
@@ -19,7 +19,7 @@ export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } &
     | { readonly type: 'step'; take(): Promise<void> }
   );
 
-/** The state of a call after it has done all that it can without advancing time. `again` means that it must be retried. */
+/** A call's state after it has done all it can without advancing time. `again` means that it must be retried. */
 export type StartedCall<Answer> =
   | TimeWait<Answer>
   | { readonly type: 'answered'; readonly answer: Answer }
@@ -40,8 +40,8 @@ interface Pending {
   readonly wait: TimeWait<unknown>;
   readonly end: () => void;
   /**
-   * The time at which the wait ends. For a duration, it is set only when time starts to advance, because an animation
-   * frame may still be running before then.
+   * When the wait ends. A duration's end is set only once the wait starts advancing time, because an animation frame may
+   * still be advancing it until then.
    */
   limit: Micros;
   isCanceled: boolean;
@@ -57,8 +57,8 @@ export class Waits {
   readonly #lab: WaitingLab;
   readonly #pending = new Set<Pending>();
   /**
-   * The two batch requests that most recently started or ran a slice. Requests take turns, and only these two may end, so
-   * a batch can finish a few inputs late. Programs' journal hashes depend on this exact behavior.
+   * The two batch requests that most recently started or advanced time. Requests take turns, and only these two may end,
+   * so a batch can finish a few simulation inputs late. Programs' journal hashes depend on this exact behavior.
    */
   #lastParts: readonly Pending[] = [];
   #ended = 0;
@@ -105,7 +105,7 @@ export class Waits {
     return answers[0] as Answer;
   }
 
-  /** Moves time until at least one wait has ended. */
+  /** Advances time until at least one wait has ended. */
   async move(): Promise<void> {
     const ended = this.#ended;
     const goesOn = (): boolean => this.#ended === ended && !this.isEmpty;
@@ -126,7 +126,7 @@ export class Waits {
     }
   }
 
-  /** Ends all finished waits, oldest first. Does nothing during a slice of inputs, which calls this itself when it stops. */
+  /** Ends all finished waits, oldest first. Does nothing while simulation inputs are running, as it is called again afterward. */
   sweep(): void {
     if (this.#isInSlice) return;
     for (const pending of this.#pending) {
@@ -199,8 +199,8 @@ export class Waits {
   }
 
   /**
-   * Runs a slice of inputs, checking the goals after each. Skips the check if the input wrote no record, unless a
-   * condition reads the clock.
+   * Runs up to `SLICE` simulation inputs, checking the goals after each. Skips the check if the input wrote no record,
+   * unless a condition reads the clock.
    */
   async #watch(goals: readonly Goal[], limit: Micros): Promise<void> {
     const { conductor } = this.#lab;

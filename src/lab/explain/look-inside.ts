@@ -27,7 +27,7 @@ export async function lookInside(
   cut: Cut | null = null,
 ): Promise<ReplicaDisk> {
   const inspector = inspectorOf(lab);
-  // Read the recording between calls, because during a call it may contain a command that has not run yet.
+  // Read the recording between lab calls, because in mid-call it may contain a command that has not run yet.
   const { recording, isPast } = await lab.serve(() => {
     const { conductor } = lab;
     const { at = Infinity, records = null } = cut ?? {};

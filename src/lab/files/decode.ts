@@ -106,7 +106,7 @@ const western = (bytes: Uint8Array): string =>
     (char) => WINDOWS[char.charCodeAt(0) - 0x80] ?? char,
   );
 
-/** Encodings whose non-ASCII bytes come in runs, each with a pattern for plausible text. Western text has few such runs. */
+/** Encodings whose non-ASCII bytes tend to be consecutive, unlike Western text. Each has a pattern for plausible text. */
 // Untranslated: these are the names of encodings.
 const IN_RUNS: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
   ['Shift JIS', 'shift_jis', /[\u3041-\u30FF]{2}/],

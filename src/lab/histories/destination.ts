@@ -19,7 +19,7 @@ export interface Destination {
   readonly isTrial?: true;
 }
 
-/** How many commands two recordings have in common; null if they begin with different clusters. */
+/** Counts the leading commands that two recordings share. Returns null if they start from different clusters. */
 export function sharedCommands(a: Recording, b: Recording): number | null {
   if (!equalPlain(planOf(a), planOf(b))) return null;
   const differs = a.commands.findIndex((timed, i) => !equalPlain(timed, b.commands[i]));

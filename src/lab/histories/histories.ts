@@ -1,6 +1,6 @@
-// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage. To switch, it
-// replays a separate copy of the cluster to the target, stores both histories in one transaction, and only then makes the
-// copy live, so an earlier failure changes nothing. (histories.md)
+// Manages a cluster's histories (alternative timelines). One is live, and the rest are stored. A switch replays a
+// separate copy of the cluster to the target, stores both histories in one transaction, and only then makes the copy
+// live, so a failed switch changes nothing. (histories.md)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -53,7 +53,7 @@ export interface HistoryHost<D extends HistoryDraft = HistoryDraft> extends Hist
   draft(destination: Destination): Promise<Read<{ readonly draft: D }>>;
 }
 
-/** The result of a switch from `left` to `history`. `dropped` describes the later commands that an undo left out. */
+/** The result of a switch from `left` to `history`. `dropped` describes any later commands that an undo had to drop. */
 export interface Switched {
   readonly history: History;
   readonly left: History;
@@ -65,7 +65,7 @@ export interface Switched {
 /** Identifies a command in the live history by its time and content. */
 export type GivenAt = Pick<TimedCommand, 'at' | 'command'>;
 
-/** Computes the two rows that a switch stores: one for the history being left, and one for that being entered. */
+/** Computes the two rows that a history switch stores: one for the outgoing history and one for the incoming one. */
 type Rows = (
   live: NumberedHistory,
   rows: readonly NumberedHistory[],
@@ -126,8 +126,8 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
   }
 
   /**
-   * Creates a copy of the cluster in its current state, on which the caller can try commands without affecting the
-   * original. The copy continues with the given edition (version) of the engine.
+   * Copies the cluster in its current state, so that the caller can try commands without affecting the original. The copy
+   * runs on the given engine version.
    */
   async draftOfNow(edition: number): Promise<D | null> {
     const made = await this.#host.draft({
@@ -166,7 +166,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
     let key = `branch-${host.generations().next}-${number}`;
-    // Make the key unique. Both numbers can repeat if a tab closed mid-switch and that history's number was later freed.
+    // Make the key unique. It can collide if a tab closed during a switch and that history's number was later reused.
     while (all.some((row) => row.key === key)) key += '+';
     const entered = {
       key,
@@ -245,8 +245,8 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
   }
 
   /**
-   * Replays the live history without the action that contains the command `which`, or by default without the newest
-   * action. The result takes over the live history's number and name. The original is kept and marked as undone.
+   * Replays the live history without the action that contains the command `which` (by default, the newest action). The
+   * result takes over the live history's number and name. The original is kept and marked as undone.
    */
   async undo(which: GivenAt | null = null): Promise<Read<Switched>> {
     const recording = this.#host.conductor().recording();
@@ -324,7 +324,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       : damaged(read.reason);
   }
 
-  /** Executes a console command about histories, and returns the text of its answer. */
+  /** Executes a history-related console command and returns its output. */
   async run(request: HistoryRequest): Promise<Read<{ readonly text: string }>> {
     switch (request.type) {
       case 'list':

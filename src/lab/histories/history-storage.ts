@@ -1,5 +1,5 @@
-// Stores a cluster's histories (alternative timelines), each as a metadata row and a text. A branch stores only its own
-// commands, plus the number of its parent's commands that precede them.
+// Stores a cluster's histories (alternative timelines), each as a metadata row plus serialized text. A branch stores only
+// its own commands and how many it inherits from its parent.
 
 import { t } from '../../language/translate.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
@@ -10,12 +10,12 @@ interface HistoryFields {
   readonly key: string;
   /** When it was first stored, in milliseconds since 1970. */
   readonly kept: number;
-  /** The number shown to the user. It is assigned on the next write to the storage. */
+  /** The number shown to the user. If missing, it is assigned on the next write to storage. */
   readonly number?: number;
   readonly name?: string;
   /** Identifies the set of disks on which this history runs, or last ran. */
   readonly generation?: number;
-  /** The parent history, and the number of its commands that this one begins with. */
+  /** The parent history, and how many of its commands this one inherits. */
   readonly parent?: { readonly key: string; readonly commands: number };
   /** The time at which this history branched off, and the console line of the command that started it. */
   readonly from?: Micros;
@@ -26,7 +26,7 @@ interface HistoryFields {
   readonly hash?: string;
 }
 
-/** The kind `original` preserves the file or link that the cluster was opened from, if it replays differently here. */
+/** An `original` history preserves the file or link that the cluster was opened from, if replaying it gives a different run. */
 export type StoredHistory = HistoryFields &
   (
     | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
@@ -44,7 +44,7 @@ export interface HistoryStorage {
   delete(key: string): Promise<void>;
 }
 
-/** Runs `work` as one transaction. It must not await anything but the storage. */
+/** Runs `work` as one transaction. `work` must await only storage calls. */
 export type WithStorage = <T>(
   mode: 'read' | 'write',
   work: (storage: HistoryStorage) => Promise<T>,
@@ -80,7 +80,7 @@ export async function numberedRows(storage: HistoryStorage): Promise<NumberedHis
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** Like `numberedRows`, but also stores the new numbers so that they survive the next change. */
+/** Like `numberedRows`, but also stores the new numbers so that later changes cannot renumber the rows. */
 export async function fixNumbers(storage: HistoryStorage): Promise<NumberedHistory[]> {
   const missing = (await storage.rows()).filter(({ number }) => number === undefined);
   const rows = await numberedRows(storage);
@@ -149,7 +149,7 @@ export async function recordingOn(
     : readRecording(whole);
 }
 
-/** Deletes a history, after copying into each of its branches the commands that the branch inherits from it. */
+/** Deletes a history, after copying its commands into the branches that inherit them. */
 export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
   const rows = await fixNumbers(storage);
   const above = rows.find((row) => row.key === key)?.parent;

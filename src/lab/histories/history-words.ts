@@ -7,7 +7,7 @@ import { type History, historyName } from './history.ts';
 
 /**
  * Describes where a history branched off, such as `from 5.000 s: kill s1`. `hidesLines` omits the command, which could
- * reveal a switched-off rule that the student is meant to discover.
+ * reveal a disabled safety rule that the student is meant to discover.
  */
 export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
   if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });

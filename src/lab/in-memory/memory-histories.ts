@@ -12,9 +12,9 @@ import { Histories, type HistoryDraft } from '../histories/histories.ts';
 import { memoryStorage } from '../histories/history-storage.ts';
 
 interface Readers {
-  /** Passes records to the lab and to any other reader of the journal. */
+  /** Passes records to the lab and to any other journal consumers. */
   readonly onRecords: (records: readonly JournalRecord[]) => void;
-  /** Called before the first record of another history. */
+  /** Called on a history switch, before the new history's first record. */
   readonly onReset?: () => void;
 }
 

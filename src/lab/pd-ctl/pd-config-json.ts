@@ -109,7 +109,7 @@ export const regionLabelsJson = ({ pd }: World): string =>
     })),
   );
 
-/** Prints the limits by store. Stores without a limit are omitted, whereas in PD every store has one. */
+/** Prints each store's limits. Stores without a limit are omitted, whereas in real PD every store has one. */
 export function storeLimitsJson({ pd }: World): string {
   const stores = [...new Set(pd.limits.map(({ store }) => store))];
   const of = (id: number) => pd.limits.filter(({ store }) => store === id);
@@ -127,7 +127,7 @@ export const schedulersJson = (world: World, onlyPaused: boolean): string =>
       .map(({ name }) => name),
   );
 
-/** Prints the stores that evict-leader or grant-leader applies to (always for all keys), or the evicted slow store. */
+/** Prints the stores that evict-leader or grant-leader targets (always for the full key range), or the evicted slow store. */
 export function schedulerConfigJson({ pd }: World, name: SchedulerName): string {
   const stores = pd.schedulers.find((each) => each.name === name)?.stores ?? [];
   if (name === 'evict-slow-store-scheduler') return print({ 'evict-stores': stores });

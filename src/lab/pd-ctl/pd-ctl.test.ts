@@ -1,4 +1,4 @@
-// Tests that a line that begins with `pd-ctl` prints what the real pd-ctl prints.
+// Tests that lines starting with `pd-ctl` produce the same output as the real pd-ctl.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { ClusterLab } from '../lab.ts';

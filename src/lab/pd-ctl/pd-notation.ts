@@ -9,7 +9,7 @@ import { CLUSTER_ID } from '../../tikv/raftstore/bootstrap.ts';
 export interface PdNotation {
   readonly clusterId: number;
   readonly memberUrls: (member: NodeId) => { readonly peer: string; readonly client: string };
-  /** The fields of a store besides its id, labels and state name. */
+  /** A store's fields other than its id, labels and state name. */
   readonly storeFields: (store: StoreInfo) => object;
   readonly bound: (bound: Bytes) => Bytes;
   readonly diskSize: (bytes: number) => number | string;

@@ -95,7 +95,7 @@ export const regionsOnStore =
       inOrder(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
     );
 
-/** Returns the stores in the given lowercase state or, for null, all except tombstones. */
+/** Returns the stores in the given state (in lowercase), or all except tombstones if it is null. */
 export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
   Object.values(pd.stores)
     .filter(({ state }) =>
@@ -113,7 +113,7 @@ export const operatorsOf = ({ pd }: World, word: OperatorWord | null): OperatorS
     ({ plan }) => word === null || plan.kinds.some((kind) => kind === word),
   );
 
-/** The write or read rate, per second, of the Region's replica on this store. */
+/** The per-second write or read rate of the Region's replica on this store. */
 export function replicaLoad(
   { pd }: World,
   region: RegionId,
@@ -143,7 +143,7 @@ const regionLoad = (flow: RegionFlow, kind: FlowKind): Rates =>
     ? { bytes: flow.writtenBytesRate, keys: flow.writtenKeysRate }
     : { bytes: flow.readBytesRate, keys: flow.readKeysRate };
 
-/** The total write and read rates, per second, of a store's replicas. */
+/** The total per-second write and read rates of a store's replicas. */
 export function storeFlow(world: World, store: StoreId) {
   const total = (kind: FlowKind): Rates =>
     Object.values(world.pd.regions)

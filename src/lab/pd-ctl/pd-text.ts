@@ -302,7 +302,7 @@ export function settingsText(
   const names = (Object.keys(SETTINGS) as SettingName[]).filter(
     (name) => which === null || name === which || name.startsWith(`${which}.`),
   );
-  // Prefer PD's replica count, because PD is the authority for this setting.
+  // Prefer PD's replica count, because PD is the source of truth for this setting.
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
   const now: Settings = { ...settings, 'replication.max-replicas': replicas };
   return names.map((each) => settingLine(each, now[each])).join('\n');

@@ -1,10 +1,10 @@
-// Builds the notice for a recording that replays differently. It is separate from divergence.ts so that the page's first
-// script does not load the console's command tables.
+// Builds the notice for a recording that replays differently. It is separate from divergence.ts so that the page's
+// initial bundle does not include the console's command tables.
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Divergence } from './divergence.ts';
 
-/** Explains why the history differs and what Loom did about it. The caller lists the dropped commands after this. */
+/** Explains why the replay differs and what Loom did about it. The caller appends the list of dropped commands. */
 export function divergenceWords({ stated, dropped }: Divergence): string {
   const count = dropped.length;
   return paragraph([

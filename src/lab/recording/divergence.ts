@@ -1,5 +1,5 @@
 // Checks whether replaying an imported recording reproduced the run that its author saw. Old recordings are never
-// rejected. Instead their commands are rerun at the recorded times, which is an exact replay if nothing has changed.
+// rejected. Their commands are rerun at the recorded times, which gives an exact replay if nothing has changed.
 
 import { t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';

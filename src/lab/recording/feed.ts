@@ -10,7 +10,7 @@ import type { RunAnswer } from '../verbs/answers.ts';
 export interface FeedStatus {
   /** PD's address, such as `127.0.0.1:2379`. */
   readonly pd: string;
-  /** Open connections to PD. */
+  /** The number of open connections to PD. */
   readonly programs: number;
   readonly paused: boolean;
 }
@@ -38,7 +38,7 @@ export type FromPlayground =
   | { readonly type: 'status'; readonly status: FeedStatus; readonly mayCommand: boolean }
   | FeedSegment
   | FeedBatch
-  /** A command's result, which the tab shows once its own copy of the journal has `records` records. */
+  /** A command's result, which the tab shows once its copy of the journal has reached a length of `records`. */
   | {
       readonly type: 'answer';
       readonly id: number;

@@ -1,5 +1,5 @@
-// Checks every command before it is recorded. A command that a recording could not hold is refused with a hint, so that
-// everything recorded can be read back, saved, shared and replayed.
+// Validates every command before it is recorded. A command that cannot be stored in a recording is rejected with a hint,
+// so that every recording can be read back, saved, shared and replayed.
 
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
@@ -23,7 +23,7 @@ export class CommandValidator {
   #count = 0;
   #characters = 0;
 
-  /** Returns the reason that this command cannot be added after the `recorded` ones, or null if it can. */
+  /** Returns why this command cannot be appended to `recorded`, or null if it can. */
   problem(command: Command, recorded: readonly TimedCommand[]): Refused | null {
     const checked = readShape(COMMANDS.schema, command);
     if (!checked.ok) return refuse(fieldWords(checked.problem), 'bad-command');
@@ -64,7 +64,7 @@ export function limitProblem(command: Command, regions: number): Refused | null 
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);
 
-/** Decodes the keys of a split request, so that the length limit applies to the typed keys, not their longer encoding. */
+/** Decodes a split request's keys, so that the length limit applies to what the user typed, not to the longer encoding. */
 const withTypedKeys = (command: Command): object =>
   command.type === 'admin' && command.request.type === 'split'
     ? { keys: command.request.keys.map((bound) => keyOfBound(bound)?.key ?? bound) }

@@ -1,5 +1,5 @@
-// Tests that the recording says exactly what happened when a host dies during a command, whether the command goes to one
-// node or several. (determinism.md#recorded-commands, #crashed-workers)
+// Tests that the recording captures exactly what happened when a host dies during a command, whether the command goes to
+// one node or several. (determinism.md#recorded-commands, #crashed-workers)
 
 import { expect, test } from 'vitest';
 import { readRecording, writeRecording } from './recording-format.ts';

@@ -63,14 +63,14 @@ export function readBody(given: string, holds: Content): Read<{ readonly content
     : { ok: true, content };
 }
 
-/** Repairs a pasted link by removing trailing punctuation and line breaks, which an address bar turns into `%20`. */
+/** Repairs a pasted link by removing line breaks (which an address bar turns into `%20`) and trailing punctuation. */
 function repaired(text: string): string {
   const tight = text.replace(/%(?:20|0A|0D|3E|C2%A0)|[\s>]/gi, '');
   const [body = ''] = /^\d+\.[\w-]+\.[\da-f]{8}(?!\.?\w)/.exec(tight) ?? [];
   return isCompleteBody(body) ? body : text;
 }
 
-/** Refuses a link that was damaged in transit, with advice on what to do. */
+/** Builds the error for a link that was damaged in transit, with advice on what to do. */
 export function brokenLink(
   problem: string,
   holds: Content,
@@ -104,7 +104,7 @@ function contentOf(payload: string): unknown {
   }
 }
 
-/** Whether a body ends with the checksum of all that comes before. */
+/** Whether a link's payload ends with a valid checksum. */
 export const isCompleteBody = (body: string): boolean =>
   body.slice(-8) === checksum(body.slice(0, -9));
 

@@ -52,7 +52,7 @@ describe('a link to a moment', () => {
     ]);
     const again = await replay(recording, { hosts: memoryHosts() });
     expect([again.hash(), again.now]).toEqual([then.hash, then.at]);
-    // The present state is unchanged.
+    // The cluster's current state is unchanged.
     expect([lab.hash(), lab.conductor.recording().commands.length]).toEqual([now, 4]);
 
     // A link to a record in the middle of a simulation step opens at the end of that step.

@@ -20,9 +20,9 @@ import {
 /** The contents of a link. */
 export interface LinkedMoment {
   readonly recording: Recording;
-  /** The journal's hash at the recording's end, in the build that made the link. */
+  /** The journal hash at the end of the recording, as computed by the build that made the link. */
   readonly hash: string;
-  /** The fingerprint of that build's sources. */
+  /** That build's source fingerprint. */
   readonly build: string;
 }
 
@@ -35,7 +35,7 @@ export type LinkMade =
 export type LinkRead = Read<{ readonly moment: LinkedMoment }>;
 
 const MARK = '#m=';
-/** Loom does not create longer links for sharing. */
+/** The maximum length of a link that Loom creates for sharing. */
 export const SHARED_LINK_MAX = 16_000;
 
 export function writeLink(

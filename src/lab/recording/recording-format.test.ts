@@ -100,7 +100,7 @@ describe('reading', () => {
     expect(readRecording(writeRecording(recording))).toEqual({ ok: true, recording, hash: null });
   });
 
-  // If this fails, a format change has made existing recordings unreadable. Only add to the file, and never change it.
+  // If this fails, a format change has made existing recordings unreadable. Only append to the fixture; never edit it.
   test('a recording of the first format, with every command that it knew, is read for ever', () => {
     expect(readRecording(first)).toEqual({
       ok: true,

@@ -34,10 +34,10 @@ import { distance } from '../commands/network.ts';
 import { DISTANCES_MAX } from '../../sim/geography.ts';
 import { latencyProblem } from '../../sim/commands/network.ts';
 
-/** Longer input is refused before parsing. gate.ts limits the size of a running cluster's own recording. */
+/** Longer input is rejected before parsing. The size of a live cluster's recording is limited in gate.ts. */
 const TEXT_LENGTH_MAX = 256 * 1024 * 1024;
 
-/** A successful result, or the reason for a refusal. */
+/** Either a successful result or an error. */
 export type Read<T> = ({ readonly ok: true } & T) | Refused;
 
 /** Creates an error result. `kind` defaults to invalid input, the most common case. */
@@ -81,7 +81,7 @@ export function readRecording(given: unknown): Read<RecordingFile> {
   return reason === null ? { ok: true, recording, hash } : refuse(reason);
 }
 
-/** Data is converted to text first, so that both forms of input are validated alike. */
+/** Serializes data to text first, so that text and data inputs get the same validation. */
 function textOfData(given: unknown): string | null {
   try {
     return JSON.stringify(given) ?? null;
@@ -165,7 +165,7 @@ const settings = v.custom<SettingChanges>(
   ({ input }) => settingsWords(input) ?? '',
 );
 
-/** Describes the problem with the settings, without a final period. */
+/** Describes what is wrong with the settings, without a trailing period. */
 function settingsWords(given: unknown): string | null {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     return t('must be a record');

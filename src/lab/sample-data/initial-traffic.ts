@@ -8,7 +8,7 @@ import { filledBy } from './sample-writes.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
 
 /**
- * Records the Traffic page's opening run. Its keys are tagged as setup, not sample data, so that one-click actions never
+ * Records the Traffic page's initial run. Its keys are tagged as setup, not sample data, so that one-click actions never
  * convert them to transactional keys.
  */
 export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
@@ -16,11 +16,10 @@ export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
   const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
   const puts = batches.map((batch) => ({ type: 'batch-put', pairs: batch }) as const);
   const conductor = await filledBy(plan, puts, 'setup');
-  // Traffic is counted in whole seconds, so start on a boundary to avoid a partial first count.
+  // Traffic is counted per second, so start on a whole second to avoid a partial first count.
   await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
   const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;
-  // Start and stop the workload as part of the setup, so that the clients' card can still show it if the user undoes the
-  // real start.
+  // Start and stop the workload during setup, so that the UI can still show it if the user undoes the real start.
   for (const command of [start, { type: 'load-stop', client: 'c1' } as const])
     await conductor.give(command, { mark: { role: 'setup', isOpening: true } });
   await conductor.give(start);

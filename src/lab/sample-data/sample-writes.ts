@@ -21,7 +21,7 @@ export async function runOpening(conductor: Conductor, opening: Opening): Promis
 /** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
 const ANSWERED_WITHIN: Micros = 10_000_000;
-/** How long to run on after the last response, so that every store has applied the write. */
+/** How long to keep running after the last response, so that every store has applied the write. */
 const SETTLED: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */
@@ -61,7 +61,7 @@ export async function filledBy(
   return conductor;
 }
 
-/** How long before the first election timeout a new cluster is first shown. */
+/** A new cluster is first shown this long before its first election timeout. */
 const BEFORE_TIMEOUT: Micros = 150_000;
 const OPENING_AT_MOST: Micros = 10_000_000;
 

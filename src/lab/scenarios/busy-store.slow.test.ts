@@ -10,7 +10,7 @@ type Events = <Type extends LoomEvent['type']>(
   type: Type,
 ) => (Extract<LoomEvent, { type: Type }> & { at: number; node: string })[];
 
-/** Runs the lines once S1 leads. */
+/** Runs the lines after S1 becomes the leader. */
 async function eventsOf(
   edition: number,
   lines: readonly string[],

@@ -9,7 +9,7 @@ import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { ClusterLab } from '../lab.ts';
 
-/** Runs the lines, and gives each the time to take effect. */
+/** Runs the lines, waiting for each to take effect. */
 const play = (lab: ClusterLab, ...lines: string[]) =>
   runAll(
     lab,

@@ -1,5 +1,6 @@
-// Tests full disks. A full store rejects writes, transfers its leadership and falls behind, while reads continue. With a
-// majority full, nothing is written. Once space is freed, every store catches up. A replay gives the same journal.
+// Tests full disks. A full store rejects writes, transfers leadership and falls behind, while reads continue. If a
+// majority of stores are full, all writes fail. Once space is freed, every store catches up. A replay gives the same
+// journal.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';

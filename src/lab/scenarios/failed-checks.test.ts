@@ -1,4 +1,4 @@
-// Tests what Loom says about a failed safety check: its finding, its evidence and its cause.
+// Tests how Loom reports a failed safety check: the finding, the evidence and the cause.
 
 import { expect, test } from 'vitest';
 import { headlineLinks } from '../../projections/explanations/actions/headline-links.ts';

@@ -12,7 +12,7 @@ import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 import { hotRegions, storeFlow } from '../pd-ctl/pd-select.ts';
 
-/** Runs the lines once S1 leads and all keys are written. Each store can serve 20 requests a second. */
+/** Runs the lines after S1 becomes the leader and all keys are written. Each store can serve 20 requests per second. */
 async function after(
   edition: number,
   lines: readonly string[],

@@ -67,7 +67,7 @@ async function expectAlike(
     await ticking.conductor.advance(to, () => false);
     const one = await skipping.conductor.save();
     const other = await ticking.conductor.save();
-    // Call `toEqual` only to describe a difference, because it is slow on a whole cluster.
+    // Call `toEqual` only to report a difference, because it is slow on an entire cluster's state.
     if (!equalPlain(one, other)) expect(one).toEqual(other);
   }
 }
@@ -90,7 +90,7 @@ test('a leader that steps down notes the silence at its next tick', { timeout: 6
     'raftstore.raft-base-tick-interval': 1,
     'raftstore.check-quorum': true,
     'raftstore.hibernate-regions': false,
-    // With this latency, each simulation window contains only one tick.
+    // With this latency, nodes get only one tick between synchronization points.
     'network.latency': 2,
   });
 });

@@ -24,7 +24,7 @@ const STEPS = [
   'wait until {quiet()}',
 ];
 
-/** Two accounts, each in a Region of its own. */
+/** Sets up two accounts in separate Regions. */
 async function bankOf(records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 2 }, (more) => void records.push(...more));
   await runAll(lab, STEPS);

@@ -80,7 +80,7 @@ test.for(CASES)('a reader still reads although %s', async ([, rule, steps, isJud
   const settings = { 'raftstore.hibernate-regions': true, ...more };
   const lab = await labAfter(steps, [], settings);
   expect([lastOutcome(lab)?.status, problemsOf(lab)]).toEqual(['ok', []]);
-  // Once the reader has ended, nothing holds the safe point back.
+  // Once the reader is gone, nothing holds back the safe point.
   await runAll(lab, ['kill c1', 'wait 21s', 'c2: gc', 'wait 4s']);
   expect(lab.world.clients.c2?.ended.at(-1)?.outcome).toMatchObject({
     result: { safePoint: expect.toSatisfy((ts: number) => ts > 24_000 * 2 ** 18) },

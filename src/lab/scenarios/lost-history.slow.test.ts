@@ -43,7 +43,10 @@ async function read(lab: ClusterLab, key: string): Promise<unknown> {
 
 const lastStage = ({ world }: ClusterLab) => world.recovery.run?.stages.at(-1);
 
-/** Checks that recovery preserves ann with all rules on. Returns that cluster, and what a client reads when `rule` is off. */
+/**
+ * Checks that recovery preserves the key `ann` with all rules on. Returns that cluster, and what a client reads with
+ * `rule` off.
+ */
 async function compare(
   rule: string,
   steps: ScriptStep[],
@@ -346,7 +349,7 @@ test.each([
 });
 
 test('PD forgets a Region whose listed voter is alive, but no longer has it', async () => {
-  // The first recovery wipes the source, and the second one gives its keys an empty Region.
+  // The first recovery wipes the merge's source Region, and the second creates an empty Region for its keys.
   const wiping = ['raftstore/distrust-lost-news', 'raftstore/outrank-tombstones'];
   const steps = [...NOTIFIED_SOURCE, ...lose(1, 2), 6, recover(1, 2), 3];
   const routed = async (broken: string[]) =>

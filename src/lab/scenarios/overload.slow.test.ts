@@ -7,7 +7,7 @@ import {
 } from '../../testing/harness/drivers/overloads.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-/** The successes from 10 to 15 seconds after the overload, as a share of those in a run without it. */
+/** Throughput 10 to 15 seconds after the overload, as a fraction of the throughput in a run without it. */
 async function recovered(overload: Overload, edition?: number): Promise<number> {
   const later = async (seconds: number): Promise<number> =>
     (await successesAfter(overload, seconds, edition)).slice(10, 15).reduce((a, b) => a + b);

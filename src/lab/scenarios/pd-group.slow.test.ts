@@ -243,7 +243,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
     'pd/delete-by-revision',
     'inv:one-pd-leader',
     LONG_LEASE,
-    // PD1 comes back, and asks to delete the key that it still believes it owns.
+    // PD1 comes back and tries to delete a key that it believes it still owns.
     "isolate pd1; wait 9s; wait until {pdLeader() == 'pd2'} within 1s; disk pd2 stuck; heal; wait 500ms; pause pd2; wait 3s; resume pd2",
   ],
   [

@@ -15,7 +15,7 @@ import { plainSpaces, whyOf } from '../../testing/harness/drivers/why-of.ts';
 import { GroundTruth } from '../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOf, flawsOfClaim } from '../../testing/harness/oracles/why-oracle.ts';
 
-/** Runs the lines on a cluster in which S1 leads the first Region. */
+/** Runs the lines on a cluster in which S1 is the first Region's leader. */
 async function after(lines: string) {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, TRAFFIC_CLUSTER, (some) => void records.push(...some));

@@ -1,5 +1,5 @@
-// Tests unsafe recovery as an operator uses it, from the console and with the invariant checkers running. Test ids name
-// upstream behaviors.
+// Tests unsafe recovery as an operator would use it, from the console, with the invariant checkers running. Test ids
+// refer to upstream behaviors.
 // @ci
 import { expect, test } from 'vitest';
 import { valueIn } from '../../projections/topics/clients/other-key-space.ts';

@@ -17,10 +17,7 @@ const OLD = 'read ann --stale 4s';
 const BOUNDED = 'read ann --max-stale 1m';
 const FOLLOWER = 'read ann --path replica --store nearest';
 
-/**
- * Runs the steps with each client in the same zone as the store with its number. S1 leads, and c1 and c2 have cached the
- * Region.
- */
+/** Runs the steps with c1 in S1's zone, c2 in S2's, and so on. S1 is the leader, and c1 and c2 have cached the Region. */
 const labWith = (steps: ScriptStep[], broken: string[] = [], settings = {}) =>
   labAfter(['begin', 'put ann 1', 'commit', 6, 'c2: read ann', 1, ...steps], broken, {
     'network.zones': 3,

@@ -1,4 +1,4 @@
-// Tests settings in a whole cluster, on both sides of each threshold that the manual states.
+// Tests settings on a full cluster, on both sides of each threshold documented in the manual.
 
 import { expect, test } from 'vitest';
 import { labAfter } from '../../testing/harness/drivers/lab-after.ts';
@@ -78,7 +78,7 @@ test.each([
 ])(
   'with split.qps-threshold at %i, two reads a second for %i s leave %i Regions',
   async (threshold, seconds, regions) => {
-    // End with an extra read, because a second's traffic is counted only once the next second has a read.
+    // End with an extra read, because each second's traffic is tallied only when a read arrives in the next second.
     const lines = `${'batch-get a z; wait 1s; '.repeat(seconds)}get a; wait 1s`;
     const settings = { 'split.qps-threshold': threshold };
     expect(await valueAfter(lines, 'regions().length', settings)).toBe(regions);

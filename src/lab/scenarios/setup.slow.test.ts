@@ -1,5 +1,4 @@
-// Tests that the preparatory commands that Loom issues for a one-click action make it work, and are never attributed to
-// the user.
+// Tests that the setup commands for a one-click action make it succeed and are never attributed to the user.
 
 // @ci
 import { expect, test } from 'vitest';

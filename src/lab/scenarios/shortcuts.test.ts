@@ -1,4 +1,4 @@
-// Tests that the optimizations that speed up short runs do not change what happens.
+// Tests that the optimizations for short runs do not change behavior.
 
 import { expect, test } from 'vitest';
 import { deepFreeze } from '../../base/plain.ts';

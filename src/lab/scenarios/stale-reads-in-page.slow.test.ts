@@ -1,5 +1,4 @@
-// Tests how the workbench issues and describes a stale read, and that the background messages that support it stay
-// hidden.
+// Tests how the workbench issues and describes a stale read, and that the supporting background messages stay hidden.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,6 +1,5 @@
 // Decides when the stores and PD have finished reacting to a command, so that a script can run its next line. It does not
-// wait for anything that a fault makes impossible, such as an election without a majority, or for PD's own repairs and
-// balancing.
+// wait for PD's own repairs and balancing, or for anything that a fault prevents, such as an election without a majority.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Flight, MessageKind } from '../../projections/state/messages.ts';
@@ -16,7 +15,7 @@ import { regionStatus } from '../../projections/topics/status/region-status.ts';
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 
-/** While one of these messages is in flight, a Region that looks steady may be about to change its leader. */
+/** While one of these messages is in flight, a Region that looks stable may be about to change leaders. */
 const HANDOVERS: readonly MessageKind[] = [
   'transfer',
   'timeout-now',
@@ -105,7 +104,7 @@ function isAsleep(world: World, { id }: MappedRegion): boolean {
   return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
 }
 
-/** Whether the message is part of a command that was issued at `since` and is not in any log yet. */
+/** Whether the message carries out a command that was issued at `since` and has not reached any Raft log yet. */
 function carriesCommand({ kind, message, sentAt, doomed, heldAt }: Flight, since: Micros): boolean {
   if (doomed !== null || heldAt !== null) return false;
   const bringsPeerId = message.type === 'pd-response' && message.answer.type === 'alloc-id';

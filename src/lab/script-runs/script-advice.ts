@@ -63,7 +63,7 @@ function editionRemedy(editions: readonly number[]): string[] {
   ];
 }
 
-/** Suggests engine version 1 for a rejected line that only that version can parse. No trial run is needed. */
+/** Suggests engine version 1 if it can parse a line that newer versions reject. No trial run is needed. */
 export function syntaxRemedies(
   { edition }: Script,
   { text }: ScriptLine,
@@ -96,7 +96,10 @@ function gist({ outcome }: Operation): unknown {
   return Object.entries(outcome.result).filter(([name]) => !name.endsWith('Ts'));
 }
 
-/** Whether commands issued at the same instant can interfere with each other. A client runs its transactions in order. */
+/**
+ * Whether commands issued at the same instant can interfere. One client's transactional requests cannot, as they run in
+ * order.
+ */
 function mayRace(lab: ClusterLab, lines: readonly RanLine[]): boolean {
   const operations = lines.map((line) => operationOf(lab, line));
   const first = operations.findIndex((each) => each !== null);
@@ -124,7 +127,7 @@ function racingLines(lab: ClusterLab, ran: readonly RanLine[]): RanLine[] {
   );
 }
 
-/** After a script has finished, suggests `in-order` if a racing request would then succeed with a different result. */
+/** After a script finishes, suggests `in-order` if that would make a racing request succeed with a different result. */
 export async function orderAdvice(
   lab: ClusterLab,
   script: Script,

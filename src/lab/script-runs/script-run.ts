@@ -12,7 +12,7 @@ export interface RanLine extends ScriptLine {
   /** When the line began. */
   readonly at: Micros;
   readonly answer: RunAnswer;
-  /** Warnings that the line may not do what it appears to. */
+  /** Warnings that the line may not do what it appears to do. */
   readonly warnings: readonly string[];
 }
 

@@ -8,13 +8,13 @@ export const TXN_NAME = /^[A-Za-z][A-Za-z0-9-]{0,30}$/;
 /** The maximum number of keys in one request. */
 export const KEYS_MAX = 64;
 
-/** The maximum number of pairs in a program's scan. The console allows fewer. */
+/** The maximum number of pairs that a scan through the client API can return. The console's limit is lower. */
 export const SCAN_PAIRS_MAX = 1_000_000;
 
 /** The maximum amount of one transfer. */
 export const AMOUNT_MAX = 999_999_999;
 
-/** The maximum length of one wait, which is a day. */
+/** The maximum duration of a wait: one day. */
 export const WITHIN_MAX: Micros = 86_400_000_000;
 /** How far back a stale read may go. */
 export const STALENESS_MAX_MS = 3_600_000;

@@ -16,9 +16,9 @@ import { EndOfLine, type ArgSlot } from './argument-slot.ts';
 const REGION_NAME = /^r[1-9][0-9]*$/i;
 
 export interface ConsoleNames {
-  /** Returns the raw PD timestamp at this position, or null if it is too old or was never issued. */
+  /** Returns the raw PD timestamp with this rank in issue order, or null if it is too old or was never issued. */
   timestamp?(position: number): number | null;
-  /** Returns the name for a transaction that is begun without one. */
+  /** Returns the default name for the next transaction. */
   nextTransaction?(): string;
   readonly nodes: readonly NodeId[];
   /** The nodes that are running. The default is all of them. */
@@ -53,7 +53,7 @@ export class Args {
   /** The last Region named in the line, including by `leader of r2`. The default is the first. */
   regionSoFar = 1;
 
-  /** Passing `wants` turns on completion mode, which collects the arguments that may follow in that array. */
+  /** Passing `wants` turns on completion mode, which fills that array with the arguments that may come next. */
   constructor(
     tokens: readonly Token[],
     options: {
@@ -118,7 +118,7 @@ export class Args {
     return slot.type === 'duration' || slot.type === 'share' ? this.withUnit(token) : token;
   }
 
-  /** Joins a number that was just consumed with the word at `place`, if that is its unit, as in `5 s` or `30 %`. */
+  /** Joins the number just consumed with the word at `place` if that word is its unit, as in `5 s` or `30 %`. */
   withUnit(token: Token, place = this.#next): Token {
     const unit = this.isFirstEdition ? undefined : this.#tokens[place];
     if (unit?.type !== 'word' || !/^-?[\d.]+$/.test(token.text)) return token;
@@ -216,7 +216,7 @@ export class Args {
     if (!this.isFirstEdition) throw new LineProblem(message, place);
   }
 
-  /** Refuses other commands' options, which a command that takes a list of keys would mistake for keys. */
+  /** Rejects options that belong to other commands, which would otherwise be mistaken for keys in a key list. */
   refuseOptions(names: readonly string[], remedy: string): void {
     const token = this.#tokens
       .slice(this.#next)
@@ -298,7 +298,7 @@ export class Args {
     return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
   }
 
-  /** The Region named in the line, or else the oldest Region, which is not r1 if that was merged away. */
+  /** The Region named in the line, or else the oldest Region, which is r1 unless r1 was merged away. */
   get #ownRegion(): number {
     const { regions } = this.names;
     return this.#region ?? (regions.includes(1) ? 1 : (regions[0] ?? 1));
@@ -392,7 +392,7 @@ export class Args {
     return this.value({ type: 'transaction' }, read, notATxnName);
   }
 
-  /** Parses a timestamp, given either as its position among those issued (as on the screen) or as PD's raw number. */
+  /** Parses a timestamp, given either as its rank in issue order (as the UI shows it) or as PD's raw number. */
   timestamp(): number {
     const read = (text: string) => {
       const number = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
@@ -451,7 +451,7 @@ export class Args {
   }
 }
 
-/** Larger numbers are raw PD timestamps rather than positions, since raw ones start at 2^18 after one millisecond. */
+/** Larger numbers are raw PD timestamps rather than ranks, since raw timestamps reach 2^18 after one millisecond. */
 const POSITION_MAX = 262_143;
 
 /** Splits `--path=lease` into `--path lease`. */
@@ -528,7 +528,7 @@ function leaderNow(region: number, token: Token, names: ConsoleNames): string {
   );
 }
 
-/** Accepts `s1` and `S1`, `1` if only stores fit, `pd` for PD's leader, and `leader` for the store that leads `region`. */
+/** Parses a node name: `s1`, `S1`, `1` (if a store is required), `pd` for PD's leader, or `leader` for the leader of `region`. */
 export function nodeOf(
   token: Token,
   kinds: readonly NodeKind[],

@@ -9,7 +9,7 @@ export interface Token {
   readonly type: 'word' | 'quoted' | 'braces';
   /** The text without its quotes or braces, with escapes resolved. */
   readonly text: string;
-  /** The text as UTF-8, in which `\xNN` means one byte. */
+  /** The text as UTF-8 bytes, with each `\xNN` escape decoded to one byte. */
   readonly bytes: Bytes;
   readonly from: number;
   readonly to: number;

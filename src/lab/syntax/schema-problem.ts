@@ -38,7 +38,7 @@ export function readShape<Value>(
   return { ok: false, problem };
 }
 
-/** Explains two errors that a schema's message would obscure: a quoted number like `"70"`, and an empty field like `title:`. */
+/** Explains two mistakes that a schema's message would obscure: a quoted number like `"70"`, and an empty field like `title:`. */
 function typingProblem({ type, input, path }: Issue): string | null {
   if (input === null && path !== undefined) return t('is empty. Fill it in.');
   if (typeof input !== 'string') return null;
@@ -81,7 +81,7 @@ function expectedShape({ type, expected }: Issue): string {
   return expected === null ? t('must be another value') : t('must be {expected}', { expected });
 }
 
-/** The properties through which valibot's schemas hold other schemas. */
+/** The properties in which valibot schemas keep their nested schemas. */
 interface Nesting {
   readonly type: string;
   readonly entries?: Readonly<Record<string, Nesting>>;
@@ -92,7 +92,7 @@ interface Nesting {
   readonly getter?: (input: unknown) => Nesting;
 }
 
-/** Returns the names allowed in the object that an issue is about, which the issue itself does not list. */
+/** Returns the allowed field names of the object that a validation issue refers to. The issue itself does not list them. */
 function fieldsAround(root: Nesting, { path }: Issue): string[] {
   let schemas = [root];
   let fields: string[] = [];

@@ -1,5 +1,5 @@
-// Runs one step of a transaction that the user performs by hand: issues its requests, and then advances time until the
-// clients are idle or blocked.
+// Runs one step of a manually driven transaction: issues its requests, and then advances time until the clients are idle
+// or blocked.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { pdObstacle, regionObstacle } from '../../projections/explanations/actions/obstacles.ts';
@@ -89,7 +89,7 @@ export async function spreadKeys(
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
   const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
-  // Give PD a chance to move one of the leaders first. It usually does, and it would undo a manual transfer made earlier.
+  // Let PD move one of the leaders first. It usually does so after a split, which would undo an earlier manual transfer.
   await ask({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
   const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
     ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),

@@ -44,7 +44,7 @@ const SETUP_WITHIN: Micros = 20_000_000;
 const POLL_INTERVAL: Micros = 10_000;
 /** A poll interval short enough for a command to catch a message in flight. */
 const WITHIN_A_HOP: Micros = 1000;
-/** Extra time for followers to apply an entry, which they do one message after their leader. */
+/** Extra time for followers to apply an entry, which they do one message delay after the leader. */
 const SETTLED: Micros = 100_000;
 const STALE_READY_WITHIN: Micros = 10_000_000;
 /** A margin for the client's estimate of PD's time, which lags by the network delay. */
@@ -193,8 +193,8 @@ class ActionRun {
   }
 
   /**
-   * Waits until a stale read can see the keys that Loom has just prepared: they have no older versions, and safe-ts needs
-   * two rounds to reach a follower. If a fault holds safe-ts back, the read proceeds anyway and shows the effect.
+   * Waits until a stale read can see the keys that Loom just wrote. They have no older versions, and safe-ts takes two
+   * rounds to reach a follower. If a fault holds back safe-ts, the read proceeds anyway and shows the effect.
    */
   async #ripen({ keys, read }: StaleReadRequest): Promise<void> {
     const { world, conductor } = this.#lab;
@@ -204,7 +204,7 @@ class ActionRun {
       0,
       ...young.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
     );
-    // After a setup, require a fresh safe-ts, because an old one may remain from when resolved-ts was last enabled.
+    // After setup, require a fresh safe-ts, because an old one may be left over from when resolved-ts was last enabled.
     const needed = hasSetUp ? world.pd.timestamp : firstTs;
     const age = ageOf(world, firstTs, conductor.now);
     const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);

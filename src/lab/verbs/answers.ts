@@ -8,7 +8,7 @@ import type { QueryResult, Pace } from './verb.ts';
 
 export interface LabVersion {
   readonly loom: string;
-  /** The fingerprint of the sources that this build was made from. */
+  /** A fingerprint of this build's source files. */
   readonly build: string;
   /** The recording format that this build reads and writes. */
   readonly recording: string;
@@ -21,12 +21,12 @@ export type RunAnswer =
       readonly kind: 'command';
       readonly line: string;
       readonly command: Command;
-      /** The number of the command's record in the journal, from which its effects can be traced. */
+      /** The command's journal record number, from which its effects can be traced. */
       readonly record: number;
       readonly op: number | null;
       /** Whether the line ended in `&`, so that the caller should not wait for the operation to end. */
       readonly background?: boolean;
-      /** How the command differs from what the line seems to ask for. */
+      /** A note if the command does something other than what the line seems to ask for. */
       readonly note?: string;
       /** Set if the cluster runs an older engine version, and newer ones reject this line or interpret it differently. */
       readonly warning?: string;
@@ -59,7 +59,7 @@ export type RunAnswer =
   /** The line was rejected. */
   | LineRefused;
 
-/** The reason that a condition was not met. */
+/** Why a condition was not met. */
 export type UnmetKind = Extract<
   RefusalKind,
   'timed-out' | 'canceled' | 'bad-expression' | 'no-cluster'
@@ -85,7 +85,7 @@ export type UntilAnswer =
       readonly why: string;
       /** The time limit in milliseconds. Set only if the wait timed out. */
       readonly timedOutAfter?: number;
-      /** The part of `why` that names fields or events that do not exist. */
+      /** The part of the `why` message that reports nonexistent fields or events. */
       readonly typos?: string;
     };
 

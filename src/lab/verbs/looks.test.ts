@@ -1,5 +1,4 @@
-// Tests the query commands: for a Raft group, its log, rules, the operation history, and versions and locks across
-// Regions.
+// Tests the query commands for Raft groups, logs, rules and operation history, and for versions and locks across Regions.
 import { expect, test } from 'vitest';
 import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -66,7 +65,7 @@ test('versions and locks are those of the Region that holds the key', async () =
   const [right, left] = Object.values(lab.world.regions).map(({ region }) => region);
   if (right === undefined || left === undefined) throw new Error('it has not split');
   const stores = (region: typeof right) => region.peers.map(({ storeId }) => `s${storeId}`);
-  // Move the right Region's leader to a store that has no replica of the left Region.
+  // Move the right-hand Region's leader to a store that has no replica of the left-hand Region.
   const away = ['s1', 's2', 's3', 's4', 's5'].find((store) => !stores(left).includes(store));
   if (away === undefined) throw new Error('the left one is everywhere');
   if (!stores(right).includes(away)) {

@@ -1,4 +1,4 @@
-// Tests `move`, a single request that runs a whole transaction and reports the same as a manual transaction does.
+// Tests `move`, which runs a whole transaction in one request and must report the same results as a manual transaction.
 import { expect, test } from 'vitest';
 import { operation } from '../../projections/topics/cluster/selectors.ts';
 import type { JournalRecord } from '../../sim/record.ts';

@@ -55,7 +55,7 @@ function timeoutOf(args: Args): Micros {
 function storesOf(args: Args): StoreId[] {
   const stores = new Set<StoreId>();
   const tokens = args.rest({ type: 'node', kinds: ['store'] });
-  // Treat pd-ctl's `--auto-detect` as an empty list, because Loom requires the failed stores to be named.
+  // Reject pd-ctl's `--auto-detect` like an empty list, because Loom requires the user to name the failed stores.
   for (const token of tokens.some(({ text }) => text === '--auto-detect') ? [] : tokens)
     for (const text of token.text.split(',').filter((each) => each !== ''))
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);

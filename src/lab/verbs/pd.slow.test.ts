@@ -1,4 +1,4 @@
-// Tests querying PD's state and plans from the console, and that PD's refusals suggest a remedy.
+// Tests querying PD's state and plans from the console, and that PD's errors suggest a fix.
 // @ci
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

@@ -29,7 +29,7 @@ function lastExplanation({ records, lab }: OutsideProgram, isRecorded = false): 
   return `${head} ${say}`.replaceAll('\u00a0', ' ');
 }
 
-/** Splits the text into rows, without their times. */
+/** Splits the text into rows and strips their timestamps. */
 const rows = (text: string): string[] =>
   text.split('\n').map((line) => line.replace(/^[\d.]+ s| \([^)]*\)$/g, '').trim());
 

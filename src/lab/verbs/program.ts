@@ -42,7 +42,7 @@ export const OUTSIDE: Verb = {
     const { text: method } = args.take('grpc-method');
     const json = args.take('message');
     try {
-      // The message's shape is validated later, like that of every command.
+      // The message's shape is validated later, as for any other command.
       const parsed = JSON.parse(json.bytes) as OutsideMessage;
       return toAction({ type: 'outside', client, to, rpc: method, message: parsed });
     } catch {

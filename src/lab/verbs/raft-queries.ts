@@ -94,8 +94,8 @@ export const RAFT_QUERY_VERBS: readonly Verb[] = [
 ];
 
 /**
- * The console command `history`, which lists client operations. It is unrelated to the command `histories`, but cannot
- * be renamed because existing scripts use it.
+ * The `history` console command, which lists client operations. It is unrelated to `histories`, but cannot be renamed
+ * because existing scripts use it.
  */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',

@@ -42,7 +42,7 @@ function freshPath(args: Args, path: Token | null): ReadPath | null {
   );
 }
 
-/** Parses the path of `read`, which may be stale. `age` is the token that gives the staleness, if any. */
+/** Parses the read path of a `read` command, which may be a stale read. `age` is the staleness token, if any. */
 export function snapshotPath(args: Args): {
   readonly read: ReadPath | StalePath | null;
   readonly age: Token | null;

@@ -1,4 +1,4 @@
-// Parses `try step`, the console equivalent of the Transactions tab's buttons.
+// Parses the `try step` console command, the equivalent of the Transactions tab's buttons.
 
 import { t } from '../../language/translate.ts';
 import {

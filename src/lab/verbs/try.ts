@@ -20,7 +20,7 @@ const isFitted = (word: string): word is Fitted => ADAPTED_REQUESTS.some((each) 
 function readRequest(word: Fitted, args: Args, client: NodeId): TryRequest {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
-  // Reject `read at 12` without a key, the only form that is a query rather than a client request.
+  // Reject a keyless `read at 12`, which parses as a query rather than a client request.
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
   return { type: 'request', client, request: action.command.request };

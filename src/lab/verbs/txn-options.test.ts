@@ -7,7 +7,7 @@ import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
-/** Starts a cluster in which S1 leads, and operations 2 to 4 have committed a = 1. */
+/** Starts a cluster in which S1 is the leader, and operations 2 to 4 have committed a = 1. */
 async function cluster() {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, {}, (more) => void records.push(...more));

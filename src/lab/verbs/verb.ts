@@ -82,14 +82,14 @@ export interface RuleChange {
 /** A change to one recorded command. `index` is zero-based, although the console numbers commands from 1. */
 export type CommandChange =
   | Extract<RecordingEdit, { type: 'remove' | 'move' }>
-  /** Moves a `kill c1 at STEP` command to another step of the commit protocol. */
+  /** Moves a `kill c1 at STEP` command to a different step of the commit protocol. */
   | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };
 
 /** The result of parsing a console line. */
 export type LineAction =
   /**
-   * Sends a command to the cluster. `note` is extra text for the console's answer, and is not recorded. If it is a
-   * function, it receives the cluster's state from before the command.
+   * Sends a command to the cluster. `note` is extra console output, and is not recorded. If it is a function, it receives
+   * the cluster's state from before the command.
    */
   | {
       readonly type: 'command';
@@ -140,13 +140,13 @@ export interface Verb {
   readonly aliases?: readonly string[];
   /** Returns the command's help text. */
   readonly what: () => string;
-  /** An example that works on a cluster of three stores. `help` substitutes a real message and the current leader. */
+  /** An example that works on a three-store cluster. `help` substitutes a real message ID and the current leader. */
   readonly example: string;
   /** Console lines that must run first for the example to work. */
   readonly before?: readonly string[];
   /** Set if this verb never issues a command, so that every challenge allows it. */
   readonly isFree?: true;
-  /** For a verb that can both query and modify: an example query, and the words that make a line modify the cluster. */
+  /** For a verb that can both query and modify the cluster: an example query, and the keywords that make it modify. */
   readonly mixed?: { readonly example: string; readonly changes: readonly string[] };
   /** @throws LineProblem if the arguments are invalid. */
   readonly read: (args: Args, client: NodeId) => LineAction;

@@ -1,5 +1,5 @@
-// Tests that “What if” treats a multi-command action as a unit, so that it never leaves a key conversion half done, or a
-// key that is both raw and transactional.
+// Tests that “What if” treats a multi-command action as a unit, so that it never leaves keys half converted from raw to
+// transactional, or a key that is both.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
-// Validates and applies the change that the “What if” view makes to a recording, such as removing or moving an action
-// (one user operation, which may span several recorded commands).
+// Validates and applies a “What if” change to a recording, such as removing or moving an action (one user operation,
+// which may span several recorded commands).
 
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
@@ -21,7 +21,7 @@ import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 
 export interface RecordedAction extends TimedCommand {
-  /** The index in the recording of the action's first command, skipping its setup and an enclosing `begin`. */
+  /** The recording index of the action's first command, not counting its setup or an enclosing `begin`. */
   readonly index: number;
   readonly asked: readonly Command[];
 }
@@ -53,9 +53,8 @@ export const changedPart = ({ commands }: Recording, change: WhatIfChange): numb
   change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
 /**
- * Checks whether the action at `index` can be moved to the time `at`. Returns null if so, or else the forbidden time
- * span around `at`. Loom prepares some actions with setup commands. An action can neither interrupt another action's
- * setup nor come before its own.
+ * Returns null if the action at `index` can be moved to time `at`, or else the forbidden time span around `at`. Some
+ * actions have setup commands, and an action may neither interrupt another action's setup nor precede its own.
  */
 export function forbiddenSpan(
   { commands }: Recording,
@@ -201,8 +200,8 @@ export async function runChanged(
 /** Returns the time at which the changed history diverges from the original. */
 export function forkOf(recording: Recording, change: WhatIfChange): Micros {
   if (change.type === 'rule-off') {
-    // The requested time may fall among the setup commands that prepare an action, which must not be interrupted. In
-    // that case, switch the rule off just before them, or at their end if the run begins with them.
+    // An action's setup commands must not be interrupted. If the requested time falls among them, switch the rule off
+    // just before them, or right after them if they start the run.
     const setup = forbiddenSpan(recording, recording.commands.length, change.at);
     return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
   }

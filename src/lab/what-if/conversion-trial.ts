@@ -44,7 +44,7 @@ export class ConversionTrial {
   readonly #samples: readonly Bytes[];
   readonly #world: World;
   readonly #operations = new Map<string, Operation>();
-  /** Maps each operation number, and each client's newest workload, to the index of the command that started it. */
+  /** Maps each operation number, and each client's latest workload, to the index of the command that started it. */
   readonly #origins = new Map<number | string, number>();
   #giving = -1;
 
@@ -89,7 +89,7 @@ export class ConversionTrial {
     );
   }
 
-  /** Returns the raw values that this command's key conversion must copy, skipping keys that are already transactional. */
+  /** Returns the raw values that this command must copy into transactional keys, skipping keys that are already transactional. */
   valuesFor(index: number): (readonly [Bytes, Bytes])[] {
     const setup = this.#setupOf(index);
     const [raw = [], txn = []] = ['batch-get', 'read'].map((type) => {
@@ -99,7 +99,7 @@ export class ConversionTrial {
     return raw.filter(([key]) => !txn.some(([other]) => other === key));
   }
 
-  /** Checks that this command's key conversion completed without a failure, from reading the raw keys to deleting them. */
+  /** Checks that this command's raw-to-transactional key conversion succeeded, from reading the raw keys to deleting them. */
   isWhole(index: number): boolean {
     const setup = this.#setupOf(index);
     return (

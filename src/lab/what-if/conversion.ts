@@ -1,8 +1,8 @@
 // Keeps a changed history (“What if”, undo or a new seed) consistent with Loom's conversion of the sample keys from raw
-// to transactional. The recording hard-codes the values that were converted and the kind of each write, and a change can
-// invalidate both. So this file recomputes the converted values, and switches a put or delete that moves across the
-// conversion to the other kind. Any other write of the wrong kind is left out, and so is a transfer if the keys cannot be
-// converted. Reads are unchanged.
+// to transactional. A recording hard-codes the converted values and whether each write is raw, and a change can
+// invalidate both. So this file recomputes the values, and switches a put or delete that moves across the conversion to
+// the other kind. It drops any other write of the wrong kind, and any transfer whose keys cannot be converted. Reads are
+// unchanged.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -52,7 +52,8 @@ export async function fitConversion(recording: Recording, variation: Variation):
     const trial = new ConversionTrial(recording);
     await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
-    // Ignore mismatches that the original run has too, because the user may have written both kinds of key on purpose.
+    // Ignore wrong-kind writes that the original run also has, since the user may have mixed raw and transactional keys
+    // on purpose.
     if (found.length > 0 && meant === undefined) {
       const original = new ConversionTrial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
@@ -89,7 +90,10 @@ function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string 
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/** Limits how often the converted values are recomputed. A delayed read can see later writes, so they may never converge. */
+/**
+ * The maximum number of times to recompute the converted values. A delayed read can see later writes, so they may never
+ * converge.
+ */
 const COPIES_MAX = 8;
 
 class Fitting implements Fitted {
@@ -97,7 +101,7 @@ class Fitting implements Fitted {
   readonly leftOut = new Map<number, StrayWrite | null>();
   readonly #recording: Recording;
   readonly #variation: Variation;
-  /** The first command index of each key conversion that follows the divergence and has not been dropped. */
+  /** The first command index of each remaining key conversion after the point where the histories diverge. */
   readonly #conversions: Set<number>;
   /** The mismatch that caused the moved write to be switched between raw and transactional, if any. */
   #turned: StrayWrite | null = null;
@@ -120,11 +124,12 @@ class Fitting implements Fitted {
     return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
   }
 
-  /** Repairs one class of mismatch per call, earliest first, since it may cause the rest. Returns false if none remain. */
+  /** Repairs one kind of mismatch per call, earliest first, since it may have caused the others. Returns false if none remain. */
   repair(trial: ConversionTrial, strays: readonly StrayWrite[]): boolean {
     const free = strays.filter(({ index }) => this.#variation.isFree(index));
     if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
-    // A late raw write issued before the histories diverge cannot be changed, so drop the conversion instead.
+    // If the conversion missed a raw write issued before the histories diverge, that write cannot be changed, so drop the
+    // conversion.
     const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
     for (const first of this.#conversions) {
       const hasChanged = this.#copy(first, trial.valuesFor(first));

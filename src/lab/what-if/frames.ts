@@ -27,7 +27,7 @@ export type PlayableWhatIf = WhatIfComparison &
     readonly recording: Recording;
   };
 
-/** How much time before the divergence is included in the frames. */
+/** How long before the histories diverge the frames begin. */
 const LEAD: Micros = 1_000_000;
 const SHORTEST_STEP: Micros = 10_000;
 

@@ -39,7 +39,7 @@ function dataOf(world: World): Map<string, KeyContent> {
   return new Map([...raw, ...txn].map((datum) => [idOf(datum.space, datum.key), datum]));
 }
 
-/** Checks whether a state exceeds the limit on tracked transactional keys, in which case a missing key may still exist. */
+/** Checks whether any state has too many transactional keys to track them all, in which case a missing key may still exist. */
 export const isPartial = (...worlds: readonly World[]): boolean =>
   worlds.some((world) => versionsGap(world) !== null);
 

@@ -1,5 +1,5 @@
-// Undoes an action when that may affect the conversion of the sample keys from raw to transactional. Unlike the “What if”
-// view, undo also removes the setup commands that prepared the action.
+// Undoes an action that may affect the sample keys' conversion from raw to transactional. Unlike the “What if” view, undo
+// also removes the action's setup commands.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
@@ -10,8 +10,8 @@ import { runChanged, type Replacements } from './change.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 
 /**
- * Replays the recording without the action at `index`, on a conductor that has not reached it yet. Returns a sentence for
- * each other command that had to be dropped.
+ * Replays the recording without the action at `index`, on a simulation that has not reached that action yet. Returns a
+ * sentence for each other command that had to be dropped.
  */
 export async function runWithout(
   conductor: Conductor,

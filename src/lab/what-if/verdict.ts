@@ -28,19 +28,19 @@ import { isPartial, keyPairs, type KeyPair } from './key-values.ts';
 import type { RequestedOp, HistoryOutcome } from './outcome.ts';
 
 export interface WhatIfVerdict {
-  /** The summary: it names the most important difference, and may first say that the data would be the same. */
+  /** A summary that names the most important difference, possibly after saying that the data would be the same. */
   readonly sentence: string;
   /** The remaining differences, one sentence each. */
   readonly more: readonly string[];
 }
 
-/** An operation in the original run, and its counterpart in the changed run, which is null if it was refused there. */
+/** An operation in the original run, and its counterpart in the changed run (null if it was rejected there). */
 type OpPair = readonly [yours: RequestedOp, other: RequestedOp | null];
 
 /** The text for one difference between the runs. It is used either after “But” or as a sentence of its own. */
 interface Clause {
   readonly text: string;
-  /** Whether the text starts with a name, such as a key or `c1`, which must not be capitalized to start a sentence. */
+  /** Whether the text starts with a name, such as a key or `c1`, that must not be capitalized at the start of a sentence. */
   readonly beginsWithName: boolean;
 }
 
@@ -174,8 +174,8 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
 };
 
 /**
- * Puts a list of invariants into words, or returns null if it is empty. `checks` names the first and counts the rest.
- * `harm` describes a violation of the first, if Loom has a text for it.
+ * Describes a list of invariants, or returns null if it is empty. `checks` names the first and counts the rest. `harm`
+ * describes the effect of violating the first, if Loom has a message for it.
  */
 function invariantsWords([name, ...others]: readonly string[]): {
   checks: string;
@@ -313,7 +313,8 @@ function answerClause([yours, other]: OpPair): string[] {
   });
   const was = operationStatus(yours);
   const would = operationStatus(other);
-  // Say only that the request would have been answered, because it may have taken effect even though its client died.
+  // Say "answered" rather than "succeeded", because the original request may have taken effect even though its client
+  // died.
   if (was === 'abandoned' && would === 'ok')
     return [t('{request} would have been answered', { request })];
   if (was !== would) return [WOULD_END[would](request, ENDING_NOUNS[was]())];

@@ -38,12 +38,9 @@ import { printCommand } from '../commands/print-command.ts';
 export type WhatIfSide = 'yours' | 'other';
 
 export interface WhatIfOptions {
-  /**
-   * Controls the wording of the result: who is named as issuing the commands, and whether a rule that was switched off
-   * may be revealed.
-   */
+  /** Controls the result's wording: who is said to have issued the commands, and whether a disabled rule may be revealed. */
   readonly perspective?: Perspective;
-  /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
+  /** Called with the progress, from 0 to 1. It may yield the thread, or throw to cancel. */
   readonly onProgress?: (share: number) => void | Promise<void>;
   /** Called for every journal record of both runs. `world` is the cluster's state just before that record. */
   readonly onRecord?: (side: WhatIfSide, record: JournalRecord, world: World) => void;
@@ -75,8 +72,8 @@ export async function whatIf(
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
   /**
-   * Returns the id of an operation in the changed run. An id includes the operation's time, so a request that was moved
-   * gets the id for its original time. That lets it be matched with the same request in the original run.
+   * Returns an operation's id in the changed run. Ids include the time, so a moved request gets the id for its original
+   * time in order to match the same request in the original run.
    */
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
@@ -112,9 +109,8 @@ export async function whatIf(
     ({ command, index }) =>
       !revealsRule(command, perspective) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  // A run may convert its sample keys from raw to transactional. A write that is moved to the other side of that
-  // conversion changes its kind as well. Its operations then have no counterparts in the changed run, so they are
-  // treated as removed, and only the resulting data is compared.
+  // A write that is moved across the sample keys' conversion switches between raw and transactional. Its operations then
+  // have no counterparts in the changed run, so treat them as removed and compare only the resulting data.
   const isTurned = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
     change.type === 'remove' || isTurned

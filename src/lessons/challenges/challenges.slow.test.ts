@@ -1,4 +1,4 @@
-// Tests solutions other than the author's. Each must be judged correctly, and explained by what really happened.
+// Tests solutions other than the author's. Each must be judged correctly, with an explanation that matches what happened.
 
 // @ci
 import { expect, test } from 'vitest';

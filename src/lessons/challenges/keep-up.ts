@@ -1,5 +1,5 @@
-// A challenge with three cases, in each of which a cluster falls behind its clients for a different reason. The task and
-// the tools are always the same, so only the measurements show which remedy fits. No tool changes the load or a setting.
+// A challenge with three cases, in each of which the cluster cannot keep up for a different reason. The task and tools
+// are always the same, so only the measurements show which fix is needed. No tool changes the load or a setting.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scenes/busy-stores.ts';

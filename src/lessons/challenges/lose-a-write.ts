@@ -14,7 +14,7 @@ const ATTACK = [
   'wait until {op(4).ended} within 10s',
 ];
 
-/** Checks that the rule has been off since before the write. Students may try several rules, and only that one is the cause. */
+/** Checks that the rule was turned off before the write. Students may try several rules, but only that one caused the loss. */
 const offSinceWrite = (rule: string): string =>
   `ruleOff('${rule}') && last('command/given', e => e.command.type == 'mutate').t <= ops().find(o => o.key == 'joe').started`;
 

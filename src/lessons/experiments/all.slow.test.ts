@@ -9,10 +9,7 @@ import { labOfRecording } from '../../testing/harness/drivers/lab-of.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-/**
- * To save time, test fewer experiments rather than fewer seeds, because an experiment's conclusion holds only over all
- * its runs.
- */
+/** To save time, test fewer experiments rather than fewer seeds, because an experiment's conclusion needs all of its runs. */
 const TRIED: readonly string[] = sampled(['replicas', 'distance', 'commit-paths'], EXPERIMENT_IDS);
 
 const played = new Map<string, Promise<unknown>>();

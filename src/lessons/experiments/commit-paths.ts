@@ -16,7 +16,7 @@ export const commitPaths = {
   },
   cluster: {
     stores: 3,
-    // Without lease reads, each phase would spend another round trip on confirming the leader.
+    // Without lease reads, each phase would spend another round trip confirming leadership.
     config: { 'network.latency': '{{$link}}', 'network.jitter': 1, 'client.lease-reads': true },
   },
   vary: {

@@ -22,7 +22,7 @@ export const electionRange = {
       'raftstore.raft-store-max-leader-lease': 90,
       'raftstore.prevote': false,
       'raftstore.check-quorum': false,
-      // Lease renewals would be extra heartbeats.
+      // Disable lease renewals, which would act as extra heartbeats.
       'raftstore.check-leader-lease-interval': 3_600_000,
       'network.latency': 7,
       'network.jitter': 1,

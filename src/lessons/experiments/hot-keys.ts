@@ -35,7 +35,7 @@ export const hotKeys = {
   seeds: 4,
   script: [
     { until: "leader('r1') != null" },
-    // Double the rate of the uniform load, because only half of its requests are writes.
+    // Double the rate for the uniform workload, because only half of its requests are writes.
     {
       do: "load {{$keys}} {{$keys == 'uniform' ? 20 : 10}}/s",
       until: '20s',

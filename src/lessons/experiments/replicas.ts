@@ -1,4 +1,5 @@
-// An experiment on replica count. Each run draws random failures, and the result is the share of runs that can write.
+// An experiment on replica count. Each run has random store failures, and the result is the fraction of runs that can
+// write.
 
 export const replicas = {
   format: 'loom-experiment/1',

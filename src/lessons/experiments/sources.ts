@@ -1,4 +1,5 @@
-// The source data of the built-in experiments, in course order. Lists can import it without loading the parser.
+// The built-in experiments' source data, in course order. Code that only lists them can import this without loading the
+// parser.
 
 import { commitPaths } from './commit-paths.ts';
 import { distance } from './distance.ts';

@@ -1,4 +1,4 @@
-// An experiment on the chance of a split vote among four survivors of five, for comparison with section 9.2 of Ongaro's
+// An experiment on the chance of a split vote when one of five stores dies, for comparison with section 9.2 of Ongaro's
 // dissertation.
 
 export const splitChance = {

@@ -1,5 +1,5 @@
-// Script templates for an experiment's “Change the setup” form, each with its metrics. They name no store, so they fit
-// any cluster.
+// Script templates for an experiment's “Change the setup” form, each with its metrics. They name no specific store, so
+// they work on any cluster.
 
 import { FREE_NAME } from '../../experiments/setup/knobs.ts';
 import type { KnobRow, MeasureRow } from '../../experiments/setup/setup.ts';
@@ -17,7 +17,7 @@ export interface Starter {
 const ELECT = `- until: leader('r1') != null
 `;
 
-/** The first write fills the client's Region cache, which would otherwise be part of every measured time. */
+/** A first write fills the client's Region cache, so that the Region lookup is not included in the measured times. */
 const WARM_UP = `${ELECT}- do: put ann 0
   until: op(1).ended
 - until: 1s

@@ -10,7 +10,7 @@ import { MAJORITIES } from './majorities.ts';
 import { REGIONS } from './regions.ts';
 import { TRANSACTIONS } from './transactions.ts';
 
-/** In the order of the chapters, each opening before its closing. */
+/** In chapter order, with each opening before its closing. */
 export const OPENINGS: readonly SceneSource[] = [
   LEADERS,
   LOG,

@@ -4,7 +4,7 @@
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';
 
-/** The keys make four Regions, and PD may move replicas of all four at once. */
+/** The keys fill four Regions, and PD may move replicas of all four at once. */
 const CONFIG = {
   ...BUSY_STORES,
   'coprocessor.region-split-keys': 25,
@@ -57,7 +57,7 @@ export const GROWTH = definePair('growth', {
         expect: [
           `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
           `${NEW_STORES}.some(s => store(s).leads.length > 0)`,
-          // The picture marks a queue of ten or more requests as long.
+          // Require short queues, because the picture flags a queue of ten or more requests as long.
           'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',

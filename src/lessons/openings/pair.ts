@@ -5,10 +5,10 @@ import { defineScene, type SceneSource, type StepSource } from '../../scenes/sce
 
 type Side = 'opening' | 'closing';
 
-/** The result of a step in the opening or the closing. It cannot contain commands, so both always run the same faults. */
+/** A step's result in the opening or the closing. It cannot contain commands, so both always inject the same faults. */
 type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'title' | 'say'>;
 
-/** The fields for the opening or the closing override the shared ones. */
+/** Fields specific to the opening or the closing override the shared ones. */
 type SharedStep = Omit<StepSource, 'ask' | 'try' | 'title' | 'say'> & Record<Side, Outcome>;
 
 type Design = Pick<SceneSource, 'title' | 'cluster'>;

@@ -1,4 +1,4 @@
-// Lists the operator challenges, from routine work to the last resort.
+// Lists the operator challenges, from routine maintenance to last-resort recovery.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { emptyRegions } from './empty-regions.ts';

@@ -12,10 +12,7 @@ export const SMALL_REGIONS = {
 
 const KEYS = ['key0000', 'key0170', 'key0330', 'key0500', 'key0670', 'key0830'];
 
-/**
- * The first step that most of these challenges share, minus its text. It creates three Regions that share a uniform load
- * equally.
- */
+/** The first step of most operator challenges, without its text. It creates three Regions that share a uniform load equally. */
 export const THREE_REGIONS = {
   id: 'cluster',
   do: [`batch-put ${KEYS.map((key) => `${key} 1`).join(' ')}`],
@@ -30,8 +27,8 @@ export const APPLICATION = [
 ];
 
 /**
- * Holds once a repair is done: every Region has three voters, all on running stores. Conditions are evaluated after every
- * journal record, so here and in the challenges a cheap check precedes `regions()`.
+ * True once a repair is done: every Region has three voters, all on running stores. Conditions are evaluated after every
+ * journal record, so this one, like the challenges' own, does a cheap check before calling `regions()`.
  */
 export const THREE_VOTERS =
   "seen('pd/operator-ended') && regions().every(r => r.voters.length == 3 && r.voters.every(s => store(s).up))";

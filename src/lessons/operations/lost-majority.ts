@@ -1,5 +1,5 @@
 // An operator challenge with two of three disks lost. Unsafe recovery lets the last store continue, but loses a write
-// that it missed.
+// that it never received.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { THREE_VOTERS } from './cluster.ts';

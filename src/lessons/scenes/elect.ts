@@ -41,7 +41,7 @@ export const elect = defineScene({
           'mutate raft/vote-once on',
           'set-timer s1 {{$s1}}ms s2 {{$s2}}ms',
           'wait 1400ms',
-          // A write cannot be directed to a store, so cut each client's link to the store that it should avoid.
+          // A write cannot be sent to a specific store, so cut each client's link to the store that it should avoid.
           'cut c1 s2',
           'cut c2 {{$avoided}}',
           'c1: put ann 70',

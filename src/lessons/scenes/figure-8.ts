@@ -1,4 +1,4 @@
-// A lesson on Figure 8 of the Raft paper: why an entry stored on a majority may still not be committed.
+// A lesson on Figure 8 of the Raft paper: why an entry stored on a majority might still be uncommitted.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -30,7 +30,7 @@ function toStore(store: number, rpc: string, request: object): string {
 
 const TSO = toPd('Tso', { type: 'tso', count: 1 });
 
-/** The key `ann` as it is sent to PD: with the prefix of transactional keys, and padded to a group of eight bytes. */
+/** The key `ann` as sent to PD: with the transactional key prefix, and padded to an eight-byte group. */
 const ENCODED_ANN = 'xann\0\0\0\0\xfb';
 
 const READ_BOTH = toStore(1, 'KvBatchGet', {

@@ -1,5 +1,5 @@
-// A lesson on reads from a new leader. It has every committed entry, but cannot tell which they are until it commits one
-// in its own term.
+// A lesson on reads from a new leader. It has every committed entry, but cannot tell which entries are committed until it
+// commits one in its own term.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -36,7 +36,8 @@ export const oneMap = defineScene({
     {
       id: 'regions',
       action: { label: 'Cut it into three', on: 'region:r1' },
-      // Split at keys that are not stored. A stored key on a border would give away the next question's answer.
+      // Split at keys that do not exist yet. An existing key on a Region boundary would give away the next question's
+      // answer.
       do: ['operator add split-region r1 --keys eli --keys joe'],
       until: `regions().length == 3 && ${LEADERS_ARE_SPREAD}`,
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },

@@ -2,7 +2,7 @@
 
 import type { HandleSource } from '../../scenes/scene-format.ts';
 
-/** The handle's values are console commands, so one line both kills and restarts the store. */
+/** The handle's values are console commands, so the same line template can kill or restart the store. */
 export const powerSwitch = (store: string, start: 'on' | 'off'): HandleSource => ({
   name: `$${store}`,
   on: `power:${store}`,

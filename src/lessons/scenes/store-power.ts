@@ -18,7 +18,7 @@ export const powerOf = (...stores: string[]): HandleSource[] =>
   }));
 
 /**
- * Creates the control for the replica count. It reverts if the count is not reached, so that it cannot take effect
+ * Creates the replica count control. If the new count is not reached, the setting reverts so that it cannot take effect
  * unexpectedly later.
  */
 export function replicasUpTo(most: number, start: number): HandleSource {
@@ -38,8 +38,8 @@ export function replicasUpTo(most: number, start: number): HandleSource {
 }
 
 /**
- * Waits for earlier writes, so that the newest one is also last in the log. Each write has a unique value that is too
- * large to be mistaken for a number of stores.
+ * Writes to `key` after earlier writes finish, so that this write is last in the log. Each value is unique, and too large
+ * to be mistaken for a store count.
  */
 export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
   bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length * 10 + 5' },

@@ -19,8 +19,8 @@ export function timerHandle(store: string, start: number, longest = 1900): Handl
 const RETURN_STEP = 400;
 
 /**
- * S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. The handle's
- * initial value is `start`, which must match how long the lesson's own steps cut S3 off.
+ * Cuts off S3 for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. `start` is the
+ * control's initial value, and must match how long the lesson's own steps cut off S3.
  */
 export function returnOfS3(start: number, longest: number) {
   const values = stepsOf(start % RETURN_STEP || RETURN_STEP, longest, RETURN_STEP);

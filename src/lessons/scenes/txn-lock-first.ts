@@ -48,7 +48,7 @@ export const txnLockFirst = defineScene({
   script: [
     {
       id: 'two-clients',
-      // c2's read caches the Region's location, so that a PD lookup does not slow c2 down in the race.
+      // Have c2 read first to cache the Region's location, so that a PD lookup does not slow it down in the race.
       do: [...refill('setup'), 'c1: move 30 ann bob', 'c2: get route'],
       until: soonAfter(5),
       within: '15s',

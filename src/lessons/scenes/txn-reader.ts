@@ -96,8 +96,8 @@ export const txnReader = defineScene({
         ],
         answer: "client('c2').last.value == '100' ? 'old' : 'new'",
         rule: 'All reads of a transaction see the same moment.',
-        // Refer to the first read's step, because the second read comes from the client's cache and never evaluates this
-        // rule.
+        // Point to the step with the first read, because the second read is served from the client's cache and never
+        // evaluates this rule.
         decidedBy: { rule: 'mvcc/version-visible', step: 'reads' },
       },
       action: { label: 'Let B read ann again' },

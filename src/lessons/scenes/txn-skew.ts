@@ -1,5 +1,5 @@
-// A lesson on write skew. Two transactions are each correct, but together break a constraint. Locking the keys they read
-// fixes it.
+// A lesson on write skew. Two transactions are each correct, but together they break a constraint. Locking the keys they
+// read fixes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';

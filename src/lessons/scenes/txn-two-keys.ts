@@ -5,8 +5,8 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
 
 /**
- * The condition that every replica has caught up with its Region. Steps check it because a lagging follower would make
- * the picture contradict their text.
+ * True once every replica has caught up. Steps check this because a lagging follower would make the picture contradict
+ * their text.
  */
 const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 

@@ -1,4 +1,4 @@
-// A lesson about a real bug. A PD member regains the leadership, and issues a stale timestamp from its previous term.
+// A lesson about a real bug. A PD member regains leadership and issues a stale timestamp from its previous term.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

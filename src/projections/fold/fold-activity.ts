@@ -32,7 +32,7 @@ import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
-/** Appends an item to the activity list. If `earlier` is given, the new item replaces it and continues its count. */
+/** Appends an item to the activity list. If `earlier` is given, the new item replaces it and carries over its count. */
 export function putActivity(
   world: World,
   at: Micros,
@@ -280,8 +280,8 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
 }
 
 /**
- * Checks whether an operation is an intermediate step to leave out of the activity list. A one-click transaction lists
- * only its commit. A manual step lists one result, or none if it only writes.
+ * Checks whether an operation is an intermediate step to leave out of the activity list. For a one-click transaction,
+ * only the commit is listed. For a manual step, one result is listed, or none if the step only writes.
  */
 function isIntermediate(world: World, { op, request, outcome }: Operation): boolean {
   if (outcome?.status !== 'ok') return false;

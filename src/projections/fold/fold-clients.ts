@@ -183,7 +183,10 @@ function start(
   markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
 }
 
-/** Checks whether a pessimistic transaction writes a key without its lock, which it either never took or has lost. */
+/**
+ * Checks whether a pessimistic transaction writes a key without holding its lock, either because it never took the lock
+ * or because it lost it.
+ */
 export function missingLockOf(
   { transactions }: World,
   { client, request }: Pick<Operation, 'client' | 'request'>,
@@ -282,7 +285,7 @@ export function foldCall(
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }
 
-/** Records a read's call to a store. A read may call several Regions at once, so each call consumes one pending route. */
+/** Records a read's call to a store. A read may call several Regions at once, so each call takes one entry from `routed`. */
 function foldRead(
   world: World,
   client: Writable<ClientState>,

@@ -14,7 +14,7 @@ import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { dataAt, keyIndexOf } from '../state/region-data.ts';
 
-/** Folds an entry that `replica` has applied. */
+/** Updates the Region's data with an entry that `replica` has applied. */
 export function foldRegionData(
   world: World,
   replica: Replica,

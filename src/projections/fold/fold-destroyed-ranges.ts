@@ -50,7 +50,7 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
 
 /**
  * Restores the rows of unsynced range deletions after a power loss. If two deletions cover the same key, the earlier one
- * holds the row that is on disk.
+ * has the row that is actually on disk.
  */
 export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;

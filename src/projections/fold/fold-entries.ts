@@ -1,6 +1,6 @@
-// Adds the decoded contents of entries to a replica's log. The engine classifies each entry in isolation, so it mistakes
-// the prewrite of an async commit that fell back to 2PC for a reader pushing min_commit_ts. This file tells them apart by
-// checking for an earlier lock, which only a push has.
+// Adds the decoded contents of entries to a replica's log. The engine classifies each entry in isolation, so when an
+// async commit falls back to 2PC, it mistakes the prewrite for a reader pushing min_commit_ts. This file tells the two
+// apart by checking for an earlier lock on the key, which exists only for a push.
 
 import { own, type Writable } from '../state/copy-on-write.ts';
 import { entryAt, fillEntries } from '../state/log-window.ts';
@@ -24,7 +24,7 @@ export function foldEntries(
 function corrected(world: World, { log, store }: Replica, entry: LogEntry): LogEntry {
   const { content, index, term } = entry;
   if (content.type !== 'txn' || content.does !== 'push') return entry;
-  // Reuse the earlier classification, because a restarted store reports its entries again after their locks may be gone.
+  // Reuse the earlier classification. A restarted store reports its entries again, and by then their locks may be gone.
   const known = entryAt(log, index);
   if (known?.term === term && known.content.type === 'txn') return known;
   const [key = ''] = content.keys;

@@ -1,6 +1,6 @@
-// Measures where the operations of a raw workload spend their time, like a sampling profiler. It follows each call
-// through its stages, and about 16 times a second records what every open operation is waiting for. Operations that later
-// fail or never end are therefore counted too.
+// Measures where a raw workload's operations spend their time, like a sampling profiler. It follows each call through its
+// stages and, about 16 times a second, records what every open operation is waiting for. Operations that later fail or
+// never end are therefore counted too.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';

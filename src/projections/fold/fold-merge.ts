@@ -14,7 +14,7 @@ import type { World } from '../state/world.ts';
 
 const marksOf = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
 
-/** Updates the newest merge of this source, unless it has ended. */
+/** Updates this source Region's most recent merge, unless it has ended. */
 function updateMerge(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
   const { merges } = world.timeline;
   const place = merges.findLastIndex((mark) => mark.source.id === source);
@@ -101,7 +101,7 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
       if (hasNewerVersion(world, event.to))
         updateMerge(world, event.source.id, () => ({ index: event.index }));
       return takeOver(world, at, event.to);
-    // Catch up from a restarted peer's state, because a store that lost power may have persisted a merge step without
+    // Resync from the restarted peer's state, because a store that lost power may have persisted a merge step without
     // reporting it.
     case 'raftstore/peer-started': {
       const { region, mergingInto = 0 } = event;
@@ -134,7 +134,7 @@ function freeze(world: World, at: Micros, source: Region, target: Region): void 
   }));
 }
 
-/** Removes the older Regions that `region` now covers, and moves their data into it. */
+/** Removes the older Regions that `region` now covers, and moves their data into `region`. */
 function takeOver(world: World, at: Micros, region: Region): void {
   const known = world.regions[region.id];
   if (known === undefined || !hasNewerVersion(world, region) || covers(known.region, region))

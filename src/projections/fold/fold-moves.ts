@@ -1,4 +1,4 @@
-// Records each leader or replica move on the timeline while a workload runs, and measures how much load moves with it.
+// Records each leader or replica move on the timeline while a workload runs, and measures how much load it shifts.
 
 import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
@@ -77,8 +77,8 @@ export function measureMoves(world: World, counts: SecondCounts): void {
 }
 
 /**
- * Counts the requests that followed a move. A leader takes all of its Region's requests, and a follower only the writes
- * and the reads that it serves itself.
+ * Counts the requests that a move shifted to the new store. A leader handles all of its Region's requests, and a follower
+ * only the writes and any reads that it serves itself.
  */
 function requestsOf(
   world: World,

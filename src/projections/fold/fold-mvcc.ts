@@ -1,4 +1,4 @@
-// Folds MVCC state into the world: the versions and locks that each store has applied, and the timestamps that PD has
+// Applies MVCC events to the `World`: the versions and locks that each store has applied, and the timestamps that PD has
 // issued.
 
 import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
@@ -59,7 +59,7 @@ export function restoreRows(world: World, node: NodeId, rows: readonly KeyVersio
   );
 }
 
-/** Folds a store's change to a key's versions. Other transaction events are ignored. */
+/** Applies a store's change to a key's versions. Other transaction events are ignored. */
 export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
   if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
@@ -131,8 +131,8 @@ const writeRowOf = (write: WriteRow): WriteRow => ({
 });
 
 /**
- * Records a Put or Delete version as garbage-collected, since nothing else removes one. A long value has two records, so
- * the version is recorded when the first is removed.
+ * Marks a Put or Delete version as garbage-collected, since only GC removes one. A long value is stored as two rows, so
+ * the version is marked as soon as the first is removed.
  */
 function noteCollected(
   versions: Writable<KeyVersions>,
@@ -174,7 +174,7 @@ function putRow<Name extends 'writes' | 'values'>(
   versions[name] = others as KeyVersions[Name];
 }
 
-/** Numbers the timestamps, because Loom shows each by its position in the order that PD issued them. */
+/** Numbers the timestamps in the order that PD issued them, because Loom displays that number instead of the timestamp. */
 export function foldTimestamps(world: World, event: PdEvent): void {
   if (event.type !== 'pd/tso-given' || event.isRoutine) return;
   const given = own(world, own(world, world, 'transactions'), 'given');
@@ -190,7 +190,10 @@ export function foldDestroyed(world: World, node: NodeId): void {
   delete ownVersions(world)[node];
 }
 
-/** Drops a store's rows of a Region, permanently or for the snapshot at `index`. Call this while the replica still exists. */
+/**
+ * Drops a store's rows for a Region, either permanently or to make way for the snapshot at `index`. Call this while the
+ * replica still exists.
+ */
 export function foldRemoved(
   world: World,
   node: NodeId,

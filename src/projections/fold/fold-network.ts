@@ -1,4 +1,4 @@
-// Folds network events into the world: the state of each link, the messages in flight and their expected delivery, and
+// Applies network events to the `World`: the state of each link, the messages in flight and their expected delivery, and
 // lost messages.
 
 import type { LossReason } from '../../sim/event.ts';
@@ -161,7 +161,10 @@ export function doneAt(
   return leg.done + Math.floor(((1_000_000 - leg.done) * (now - leg.at)) / (end - leg.at));
 }
 
-/** Picks the copy to reschedule among those not yet moved at this instant: held copies first, then the earliest due. */
+/**
+ * Picks which copy of a duplicated message to reschedule: held copies first, then the earliest due. Copies already
+ * rescheduled at this instant are skipped.
+ */
 function nextToMove(world: World, at: Micros, sent: RecordId): Flight | undefined {
   const copies = copiesOf(world, sent);
   const due = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? 0;
@@ -183,7 +186,7 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
   const before = flight.arrivesAt ?? flight.lostAt;
   const after = event.arrivesAt ?? event.lostAt;
   const later = (after ?? 0) >= (before ?? 0);
-  // If the user delivers a message manually, it is no longer going to be lost on its link.
+  // A message that the user delivers manually will no longer be lost on its link.
   const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
   putFlight(world, {
     ...flight,
@@ -226,7 +229,7 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
   if (node !== undefined) own(world, node, 'waiting').push(flight);
 }
 
-/** Folds the receiver's handling of a message. */
+/** Updates the `World` when a message reaches its receiver. */
 export function receive(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
   foldPendingAnswer(world, at, flight);
@@ -239,7 +242,8 @@ export function receive(world: World, at: Micros, flight: Flight): void {
   // Ignore messages to a restarted replica that its store has not started yet. Such a replica has no timer.
   if (replica.timer === null && (world.nodes[flight.to]?.incarnation ?? 1) > 1) return;
   replica.heardAt = at;
-  // A follower learns who leads from an append or heartbeat. The engine emits no event for that, so infer it here.
+  // A follower learns who the leader is from an append or heartbeat. The engine emits no event for that, so infer it
+  // here.
   if (term === replica.term && replica.role === 'follower') {
     replica.leaderId = from;
     replica.leader = flight.from;
@@ -270,7 +274,7 @@ function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   return first;
 }
 
-/** Marks the messages in flight to a downed node as doomed. They are lost on arrival, unless the node comes back in time. */
+/** Marks the messages in flight to a downed node as doomed. They are lost on arrival unless the node is back by then. */
 export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
   for (const flight of world.flights)
     if (flight.to === node && flight.doomed === null)

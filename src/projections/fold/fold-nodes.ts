@@ -1,4 +1,4 @@
-// Folds the events of nodes and their disks, such as boots, crashes, pauses and writes, into the world.
+// Applies node and disk events, such as boots, crashes, pauses and writes, to the `World`.
 
 import { withFields } from '../../base/plain.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -35,7 +35,7 @@ export function foldStarted(world: Writable<World>, at: Micros, event: Started):
   linkNodes(world);
 }
 
-/** The state of a client that has just started. */
+/** The state of a newly started client. */
 const newClient = () => ({ cache: {}, askedPdAt: null, open: [], load: null, trap: null });
 
 /** Adds a node to the world. `linkNodes` adds its links. */

@@ -1,4 +1,4 @@
-// Folds PD's records into the world: its view of the stores and Regions, its configuration and its operators.
+// Applies PD's records to the `World`: its view of the stores and Regions, its configuration and its operators.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { SimEvent } from '../../sim/event.ts';
@@ -175,7 +175,7 @@ export function foldPdDisk(world: World, event: SimEvent): void {
     pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
 }
 
-/** Treats writes that finished before the kill as durable. A paused PD is never told about them, but they survive. */
+/** Treats writes that finished before PD was killed as durable. They survive even if PD was paused and never saw them finish. */
 export function foldPdKilled(world: World, at: Micros): void {
   const pd = own(world, world, 'pd');
   pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);

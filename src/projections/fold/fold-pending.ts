@@ -37,8 +37,8 @@ function update(
 }
 
 /**
- * Records a client's outgoing call. Must run before `foldCall`, which consumes the route that links the call to its
- * operation.
+ * Records a client's outgoing call. Must run before `foldCall`, which removes the routing entry that links the call to
+ * its operation.
  */
 export function foldPendingCall(
   world: World,
@@ -66,7 +66,7 @@ export function foldPendingCall(
     add(op, message.request);
 }
 
-/** Returns the locks blocking a client after a response, which replaces what was known about the requested keys. */
+/** Returns the locks that block a client after a response. The response supersedes what was known about the requested keys. */
 function locksAfter(
   known: readonly BlockingLock[],
   by: PendingCall,
@@ -148,8 +148,8 @@ function backOff(
 ): void {
   if (kind === 'txnLock' || kind === 'txnLockFast') return;
   const { calls, backoffs, locks, active } = pendingOf(world, node);
-  // Update the status of the operation's locks. Unless the error is `txnNotFound`, it now waits for the cluster, not for
-  // a lock.
+  // Update the status of the operation's locks. Unless the error is `txnNotFound`, the operation is now waiting for the
+  // cluster, not for a lock.
   const found = kind === 'txnNotFound' ? 'no-primary' : null;
   if (locks.some(({ by }) => by.op === op))
     update(world, at, node, {

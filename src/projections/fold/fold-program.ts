@@ -1,5 +1,5 @@
 // Tracks the transactions of external programs connected to Loom. Their client library reports nothing to Loom, so the
-// steps are inferred from the RPCs. A transaction is listed only once it takes a lock, because a read-only one never
+// steps are inferred from the RPCs. A transaction is not listed until it takes a lock, because a read-only one never
 // signals its end.
 
 import type { EventOfType } from '../../sim/record.ts';

@@ -1,4 +1,4 @@
-// Folds Raft events into each replica's state: its role, votes, election timer, log and disk, and a leader's progress for
+// Applies Raft events to each replica's state: its role, votes, election timer, log and disk, and a leader's progress for
 // each peer.
 
 import { mapped } from '../../base/lists.ts';
@@ -283,7 +283,7 @@ function campaign(
   markCampaign(world, replica, at);
 }
 
-/** The voters that a candidate asks, according to the membership that it has applied. */
+/** The voters that a candidate asks for votes, according to the last membership change that it has applied. */
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
   const voters = votersIn(replica.members);

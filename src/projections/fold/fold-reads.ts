@@ -18,17 +18,14 @@ const READS: readonly ClientRequest['type'][] = [
   'txn-scan',
 ];
 
-/**
- * Checks whether to track a read's calls. Reads from generated workloads are skipped, because the UI never says who
- * served them.
- */
+/** Checks whether to track a read's calls. Workload reads are skipped, because the UI never says who served them. */
 export const isFollowed = ({ op, request }: Operation): boolean =>
   READS.includes(request.type) && !isLoadOp(op);
 
 const asksFor = (keys: readonly Bytes[], call: ReadCall): boolean =>
   call.keys.some((key) => keys.includes(key));
 
-/** Appends a call. Only the first and newest calls to a store for the same keys are kept, so retries do not grow the list. */
+/** Appends a call. For each store and set of keys, only the first and last calls are kept, so retries do not grow the list. */
 export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[] {
   const [, repeated] = reads.filter(
     ({ store, keys }) => store === next.store && keys.every((key) => next.keys.includes(key)),

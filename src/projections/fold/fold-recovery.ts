@@ -1,5 +1,5 @@
-// Folds an unsafe recovery into the world. A forced leader or a recreated Region reverts its keys to the data that
-// survived.
+// Applies an unsafe recovery to the `World`. Forcing a leader or recreating a Region reverts its keys to the surviving
+// data.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -39,8 +39,8 @@ export function foldRecoveryStage(
   const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
   if (before === null) recovery.salvageable = {};
-  // Forget the lost entries once the recovery has reverted all their keys, so that a later recovery cannot lose them
-  // again.
+  // Forget the lost entries once the recovery has reverted all their keys, so that a later recovery does not count them
+  // as lost again.
   if (stage === 'Finished' && before !== null)
     recovery.applied = except(recovery.applied, before.lost);
   // A failed store never starts again, so the versions on its disk no longer count.
@@ -93,8 +93,8 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
-  // Stop tracking stores that are catching up on this Region. New entries will reuse the missed indexes, and would look
-  // like catching up.
+  // Stop tracking stores that are catching up on this Region. New entries will reuse the missed indexes, so applying them
+  // would be mistaken for catching up.
   world.returning = world.returning.filter(({ lacks }) =>
     lacks.every((lack) => lack.region !== region.id),
   );
@@ -108,7 +108,7 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
 
 /**
  * Returns the parts of a merge target that no newer surviving Region covers. PD forces the merge to finish anyway, but
- * the newer Region keeps its keys, and the rest are salvaged afterward.
+ * the newer Region keeps its keys, and the remaining keys are salvaged afterward.
  */
 function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
   const version = mergedVersion([target, ...sources]);
@@ -122,7 +122,7 @@ function unclaimedParts(world: World, target: Region, sources: readonly Region[]
   return partsOutside({ ...target, epoch: { ...target.epoch, version } }, later);
 }
 
-/** Reverts the keys of `region` to the survivor's data, and records the entries that are lost as a result. */
+/** Reverts the keys of `region` to the surviving replica's data, and records the entries that are lost as a result. */
 function revertToSurvivor(
   world: World,
   region: Region,
@@ -130,7 +130,8 @@ function revertToSurvivor(
 ): void {
   const known = world.regions[region.id];
   const survivor = survivorIn(event);
-  // Entries of a merge source are not lost, whatever their version, because the survivor's CommitMerge carries them.
+  // A merge source's entries are not lost, whatever their version, because the surviving replica's CommitMerge carries
+  // them.
   const isCarried = ({ region: of }: AppliedEntry): boolean =>
     event.type === 'raftstore/leader-forced' &&
     of.id !== region.id &&
@@ -180,8 +181,8 @@ function revertToSurvivor(
   recovery.unplaced = unplaced;
   recovery.applied = recovery.applied.flatMap((entry) => {
     if (!isLost(entry)) return [entry];
-    // An entry of a merged Region may also cover keys of another survivor, which has not reverted them yet. Remove this
-    // survivor's keys from the entry, because the same survivor can be forced again.
+    // A merged Region's entry may also cover keys that another surviving replica has not reverted yet. Remove this
+    // replica's keys from the entry, because it may be made a force leader again.
     const before = entry.before.filter((pair) => !isInside(pair));
     const isDone =
       covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
@@ -203,7 +204,7 @@ function survivorIn(event: LossEvent): SurvivingLog {
     : null;
 }
 
-/** Returns `region` without the range of `taken`. The remainder lasts until its own surviving replica is forced to lead. */
+/** Returns `region` minus the range of `taken`. The remainder exists until its own surviving replica becomes a force leader. */
 const without = (region: Region, taken: Region): Region =>
   region.startKey < taken.startKey
     ? { ...region, endKey: taken.startKey }

@@ -1,5 +1,5 @@
-// Folds a replica's lifecycle into the world: creation, log compaction, snapshots, membership changes, splits, leases and
-// removal.
+// Tracks a replica's lifecycle in the `World`: creation, log compaction, snapshots, membership changes, splits, leases
+// and removal.
 
 import { isSplitByLoad } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -22,14 +22,14 @@ export function createReplica(world: World, at: Micros, store: NodeId, event: Cr
   putReplica(world, { ...newReplica(store, region, peer), since: at });
 }
 
-/** Stores the replica, replacing any that the store has for this Region. */
+/** Saves the replica, replacing any replica that its store already has for this Region. */
 export function putReplica(world: World, replica: Replica): void {
   const { store, region } = replica;
   const all = own(world, world, 'replicas');
   all[store] = { ...all[store], [region]: replica };
 }
 
-/** Creates a replica that is a follower with an empty log. */
+/** Creates a follower replica with an empty log. */
 export function newReplica(store: NodeId, region: number, peer: number): Replica {
   return {
     store,
@@ -64,7 +64,7 @@ export function newReplica(store: NodeId, region: number, peer: number): Replica
   };
 }
 
-/** Whether `a` has a newer epoch than `b`, which describes the same Region. */
+/** Whether `a` has a newer epoch than `b`. Both must describe the same Region. */
 export const isNewer = (a: Region, b: Region): boolean =>
   a.epoch.version > b.epoch.version || a.epoch.confVer > b.epoch.confVer;
 
@@ -80,7 +80,7 @@ export function forgetReplicas(world: World, store: NodeId, known: readonly Regi
     if (!known.includes(region)) destroyReplica(world, store, region);
 }
 
-/** Folds an event about an existing replica. */
+/** Applies an event to an existing replica. */
 export function foldReplica(
   world: World,
   at: Micros,

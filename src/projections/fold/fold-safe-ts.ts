@@ -1,4 +1,4 @@
-// Folds each replica's safe-ts, and the result of its last resolved-ts round as a leader.
+// Tracks each replica's safe-ts and, for a leader, the result of its last attempt to advance the resolved-ts.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

@@ -1,5 +1,5 @@
-// Tracks the sample keys that Loom puts in a new cluster, through the commands that write them and convert them from raw
-// to transactional keys.
+// Tracks the sample keys that Loom puts in a new cluster, by following the commands that write them and convert them from
+// raw to transactional keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';

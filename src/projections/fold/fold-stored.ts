@@ -1,4 +1,4 @@
-// Tracks each store's data rows through the entries that it applies, its snapshots and its restarts.
+// Tracks each store's data rows as it applies entries, installs snapshots and restarts.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -70,7 +70,8 @@ export function foldGenerated(
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
   const { at, snapshots, regions, replicas } = world;
-  // Over the limit, drop a snapshot from the middle, because a hung store resumes with one of the oldest or newest.
+  // If there are too many snapshots, drop one from the middle, because a hung store resumes with one of the oldest or
+  // newest.
   const earlier = snapshots.filter((each) => each.to === to);
   const spare = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(
@@ -113,7 +114,7 @@ export function foldInstalled(world: Writable<World>, store: NodeId, region: Reg
 }
 
 /**
- * Reverts the row changes that a crash lost. This waits for the restart, because only then does the store report how much
+ * Reverts the row changes lost in a crash. This happens on restart, because only then does the store report how much
  * reached its disk. `old` is the replica's previous state.
  */
 export function foldRestarted(
@@ -140,7 +141,7 @@ export function foldRestarted(
   }
 }
 
-/** Folds a Region created on this store by unsafe recovery. The journal does not say which transactional rows it salvaged. */
+/** Adds a Region that unsafe recovery created on this store. The journal does not say which transactional rows were salvaged. */
 export function foldRecovered(
   world: World,
   store: NodeId,

@@ -1,4 +1,4 @@
-// Folds transactions into the world, from their clients' events and from what stores do with their keys.
+// Tracks transactions in the `World`, based on their clients' events and on what stores do with their keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -43,7 +43,7 @@ function ownNewest(
   return place < 0 ? undefined : ownEntry(world, ownList(world), place);
 }
 
-/** Folds a client's events about its transactions. */
+/** Applies a client's transaction events. */
 export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
   if (event.type === 'client/op-started' || event.type === 'client/op-ended')
     startNextStatement(world, node, event.request);
@@ -65,7 +65,7 @@ const isStatement = (request: ClientRequest): boolean =>
     ? request.at === null && request.read?.type !== 'stale'
     : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
 
-/** Links a transaction to its next statement. A client runs statements in order, so the oldest open one is running. */
+/** Links a transaction to its next statement. A client runs statements in order, so the oldest open one is the current one. */
 function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
   const place = world.transactions.list.findLastIndex((each) => each.client === client);
@@ -254,7 +254,7 @@ const WAITING_REQUESTS: readonly ClientRequest['type'][] = [
   'commit',
 ];
 
-/** Folds stores' events about transactions. Only the first replica to apply a change counts. */
+/** Applies the stores' transaction events. Only the first replica to apply a change counts. */
 export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: RegionTxnEvent): void {
   switch (event.type) {
     case 'mvcc/lock-written': {
@@ -274,7 +274,8 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
       noteChecked(txn, event.keys);
-      // Each Region reports only its own keys, so keep the first result that is not `locked`, which decides the outcome.
+      // Each Region reports only its own keys. The first result other than `locked` decides the outcome, so keep that
+      // one.
       if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
         txn.checked = CHECKED[event.status] ?? 'locked';
       return;

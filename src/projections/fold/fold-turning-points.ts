@@ -1,5 +1,5 @@
-// Adds a run's turning points to the activity list: a tied election, a refused vote or prewrite, a discarded write, a
-// store that has caught up, and locks that are taken or resolved.
+// Adds a run's key moments to the activity list: a tied election, a rejected vote or prewrite, a discarded write, a store
+// that has caught up, and locks that are taken or resolved.
 
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
@@ -29,8 +29,8 @@ export function noteTie(world: World, at: Micros, store: NodeId, region: RegionI
 }
 
 /**
- * Lists a vote that was refused because the candidate's log is behind. Other refusals are routine. A candidate retries in
- * every Region, so only its newest refusal is kept.
+ * Lists a vote that was refused because the candidate's log is behind. Other refusals are routine. A candidate keeps
+ * retrying in every Region, so only its latest refusal is kept.
  */
 export function noteRefusedVote(
   world: World,
@@ -97,7 +97,7 @@ export function noteRepair(world: Writable<World>, since: Micros, command: Comma
   world.returning = [...others, ...behind];
 }
 
-/** Counts what a returning store receives while it catches up. An event without `entries` is a snapshot. */
+/** Counts what a store receives while it catches up after a fault. An event without `entries` is a snapshot. */
 export function noteReceived(
   world: Writable<World>,
   store: NodeId,
@@ -114,7 +114,7 @@ export function noteReceived(
   });
 }
 
-/** Reports that a returning store has caught up. Call this after the store has applied an entry or a snapshot. */
+/** Reports that a store has caught up after a fault. Call this after the store has applied an entry or a snapshot. */
 export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId): void {
   const found = world.returning.find((each) => each.store === store);
   if (found === undefined) return;

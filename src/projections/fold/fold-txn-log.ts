@@ -23,7 +23,7 @@ import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
-/** Old entries are dropped in batches of this size, because removing one shifts all the others. */
+/** Old entries are dropped in batches of this size, because each removal shifts the rest of the array. */
 const TRIM_BATCH = 100;
 /** The maximum number of old entries that are kept for open transactions. */
 const SPARED_MAX = 400;
@@ -34,7 +34,7 @@ export function log(world: World, node: NodeId, event: LoggedEvent): void {
   if (entries.length > LOGGED_KEPT + TRIM_BATCH) trim(world, entries);
 }
 
-/** Drops old entries, but keeps those of open transactions, however much a workload has logged since. */
+/** Drops old entries, except those of open transactions, no matter how much a workload has logged since. */
 function trim(world: World, entries: TxnLogEntry[]): void {
   const old = entries.slice(0, TRIM_BATCH + SPARED_MAX);
   const open = old.flatMap(({ node, event }) => {
@@ -99,10 +99,7 @@ function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: Re
 const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
   rowByKey(world.transactions.versions[node] ?? [], key);
 
-/**
- * Returns the value that a lock or write record puts. A long value is in a separate row, which may be reported after the
- * lock.
- */
+/** Returns the value that a lock or write record stores. A long value has its own row, which may be reported after the lock. */
 function valueIn(
   world: World,
   node: NodeId,

@@ -29,12 +29,9 @@ const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
   slowParts(world, diagnosis.waits) !== null,
 ];
 
-/**
- * Keeps naming the same stores in a diagnosis while it is still true, because equally busy stores take turns being the
- * busiest.
- */
+/** Keeps a diagnosis naming the same stores for as long as it holds, because equally busy stores take turns being the busiest. */
 function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
-  // The last Region stays the bottleneck wherever PD moves it.
+  // The last Region in key order stays the bottleneck wherever PD moves it.
   if (limit.type === 'last-region' && fresh.limit.type === 'moving')
     return { ...fresh, limit, idle };
   if (limit.type !== 'uneven' || fresh.limit.type !== 'uneven') return fresh;

@@ -84,7 +84,7 @@ import {
 
 type Fold<Event> = (world: Writable<World>, at: Micros, node: NodeId, event: Event) => void;
 
-/** Updates `world` to the state after `record`. Throws if a record is skipped or folded twice. */
+/** Updates `world` to the state after `record`. Throws if a record is skipped or applied twice. */
 export function foldRecord(world: Writable<World>, record: JournalRecord): void {
   // Untranslated: this reports a bug in Loom.
   if (record.n !== world.records)

@@ -183,7 +183,7 @@ test('of a Region that sleeps no heartbeat is due, and none is overdue when it w
   }
   expect(slept).toBe(12);
   expect(overdue()).toEqual([]);
-  // A leader that dies while hibernating is noticed once the others wake up.
+  // If a leader dies while hibernating, the followers notice once they wake up.
   await conductor.advance(conductor.now + 9_000_000);
   const leader = leaderOf(world, 1)?.store as string;
   await conductor.give({ type: 'kill', node: leader });

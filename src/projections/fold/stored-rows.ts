@@ -20,7 +20,7 @@ import { removeRow, rowByKey, setRow } from './keyed-rows.ts';
 
 const PAGE_MAX = 64;
 
-/** A store's change history is trimmed by age (`CHANGES_TTL`), but only between these minimum and maximum lengths. */
+/** A store's change history is trimmed by age (`CHANGES_TTL`), but its length stays within these limits. */
 const CHANGES_MIN = 128;
 const CHANGES_MAX = 4096;
 const CHANGES_TTL: Micros = 2_000_000;

@@ -1,6 +1,6 @@
 // Maintains the undo stack. For each command that changed the cluster, it stores the commands that reverse it
-// (commands/inverse.ts), or the reason why there are none. Undo does not rewind time, so undoing a kill just restarts the
-// store from its disk. Issuing the inverse command manually also counts as an undo.
+// (commands/inverse.ts), or the reason that it cannot be reversed. Undo does not rewind time, so undoing a kill just
+// restarts the store from its disk. Issuing the inverse command manually also counts as an undo.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';

@@ -1,5 +1,5 @@
-// Tests that a store that installs a snapshot is given the versions that the leader had at the time, since the journal
-// does not list them.
+// Tests that installing a snapshot gives a store the versions that the leader had at the time. The journal does not list
+// them.
 
 import { beforeEach, expect, test } from 'vitest';
 import {

@@ -47,15 +47,15 @@ export class WorldHistory {
     return keyframe === undefined ? null : { records: keyframe.records, at: keyframe.at };
   }
 
-  /** Drops the keyframes that would need records before `first`. */
+  /** Drops the keyframes from before record `first`, since the records needed to replay from them are gone. */
   forgetBefore(first: number): void {
     const gone = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
     if (gone !== 0) this.#keyframes.splice(0, gone < 0 ? this.#keyframes.length : gone);
   }
 
   /**
-   * Returns the world after the first `count` records, which the caller may modify. `from` is an earlier result, which
-   * may be advanced instead of a keyframe. Throws if `count` is before `begins`.
+   * Returns the world after the first `count` records. The caller may modify it. `from` is an earlier result to advance
+   * instead of a keyframe, if possible. Throws if `count` is earlier than `begins` reports.
    */
   worldAfter(records: RetainedRecords, count: number, from: World | null = null): World {
     const keyframe = this.#keyframes.findLast((each) => each.records <= count);

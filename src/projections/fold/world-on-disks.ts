@@ -48,7 +48,7 @@ function rowsBetween(rows: Rows, from: Bytes, to: Bytes): Rows {
   return rows.slice(below(from), to === '' ? rows.length : below(to));
 }
 
-/** Trims a disk image to the number of transactional keys that a `World` keeps. Locked keys take priority, then the last keys. */
+/** Trims a disk image to the number of transactional keys that a `World` keeps. Locked keys come first, then the highest keys. */
 function shownPart(disk: DiskImage): DiskImage {
   const locks = bytesOn(disk, 'cf_lock').slice(-KEYS_KEPT);
   const writes = bytesOn(disk, 'cf_write');

@@ -10,7 +10,7 @@ import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { IssuedCommand } from './acts.ts';
 import type { Operation } from './clients.ts';
 
-/** The kinds of events that one sentence describes fully. Events with the same topic share an explanation. */
+/** The kinds of events that take only one sentence to describe. Events with the same topic share an explanation. */
 export type ActivityTopic =
   | 'kill'
   | 'kill-client'
@@ -39,14 +39,14 @@ export type EndedOperation = Pick<
   'client' | 'request' | 'unseen' | 'isUnlocked' | 'isLockLost' | 'fallback' | 'setback'
 > & { readonly outcome: ClientOutcome };
 
-/** The data for an event that one sentence describes fully. */
+/** The data for an event that takes only one sentence to describe. */
 export type SingleEvent =
   | {
       readonly type: 'command';
       readonly given: IssuedCommand;
       /** Whether the command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
-      /** The traffic that ran before the command. */
+      /** The workload that was running before the command. */
       readonly traffic?: Load;
     }
   /** A finished operation. If a bank transfer had to start over, `conflict` is the key that caused it. */
@@ -80,12 +80,12 @@ export interface CatchUp {
   readonly snapshots: number;
 }
 
-/** A store that has come back, and the entry of each Region that it has yet to apply. */
+/** A store that is back after a fault and, for each Region, the entry that it must apply to catch up. */
 export interface ReturningStore extends CatchUp {
   readonly lacks: readonly { readonly region: RegionId; readonly index: number }[];
 }
 
-/** Client writes that a leader logged from `index` on, but that the next leader does not have. */
+/** Client writes that a leader appended starting at `index`, but that the next leader does not have. */
 export interface StrandedWrites {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -95,7 +95,7 @@ export interface StrandedWrites {
 }
 
 export type ActivityFacts =
-  /** A tied election: none of these candidates can get a majority from the stores that it reaches. */
+  /** A tied election: none of these candidates can get a majority from the stores that it can reach. */
   | {
       readonly type: 'tie';
       readonly region: RegionId;
@@ -136,10 +136,10 @@ export type ActivityFacts =
       readonly type: 'elections';
       readonly regions: readonly RegionId[];
       readonly stores: readonly NodeId[];
-      /** The latest winner. */
+      /** The winner of the latest election. */
       readonly store: NodeId;
       readonly term: number;
-      /** The longest time that one of the Regions had no working leader. */
+      /** The longest period in which any of these Regions had no working leader. */
       readonly gap?: LeaderlessPeriod;
       /** True if the cluster had only this Region, so that the text need not name it. */
       readonly isOnlyRegion: boolean;

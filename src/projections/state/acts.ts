@@ -12,7 +12,7 @@ export type StoppedRole =
   | { readonly type: 'leader'; readonly term: number }
   | { readonly type: 'pd-leader' | 'paused' | 'candidate' };
 
-/** The state just before a command, as far as its description needs it. */
+/** The parts of the state just before a command that are needed to describe it. */
 export interface Circumstances extends WithPds {
   /** The PD member that was serving as the leader. */
   readonly pd: NodeId;

@@ -26,7 +26,7 @@ export type RateLimit = Readonly<
       store: NodeId;
       region: RegionId;
     }
-  /** Requests queue at all replicas of one Region, each of which serves its reads. */
+  /** Requests queue at all of one Region's replicas, which all serve its reads. */
   | { type: 'replicas-full'; region: RegionId }
   /** Requests are queuing, and no store has spare capacity. With `copying`, every store replicates every write. */
   | { type: 'copying' | 'all-full' }
@@ -34,7 +34,7 @@ export type RateLimit = Readonly<
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
   /** Clients back off after `ServerIsBusy`, although the store's CPU has spare capacity. */
   | { type: 'short-queue'; store: NodeId }
-  /** Requests wait for disks or on links that a fault has made slow or lossy. */
+  /** Requests are waiting on disks or links that a fault has made slow or lossy. */
   | ({ type: 'slowed' } & SlowParts)
   /** Nothing is faulty or saturated, but clients have reached their limit of in-flight requests and skip the rest. */
   | { type: 'round-trips' }
@@ -54,7 +54,7 @@ export interface StoreShare {
   readonly holds: number;
 }
 
-/** The share of all measured time that the operations of one Region spent on one wait. */
+/** The share of all measured time that one Region's operations spent on one kind of wait. */
 export interface WaitShare extends Omit<LoadWait, 'weight'> {
   readonly region: RegionId;
   readonly share: number;
@@ -69,14 +69,14 @@ export interface TrafficReading {
   readonly wanted: number;
   readonly done: number;
   readonly failed: number;
-  /** Requests that got `ServerIsBusy`, and those among them that had waited past their deadline. */
+  /** The requests that got `ServerIsBusy`. `expired` counts those that had waited past their deadline. */
   readonly refused: number;
   readonly expired: number;
   /** Requests that clients never started, and calls that they stopped waiting for. */
   readonly skipped: number;
   readonly timedOut: number;
   readonly median: Micros | null;
-  /** Where the time went, the largest share first. */
+  /** Where the time went, largest share first. */
   readonly waits: readonly WaitShare[];
   /** The Regions that answered requests. */
   readonly regions: readonly RegionId[];
@@ -104,9 +104,9 @@ export interface Bottleneck extends TrafficReading {
 export interface LoadVerdict {
   /** The diagnosis that is displayed. It is kept as long as newer diagnoses roughly agree with it. */
   readonly held: Bottleneck;
-  /** For how many seconds in a row the new diagnosis has disagreed with `held`. */
+  /** The number of consecutive seconds in which the new diagnosis has disagreed with `held`. */
   readonly doubts: number;
-  /** The last time at which an outage was diagnosed. */
+  /** When an outage was last diagnosed. */
   readonly outageAt: Micros;
   /**
    * `last` is the latest conclusive diagnosis that was displayed. `before` is the value that `last` had when the user

@@ -18,7 +18,7 @@ export interface ClientState {
   readonly node: NodeId;
   /** The client's Region cache, which may be stale. */
   readonly cache: Readonly<Record<RegionId, ClientCacheEntry>>;
-  /** When PD last answered one of the client's Region lookups since the client started. */
+  /** When PD last answered one of the client's Region lookups. Reset when the client restarts. */
   readonly askedPdAt?: Micros | null;
   /** Operations that have not ended, oldest first. */
   readonly open: readonly Operation[];
@@ -26,7 +26,7 @@ export interface ClientState {
   readonly ended: readonly Operation[];
   /** The background workload that the client runs, or null if there is none. */
   readonly load: { load: Load; since: Micros } | null;
-  /** The step of the client's next commit at which it will be killed, or null if no kill is planned. */
+  /** The commit step at which the client will be killed during its next commit, or null if no kill is planned. */
   readonly trap: CommitStep | null;
   /** The operations that have chosen a store at this instant. Their calls go out in this order. */
   readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
@@ -34,15 +34,15 @@ export interface ClientState {
 }
 
 /**
- * The calls, backoffs and locks that a client's transactions wait for, even after their operations have ended. Generated
- * workloads and transaction heartbeats are excluded.
+ * The calls, backoffs and locks that a client's transactions are waiting on, even after their operations have ended.
+ * Generated workloads and transaction heartbeats are excluded.
  */
 export interface PendingWork {
   readonly calls: readonly PendingCall[];
   /** The end time of each backoff, except those caused by a lock. */
   readonly backoffs: readonly { readonly op: number; readonly until: Micros }[];
   readonly locks: readonly BlockingLock[];
-  /** The operation that took the last step, and when. A Region lookup names no operation, so it is matched by time. */
+  /** The operation that was last active, and when. A Region lookup carries no operation ID, so it is matched by time. */
   readonly active: { readonly op: number; readonly at: Micros } | null;
 }
 
@@ -77,7 +77,7 @@ export interface ClientCacheEntry {
 /** A key that a read did not see because it is in the other key space (raw or transactional), with its value there. */
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
-/** Records that a read, or part of one, was served by a different store or path than the request named. */
+/** Records that a read, or part of one, was served by a different store or read path than requested. */
 export interface ReadFallback {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -100,7 +100,7 @@ export interface ReadFallback {
 
 export type ServedPath = 'local' | 'read-index' | 'replica' | 'stale';
 
-/** A call in which a read requested its keys, as opposed to one that resolves locks. */
+/** A call that a read made to fetch its keys, as opposed to one that resolves locks. */
 export interface ReadCall {
   readonly call: number;
   readonly store: NodeId;
@@ -108,7 +108,7 @@ export interface ReadCall {
   /** For a scan, the key at which this call begins. */
   readonly keys: readonly Bytes[];
   readonly isStale: boolean;
-  /** The version of the Region's epoch that the request names. */
+  /** The Region epoch version in the request. */
   readonly version: number;
   /** The read path that the store used, if it served the read. */
   readonly path?: ServedPath;
@@ -138,10 +138,10 @@ export interface CallAttempt {
   readonly call: number;
   readonly store: NodeId;
   readonly region: RegionId;
-  /** The version of the Region's epoch that the request names. */
+  /** The Region epoch version in the request. */
   readonly version: number;
   readonly type: StoreRequest['type'];
-  /** The first key that the request names. */
+  /** The first key in the request. */
   readonly key: Bytes;
   /** False if the client had to ask PD for this Region. */
   readonly cached: boolean;
@@ -149,7 +149,7 @@ export interface CallAttempt {
   readonly isReplicaRead: boolean;
   /** The replica may serve the read locally, up to its safe-ts. */
   readonly isStaleRead?: true;
-  /** The timestamp of a read of several keys. */
+  /** The timestamp of a multi-key read. */
   readonly readTs?: number;
   /** The store has executed the call and sent its response. */
   readonly isAnswered?: true;
@@ -165,7 +165,7 @@ export interface CallAttempt {
   readonly readIndex?: number;
 }
 
-/** The progress of a call. A null time means that the message is lost or held. */
+/** A call's progress. A null time means that the message is lost or held. */
 export type CallProgress = Readonly<
   /** The store starts to work on the request at `startsAt`, unless it queues the request first. */
   | { stage: 'request'; startsAt: Micros | null }
@@ -195,7 +195,7 @@ export interface Operation {
   readonly tries?: readonly CallAttempt[];
   /** The progress of the latest call. Tracked only for operations of raw workloads. */
   readonly progress?: CallProgress;
-  /** The latest call to PD, unless the operation has chosen a store since. */
+  /** The latest call to PD, unless the operation has since chosen a store. */
   readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
   /** The operation has chosen a store, but has not sent the call yet. */
   readonly calling: boolean;
@@ -218,7 +218,7 @@ export interface Operation {
   } | null;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome | null;
-  /** The other key space's values for the keys that were read, as of the end of the operation. */
+  /** The values that the keys read have in the other key space (raw or transactional) when the operation ends. */
   readonly unseen: readonly UnseenPair[];
   /** The operation wrote a key that its pessimistic transaction had not locked. */
   readonly isUnlocked?: boolean;

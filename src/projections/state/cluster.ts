@@ -26,11 +26,11 @@ export interface NodeState {
   readonly bootedAt: Micros;
   /** True if a store has booted but has not opened its replicas yet. */
   readonly isStarting?: boolean;
-  /** The message of the Loom bug that stopped the node, if any. */
+  /** The error message, if a bug in Loom stopped the node. */
   readonly panic: string | null;
   /** Synced writes on their way to the disk, oldest first. */
   readonly writes: readonly DiskWriteState[];
-  /** The latest of these writes that contains a replica's term or vote, or null if none does. */
+  /** The latest pending write that contains a replica's term or vote, or null if none does. */
   readonly hardStateWrite: number | null;
   /** The time of one of the store's Raft ticks, from which all its other tick times are derived. */
   readonly tickAt: Micros;
@@ -72,10 +72,10 @@ export interface LinkState extends LinkQuality {
 /** A Region's state, combined from its replicas: the newest metadata, and the data at the highest applied index. */
 export interface RegionState {
   readonly region: Region;
-  /** The data after entry `applied`, as [key, value] pairs of user bytes sorted by key. */
+  /** The data as of entry `applied`, as [key, value] pairs of user bytes sorted by key. */
   readonly applied: number;
   readonly data: readonly (readonly [string, string])[];
-  /** Whether the Region's entire history was folded. False if the recording starts from disks that already held data. */
+  /** Whether the Region's entire history has been applied. False if the recording starts from disks that already held data. */
   readonly whole: boolean;
   /** The encoded keys at which the leader last requested a split, and the epoch's version at that time. */
   readonly splitAsked?: {

@@ -16,7 +16,7 @@ export type Writable<T> = T extends readonly (infer Each)[]
 /** The parts that each world has copied since it was last saved. A world that was never saved owns all of its parts. */
 const copies = new WeakMap<World, Set<object>>();
 
-/** Returns a snapshot of the world. From then on, changes to either one do not affect the other. */
+/** Returns a snapshot of the world. From then on, changing either one does not affect the other. */
 export function keepWorld(world: World): World {
   const kept = { ...world };
   copies.set(world, new Set());

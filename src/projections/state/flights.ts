@@ -26,11 +26,11 @@ const CATEGORIES = {
 interface FlightIndex {
   readonly byNumber: Groups;
   readonly byRegion: Groups;
-  /** Counts for only those categories that have been queried. */
+  /** The counts, kept only for categories that have been queried. */
   readonly tallies: { readonly is: (flight: Flight) => boolean; count: number }[];
 }
 
-/** Up to this many flights, a linear search is faster than maintaining an index. */
+/** With this many flights or fewer, a linear search is faster than maintaining an index. */
 const INDEX_THRESHOLD = 128;
 
 /** An index is built on the first query of a long list. It is derived from the list, so it can be dropped at any time. */

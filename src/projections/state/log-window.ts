@@ -1,5 +1,5 @@
-// Maintains a contiguous window of the newest entries in a replica's Raft log, through appends, truncation and
-// compaction.
+// Maintains a contiguous window of the newest entries in a replica's Raft log as it is appended to, truncated and
+// compacted.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { own, type Writable } from './copy-on-write.ts';

@@ -12,7 +12,7 @@ export interface RegionMembers {
   outgoing: PeerId[];
   /** The peers that replicate the log but do not vote. */
   learners: PeerId[];
-  /** Old voters that become learners when the joint configuration is left. */
+  /** Old voters that become learners when the Region leaves the joint configuration. */
   demoting: PeerId[];
 }
 

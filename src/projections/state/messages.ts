@@ -1,4 +1,4 @@
-// Defines in-flight messages (flights): the kind of each, and what is already known about its arrival or loss.
+// Defines in-flight messages (flights): their kinds, and what is already known about each one's arrival or loss.
 
 import type { LossReason } from '../../sim/event.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -56,7 +56,10 @@ export interface Flight {
   readonly moved: 'delayed' | 'hurried' | 'released' | null;
   /** When the user started holding the message in place. */
   readonly heldAt: Micros | null;
-  /** Why the message will be lost, once that is known. `receiver-down` is only a forecast, which a timely restart cancels. */
+  /**
+   * Why the message will be lost, once that is known. `receiver-down` is only a prediction, and is cleared if the
+   * receiver restarts in time.
+   */
   readonly doomed: PendingLoss | null;
   /** The message's content, for the inspector. */
   readonly message: NodeMessage;

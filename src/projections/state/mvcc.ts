@@ -29,12 +29,9 @@ export interface KeyVersions {
   readonly writes: readonly WriteRow[];
   /** The values that are too long to be stored inline, newest first. */
   readonly values: readonly ValueRow[];
-  /** Versions that garbage collection has removed from this store; newest first. */
+  /** The versions that garbage collection has removed from this store, newest first. */
   readonly collected: readonly CollectedVersion[];
-  /**
-   * The number of old versions dropped to stay within `VERSIONS_KEPT`. Reads at those timestamps cannot be answered from
-   * here.
-   */
+  /** The number of old versions dropped to stay within `VERSIONS_KEPT`. What a read at their timestamps would see is unknown. */
   readonly dropped: number;
   readonly changedAt: Micros;
 }
@@ -69,7 +66,7 @@ export const isBalance = (value: Bytes | null): boolean => /^-?\d{1,15}$/.test(v
 /** A store's keys, in order of their last change. */
 export type StoreVersions = KeyVersions[];
 
-/** The limits on keys apply per store and per transaction, and those on versions apply per key. */
+/** The key limit applies per store and per transaction. The version limits apply per key. */
 export const KEYS_KEPT = 512;
 export const VERSIONS_KEPT = 48;
 export const COLLECTED_KEPT = 12;
@@ -111,16 +108,16 @@ export interface TrackedTxn {
   readonly pessimistic: boolean;
   /** Each statement reads at a fresh timestamp. */
   readonly readCommitted?: true;
-  /** Under read committed, the timestamp of the latest reading statement. */
+  /** Under read committed, the timestamp of the latest statement that read data. */
   readonly readTs?: number;
   /**
-   * The step at which the commit is paused until `continue`. It can be paused before the secondaries even after the
-   * transaction has ended.
+   * The step at which the commit is paused until the `continue` console command. It can be paused before the secondaries
+   * even after the transaction has ended.
    */
   readonly heldAt?: CommitStep | null;
   /** The current wait for another transaction's lock, if any. */
   readonly waits: TxnWait | null;
-  /** Waits that are over, oldest first. */
+  /** Finished waits, oldest first. */
   readonly waited: readonly EndedTxnWait[];
   /** The lock request that was refused because waiting would have caused a deadlock, if any. */
   readonly deadlock: TxnDeadlock | null;
@@ -134,7 +131,7 @@ export interface TrackedTxn {
   readonly checkedKeys?: readonly Bytes[];
   /** Another client has learned from a store that this transaction is committed, and has cached that. */
   readonly isSeenCommitted: boolean;
-  /** For each key, the newest prewrite and the newest commit that its client sent. */
+  /** For each key, the newest prewrite and commit that the transaction's client sent. */
   readonly calls: readonly TxnCall[];
   /** The commit step at which the client was deliberately killed, if any. */
   readonly killedAt: CommitStep | null;
@@ -168,7 +165,7 @@ export interface TxnKey {
   readonly region: RegionId;
   /** When the key was locked, or null if it was written without a lock. */
   readonly lockedAt: Micros | null;
-  /** The time from which others may remove the lock. Null if the key was written without one. */
+  /** When others may start to remove the lock. Null if the key was written without one. */
   readonly expiresAt: Micros | null;
   /** When the lock was removed. */
   readonly endedAt: Micros | null;
@@ -208,7 +205,7 @@ export interface TxnLockRequest {
 
 export interface TxnDeadlock {
   readonly at: Micros;
-  /** The key of the refused lock, and the start timestamp of its holder. */
+  /** The key whose lock request was refused, and the start timestamp of the lock's holder. */
   readonly key: Bytes;
   readonly lockTs: number;
   /** The wait cycle. Each transaction waits for the next one's lock, and the last is the one that was refused. */
@@ -240,7 +237,7 @@ export interface TxnConflict {
 /** The number of recent transactions to keep. */
 export const TRANSACTIONS_KEPT = 200;
 export const READS_KEPT = 64;
-/** The number of lock requests, and of waits, to keep per transaction. */
+/** The number of lock requests and the number of waits to keep per transaction. */
 export const STEPS_KEPT = 16;
 export const ENCOUNTERS_KEPT = 16;
 

@@ -39,7 +39,7 @@ export interface PdState {
   readonly maxReplicas: number | null;
   /** The label names that describe a store's location, from the broadest to the narrowest. */
   readonly locationLabels: readonly string[];
-  /** The label in which replicas must differ, or empty if there is none. */
+  /** The label whose value must differ between a Region's replicas, or empty if there is none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
   /** Key ranges whose Regions PD repairs but otherwise leaves alone. */
@@ -62,9 +62,9 @@ export interface PdState {
 
 /** The leadership state of a multi-member PD. It is replaced, never mutated. */
 export interface PdGroupState {
-  /** The member that was elected last, unless it has stepped down or died. It may be paused or cut off. */
+  /** The most recently elected member, unless it has stepped down or died. It may be paused or cut off. */
   readonly leader: NodeId | null;
-  /** The member that was elected last, even if it no longer leads. */
+  /** The most recently elected member, even if it is no longer the leader. */
   readonly last: NodeId | null;
   /** When `leader` last changed. */
   readonly since: Micros;
@@ -97,7 +97,7 @@ export interface OperatorState {
   readonly stepsAt: readonly Micros[];
   /** Set if the leader rejected the command for the current or last step. */
   readonly rejected: { readonly store: NodeId; readonly reason: string } | null;
-  /** The reason why the operator did not succeed. */
+  /** Why the operator did not succeed. */
   readonly why: string | null;
 }
 
@@ -163,8 +163,8 @@ export function storeCounts(pd: PdState, id: StoreId): { regions: number; leader
 }
 
 /**
- * Finds the stores that PD wants to drain but cannot, because every store it considers up already has a replica of their
- * Regions. They must wait for another store to join.
+ * Finds the stores that PD wants to drain but cannot, because every store that it considers up already has a replica of
+ * their Regions. They must wait for another store to join.
  */
 export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: number }[] {
   const up = Object.values(pd.stores).filter(({ state }) => state === 'Up');

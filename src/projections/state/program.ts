@@ -20,6 +20,6 @@ export interface ProgramState {
   /** Unanswered requests, oldest first. The list stays short, because the relaying client times them out. */
   readonly open: readonly ProgramRpc[];
   readonly newest: ProgramRpc;
-  /** The number of the program's transactions listed so far, which is used to name them. */
+  /** The number of the program's transactions listed so far. Used to name them. */
   readonly transactions: number;
 }

@@ -54,26 +54,26 @@ export interface Replica {
   readonly leaderId: PeerId;
   readonly leader: NodeId | null;
   readonly timer: ElectionTimer | null;
-  /** Whether the Region is hibernating, with no timers or heartbeats, and since when. `since` is 0 if it never has. */
+  /** Whether the Region is hibernating (no timers or heartbeats), and since when. `since` is 0 if it has never hibernated. */
   readonly sleep: { readonly asleep: boolean; readonly since: Micros };
   /** Set only while the replica is requesting votes. */
   readonly campaign: Campaign | null;
   /** The membership that this replica has applied. */
   readonly members: RegionMembers;
   readonly log: LogWindow;
-  /** The log is on this replica's disk up to and including this index. */
+  /** The highest log index on this replica's disk. */
   readonly persistedIndex: number;
   readonly commit: number;
   readonly applied: number;
   /** The state that would survive a power loss right now. */
   readonly disk: DurableState;
-  /** Terms and votes that are being written to disk, each with the number of its write. */
+  /** Terms and votes that are being written to disk, each with its write number. */
   readonly hardStates: readonly {
     readonly write: number;
     readonly term: number;
     readonly vote: PeerId;
   }[];
-  /** The replication progress of each other peer. Only a leader updates it, and a dead leader's last values remain. */
+  /** Each other peer's replication progress. Only a leader updates it, and the last values remain after the leader dies. */
   readonly progress: readonly PeerProgress[];
   /** When the last heartbeat or append arrived from the leader. */
   readonly heardAt: Micros | null;
@@ -83,11 +83,11 @@ export interface Replica {
   readonly safeTs: number;
   /** The replica's last attempt as leader to resolve a timestamp. */
   readonly round: { readonly at: Micros; readonly outcome: ResolvedTsEvent } | null;
-  /** The last term in which the replica was a forced leader, during an unsafe recovery. */
+  /** The last term in which the replica was a force leader during an unsafe recovery. */
   readonly forcedTerm?: number;
   /** The replica is transferring its leadership. */
   readonly isTransferring?: boolean;
-  /** The target of the merge, set only while the replica is frozen. */
+  /** The merge target. Set only while the replica is frozen. */
   readonly mergingInto?: RegionId | undefined;
   /** The incoming snapshot, and how many of its chunks have arrived. */
   readonly arriving: { index: number; chunk: number; chunks: number } | null;
@@ -101,7 +101,7 @@ export interface Replica {
  */
 export interface ElectionTimer {
   readonly setAt: Micros;
-  /** When the timer was previously set, and when it would have expired then. */
+  /** When the timer was previously set, and when that earlier timeout would have expired. */
   readonly before: Micros;
   readonly ended: Micros;
   /** The randomized timeout. */
@@ -112,7 +112,7 @@ export interface ElectionTimer {
   readonly endsAt: Micros;
 }
 
-/** `coming` means requested but not answered. `own` is the candidate's vote for itself. */
+/** `coming` means that the vote was requested but has not arrived. `own` is the candidate's vote for itself. */
 export type VoteAnswer = 'own' | 'granted' | 'refused' | 'coming';
 
 export interface Campaign {
@@ -123,7 +123,7 @@ export interface Campaign {
   readonly startedAt: Micros;
   /** One entry per voter, in store order. */
   readonly votes: readonly { peer: PeerId; store: NodeId; answer: VoteAnswer }[];
-  /** The sets of voters that have to agree: two while the configuration is joint. */
+  /** The sets of voters that have to agree. There are two in a joint configuration. */
   readonly majorities: readonly Majority[];
 }
 

@@ -14,7 +14,7 @@ export interface EntryPlace {
   readonly term: number;
 }
 
-/** An entry, as the first replica applied it. */
+/** An entry as the first replica applied it. */
 export interface AppliedEntry extends EntryPlace {
   readonly at: Micros;
   /** The entry's content, or `empty` if it was rejected on apply. */
@@ -27,7 +27,7 @@ export interface StageMark {
   readonly at: Micros;
   readonly stage: RecoveryStage;
   readonly plans: readonly StorePlan[];
-  /** Why the recovery fails. */
+  /** Why the recovery failed. */
   readonly error: string | null;
 }
 
@@ -35,13 +35,13 @@ export interface RecoveryRun {
   readonly failed: readonly StoreId[];
   /** The stages reached so far, oldest first. */
   readonly stages: readonly StageMark[];
-  /** PD restarted or lost its leader before the end, and has forgotten this recovery. */
+  /** PD restarted or lost its leader before the recovery finished, and has forgotten it. */
   readonly isForgotten: boolean;
-  /** The entries that the recovery has lost so far, out of those that are still tracked. */
+  /** The entries that the recovery has lost so far. Only entries that are still tracked are included. */
   readonly lost: readonly AppliedEntry[];
 }
 
-/** The entries that were lost by forcing one surviving replica to lead, or by creating one empty Region. */
+/** The entries that were lost by making one surviving replica a force leader, or by creating one empty Region. */
 export interface RecoveryLoss {
   readonly at: Micros;
   /** The key range that was reverted. An entry's changes to keys outside this range are preserved. */
@@ -52,13 +52,13 @@ export interface RecoveryLoss {
 export interface RecoveryState {
   /** The newest recovery. */
   readonly run: RecoveryRun | null;
-  /** The newest losses of all recoveries, oldest first. */
+  /** The most recent losses across all recoveries, oldest first. */
   readonly losses: readonly RecoveryLoss[];
-  /** The newest entries of all Regions, oldest first. */
+  /** The most recently applied entries across all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
   /**
-   * Raw keys that a recovery has removed from a merged Region. They are kept here until a replica of their old Region is
-   * forced to lead too.
+   * Raw keys that a recovery has removed from a merged Region. They are kept here until a replica of their old Region
+   * also becomes a force leader.
    */
   readonly unplaced: readonly (readonly [Bytes, Bytes])[];
   /** The unapplied raw writes in the logs of outdated replicas. A salvage adds them to the data. */
@@ -90,7 +90,7 @@ export const isRecovering = ({ run }: RecoveryState): boolean =>
 export const hasLostEntries = ({ run }: RecoveryState): boolean =>
   run?.lost.some(({ content }) => content.type !== 'empty' && content.type !== 'admin') === true;
 
-/** A surviving replica's log. Null represents keys that have no replica left. */
+/** A surviving replica's log, or null for keys that have no replica left. */
 export type SurvivingLog = {
   readonly region: Region;
   readonly applied: number;

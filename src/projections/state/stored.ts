@@ -40,7 +40,10 @@ export interface AppliedData {
   readonly raw: Pages;
   /** Recent changes that a restart could revert, oldest first. */
   readonly changes: readonly RowChange[];
-  /** For each Region, the newest entry dropped from `changes`. A replica that restarts from an earlier entry has unknown rows. */
+  /**
+   * For each Region, the newest entry dropped from `changes`. If a replica restarts from an earlier entry, its rows are
+   * unknown.
+   */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** The key ranges in which the store may have keys that are not tracked here. */
   readonly gaps: readonly Bounds[];

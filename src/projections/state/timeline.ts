@@ -52,7 +52,7 @@ export interface WriteMark {
   readonly txn?: 'commit' | 'move';
 }
 
-/** A Region split, as of the first store that applied it. */
+/** A Region split, recorded when the first store applies it. */
 export interface SplitMark {
   readonly at: Micros;
   /** The right part, which keeps the Region's id, and the left part, which is new. */
@@ -62,7 +62,7 @@ export interface SplitMark {
   readonly key: string;
   /** The index of the split's log entry. */
   readonly index: number;
-  /** The Region before, and its left and right parts. */
+  /** The Region before the split, and its left and right parts. */
   readonly before: Region;
   readonly parts: readonly [left: Region, right: Region];
   readonly byLoad?: true;
@@ -76,18 +76,18 @@ export interface MergeMark {
   readonly target: Region;
   /** PD's reason for the merge, or null if no operator was running. */
   readonly reason: OperatorReason | null;
-  /** Replicas of the source that have to move to the target's stores first. */
+  /** The source Region's replicas that must first move to the target's stores. */
   readonly moves: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly linedUpAt: Micros | null;
   readonly frozenAt: Micros | null;
   /** The index of CommitMerge in the target's log. */
   readonly index: number | null;
   readonly mergedAt: Micros | null;
-  /** When the source's last replica was removed. Without `mergedAt`, the merge was rolled back or never froze its source. */
+  /** When the source's last replica was removed. If `mergedAt` is null, the merge was rolled back or never froze its source. */
   readonly endedAt: Micros | null;
 }
 
-/** A move of a leader or a replica to another store while a load was running. */
+/** A leader or replica move to another store while a workload was running. */
 export interface MoveMark {
   readonly at: Micros;
   /** The Region as it was at the time of the move. */
@@ -97,12 +97,12 @@ export interface MoveMark {
   readonly to: NodeId;
   /** Who initiated the move. A move that PD made on request is attributed to the user. */
   readonly by: 'pd' | 'user';
-  /** How many seconds after the move have been measured. */
+  /** The number of seconds measured since the move. */
   readonly seconds: number;
-  /** The requests that moved with the leader or replica during those seconds, and the total that all stores served. */
+  /** The requests that the move shifted to the new store during those seconds, and the total that all stores served. */
   readonly requests: number;
   readonly allRequests: number;
-  /** The number of Regions that shared that total. */
+  /** The number of Regions that those `allRequests` were spread over. */
   readonly regions: number;
 }
 
@@ -126,18 +126,18 @@ export interface StoreMark {
   readonly state: 'running' | 'cut' | 'partitioned' | 'isolated' | Exclude<NodeStatus, 'up'>;
 }
 
-/** The reason why a command cannot be undone. */
+/** Why a command cannot be undone. */
 export type Irreversible =
   | { readonly type: 'disk-gone'; readonly node: NodeId }
   | { readonly type: 'message-lost' | 'messages-lost' | 'on-its-way' | 'moved-on' };
 
 /** How to undo a command, or why it cannot be undone (undo.ts). */
 export interface UndoStep {
-  /** The number of the command's record. */
+  /** The command's journal record number. */
   readonly n: number;
   readonly at: Micros;
   readonly command: Command;
-  /** The commands that undo it, in order, of which the first `done` have been issued. Empty if it is irreversible. */
+  /** The commands that undo it, in order. The first `done` have been issued. Empty if the command is irreversible. */
   readonly back: readonly Command[];
   readonly done: number;
   /** Why the command is irreversible, or null if it can be undone. */

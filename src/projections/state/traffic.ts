@@ -1,5 +1,5 @@
-// Per-second traffic statistics: requests, latencies, queues and processor use. They are kept even after the journal
-// records behind them have been discarded.
+// Per-second traffic statistics: requests, latencies, queues and CPU use. They are kept even after the journal records
+// behind them have been discarded.
 
 import type { Load } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -30,7 +30,7 @@ export interface Traffic {
 export const SECONDS_KEPT = 3600;
 export const RECENT_KEPT = 60;
 
-/** One second's counts for all loads on raw keys. An operation is counted in the second in which it ends. */
+/** One second's counts for all raw key workloads. An operation is counted in the second in which it ends. */
 interface Operations {
   /** When this second starts, in seconds since the history began. */
   readonly second: number;
@@ -55,11 +55,11 @@ export interface SecondCounts extends Operations {
   /** How many calls got no answer within `client.rpc-timeout`. */
   readonly timedOut: number;
   readonly stores: Readonly<Record<NodeId, StoreCounts>>;
-  /** Samples of what the open operations were waiting for, by Region. Operations without a Region yet are under 0. */
+  /** Samples of what the open operations were waiting for, by Region. Operations that have no Region yet are under key 0. */
   readonly samples: Readonly<Record<RegionId, RegionSamples>>;
 }
 
-/** The kinds of wait that a load's operation can have. Each has the same meaning as in a trace. */
+/** What a workload's operation can be waiting for. Each kind has the same meaning as in a trace. */
 export type LoadCost =
   | 'network'
   | 'busy'
@@ -78,7 +78,7 @@ export type LoadCost =
   | 'store'
   | 'pd';
 
-/** A part of the time that operations took: what they waited for, and where. */
+/** One component of the operations' total time: what they waited for, and where. */
 export interface LoadWait {
   readonly cost: LoadCost;
   /** One node, or the sender and the receiver of a message. */
@@ -87,16 +87,16 @@ export interface LoadWait {
   readonly weight: number;
 }
 
-/** What one second's samples found among a Region's operations. Each operation adds a weight of 1 to each sample. */
+/** One second's samples of what a Region's open operations were waiting for. Each operation has a weight of 1 per sample. */
 export interface RegionSamples {
   readonly waits: Readonly<Record<string, LoadWait>>;
   /** The number of samples in which the Region was at its limit of open operations, so that new ones would be skipped. */
   readonly atLimit: number;
 }
 
-/** One second's counts for a store. They cover all client requests, including those that are not part of a load. */
+/** One second's counts for a store. They cover all client requests, including those that are not part of a workload. */
 export interface StoreCounts {
-  /** The processor time spent on serving requests, and on replication. */
+  /** The CPU time spent serving requests and replicating. */
   readonly serving: Micros;
   readonly copying: Micros;
   /** The queue's length integrated over time, in request-microseconds. Divide by the time to get the average length. */
@@ -117,7 +117,7 @@ export interface ReplicaCounts {
    * second is counted in the next one.
    */
   readonly served: number;
-  /** How many entries with data the replica appended as a follower or learner. */
+  /** How many data entries the replica appended as a follower or learner. */
   readonly copied: number;
 }
 

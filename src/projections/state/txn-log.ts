@@ -1,5 +1,5 @@
 // Defines the log of recent transaction events, in journal order. The page loses its journal on reload, so the world
-// keeps this excerpt, from which `topics/attempts` derives the Race figure and the steps table.
+// keeps this excerpt. `topics/attempts` derives the Race figure and the steps table from it.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StepMark } from '../../sim/mark.ts';
@@ -52,7 +52,7 @@ export type LoggedEvent =
   | Incident
   /** Links an operation to the step that the user issued. If `step` is null, Loom ran the operation to prepare the cluster. */
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }
-  /** Events of an external program, which has no operations and may run many transactions at once. */
+  /** An external program's events. Such a program has no client operations and may run many transactions at once. */
   | { readonly type: 'program'; readonly event: ClientEvent }
   | {
       readonly type: 'program-read';
@@ -61,7 +61,7 @@ export type LoggedEvent =
     };
 
 export interface TxnLogEntry<Event = LoggedEvent> {
-  /** The number of its journal record. */
+  /** The entry's journal record number. */
   readonly n: number;
   readonly at: Micros;
   readonly node: NodeId;

@@ -1,5 +1,5 @@
-// Memoizes values derived from the world until a record does more than send or deliver a message (`World.changes`). Most
-// frames contain only such records, so this avoids recomputing over hundreds of Regions.
+// Memoizes values derived from the world. A value stays cached until a record does more than send or deliver a message
+// (`World.changes`). Most frames have no such record, so this avoids recomputing over hundreds of Regions.
 
 import type { StableWorld } from './world.ts';
 

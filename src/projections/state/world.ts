@@ -50,10 +50,10 @@ export interface World {
   readonly hasStrayed: boolean;
   readonly nodes: Readonly<Record<NodeId, NodeState>>;
   readonly regions: Readonly<Record<RegionId, RegionState>>;
-  /** The state of every replica, keyed by store and then by Region. A store that is down keeps its entries. */
+  /** The state of every replica, keyed by store and then by Region. A store's replicas stay listed while it is down. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
   readonly stored: Readonly<Record<NodeId, AppliedData>>;
-  /** The snapshots that were made and are not installed yet, oldest first. */
+  /** The snapshots that have been generated but not installed yet, oldest first. */
   readonly snapshots: readonly SnapshotRows[];
   readonly pd: PdState;
   readonly clients: Readonly<Record<NodeId, ClientState>>;
@@ -61,7 +61,7 @@ export interface World {
   readonly geography: Geography;
   /** The network links, keyed by `linkKey`. Each pair of nodes has two entries, one for each direction. */
   readonly links: Readonly<Record<string, LinkState>>;
-  /** Messages under way, oldest first. */
+  /** The messages in flight, oldest first. */
   readonly flights: readonly Flight[];
   readonly losses: readonly LostMessage[];
   /** The filters that select which messages the network holds back as soon as they are sent. */
@@ -72,7 +72,7 @@ export interface World {
   readonly deeds: UserCommands;
   readonly returning: readonly ReturningStore[];
   readonly recovery: RecoveryState;
-  /** The requests of an external program that uses the cluster. It is absent until a program has sent one. */
+  /** The requests from an external program that uses the cluster. Absent until a program has sent one. */
   readonly program?: ProgramState;
   /** The diagnosis of the cluster's bottleneck under generated traffic. It is absent until such traffic has run. */
   readonly verdict?: LoadVerdict;
@@ -98,7 +98,7 @@ export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
 /** Caches the keys, because a property lookup is much faster with a reused string than with a newly built one. */
 const keysFrom = memoizeByText((from) => memoizeByText((to) => `${from}>${to}`));
 
-/** Returns the empty world, before any record has been folded. */
+/** Returns the empty world, before any record has been applied. */
 export function newWorld(): World {
   return {
     at: 0,
@@ -145,8 +145,8 @@ export function newWorld(): World {
 }
 
 /**
- * Returns the default latency and jitter. A link uses them unless it has its own, or a distance is set between the
- * zones of its nodes.
+ * Returns the default latency and jitter. A link uses them unless it has its own, or a distance is set between its nodes'
+ * zones.
  */
 export const defaultTiming = ({ settings }: StableWorld): LinkTiming => ({
   latency: microsOf(settings['network.latency']),

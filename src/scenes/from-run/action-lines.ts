@@ -25,7 +25,7 @@ export function typedLine(command: Command, names: ConsoleNames): string | null 
     : null;
 }
 
-/** Returns the `try` requests (one-click actions) that would issue these commands, including their hidden setup. */
+/** Returns the one-click actions (`try` console commands) that would issue these commands, including their hidden setup. */
 export function tryRequestsBehind(world: World, action: readonly TimedCommand[]): TryRequest[] {
   const step = stepRequestOf(world, action);
   if (step !== null) return [step];
@@ -66,7 +66,7 @@ const BUTTONS: readonly TryRequest[] = [
   { type: 'prepare' },
 ];
 
-/** Returns the `try` requests that spell out this command's arguments. */
+/** Returns the `try` console commands that take this command's arguments explicitly. */
 function tryRequestsFor(command: Command): TryRequest[] {
   if (command.type === 'pd' && command.request.type === 'split-region')
     return command.request.keys.map((key) => ({ type: 'split', key }));

@@ -1,5 +1,5 @@
-// Generates hidden lines that bring a lesson to the same outcome as its source run. A lesson omits the user's pauses, so
-// its elections and races could otherwise end differently.
+// Generates hidden console lines that steer a lesson to the same outcome as the run that it was generated from. A lesson
+// omits the user's pauses, so its elections and races could otherwise turn out differently.
 // Untranslated file: it writes console lines.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
@@ -37,7 +37,10 @@ export function* adjustments(
   }
 }
 
-/** Returns the Regions that `target` has led by another of their running voters, each with the store that should lead it. */
+/**
+ * Returns the Regions whose leader differs from `target`, each with the store that should lead it, if that is a running
+ * voter.
+ */
 function withWrongLeader(
   world: World,
   target: Fingerprint,
@@ -50,7 +53,7 @@ function withWrongLeader(
   });
 }
 
-/** Returns commands that rig elections, by giving the intended winner a short timeout and other stores the longest. */
+/** Returns commands that rig elections by giving the intended winner a short timeout and the other stores the maximum. */
 function timerLines(world: World, outcome: Fingerprint): string[] {
   const { settings, nodes } = world;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);

@@ -79,7 +79,7 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
   }
 }
 
-/** Returns the run up to its last reload, crash or upgrade, since those have no console command. */
+/** Returns the run up to its last reload, crash or upgrade. That part cannot be scripted, as those have no console command. */
 function startOfLines(recording: Recording): Recording {
   const { commands } = recording;
   const last = commands.findLastIndex(({ command }) => isAutomatic(command));
@@ -98,7 +98,7 @@ class Draft {
   steps: DemoStep[] = [];
   readonly #lab: ClusterLab;
   readonly #run: LinkedMoment;
-  /** The `try` lines to avoid because they made an earlier draft diverge, each prefixed with its command's index. */
+  /** The `try` console commands that made an earlier draft diverge and must be avoided, each prefixed with its command index. */
   readonly #strays: Set<string>;
   /** Maps each action's start index to its end index. */
   readonly #ends: ReadonlyMap<number, number>;
@@ -183,8 +183,8 @@ class Draft {
   }
 
   /**
-   * Finds the `try` line that probably issued the action at `index`. Replaying its commands one by one would show its
-   * hidden setup.
+   * Finds the `try` console command that probably issued the action at `index`. Replaying the action's commands one by
+   * one would reveal its hidden setup.
    */
   #requestAt(index: number): string | undefined {
     const { commands } = this.#run.recording;

@@ -20,7 +20,10 @@ interface DemoPlan extends LinkedMoment {
   readonly steps: readonly DemoStep[];
 }
 
-/** Returns the query string that opens this run's cluster: on the home screen if it has sample keys, else on the workbench. */
+/**
+ * Returns the query string that opens this run's cluster. It opens the home screen if there are sample keys, or else the
+ * workbench.
+ */
 export function queryOf({ seed, cluster, commands }: Recording): string {
   const { stores, clients, settings } = cluster;
   const pairs = Object.entries({ seed, stores, clients, ...settings });
@@ -48,7 +51,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
   ].join('\n');
 }
 
-/** Returns the engine version after the last upgrade. The demo's steps all run on it, as upgrades precede the first step. */
+/** Returns the engine version after the last upgrade. All of the demo's steps run on it, since they start after any upgrade. */
 const lastEdition = ({ edition, commands }: Recording): number =>
   commands.reduce(
     (last, { command }) => (command.type === 'upgrade' ? command.edition : last),

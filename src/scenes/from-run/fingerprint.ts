@@ -16,7 +16,7 @@ import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { LessonDryRun } from './dry-run.ts';
 
-/** The weight of a difference in each aspect. Each one outweighs all the later ones combined. */
+/** How much a difference in each aspect counts. Each weight exceeds all the later ones combined. */
 const WEIGHTS = {
   keys: 512,
   violations: 256,
@@ -129,5 +129,5 @@ export const differInHousekeepingOnly = (a: Fingerprint, b: Fingerprint): boolea
 export const distance = (a: Fingerprint, b: Fingerprint): number =>
   differences(a, b).reduce((sum, aspect) => sum + WEIGHTS[aspect], 0);
 
-/** The largest distance that still counts as a match: only the status headline differs. */
+/** The largest fingerprint distance that still counts as a match. At this distance, only the status headline differs. */
 export const CLOSE_ENOUGH: number = WEIGHTS.headline;

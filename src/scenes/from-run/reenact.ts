@@ -36,7 +36,7 @@ export interface LessonDraft {
   readonly pending: readonly string[];
   /** Sentences for the next step that explain what the pending lines changed. */
   readonly asides: readonly string[];
-  /** How much of the user's pause after the last action the lesson left out. */
+  /** How much of the user's pause after the last action was left out of the lesson. */
   readonly skipped: Micros;
   /** How far the lesson's cluster state differs from the original run at the same point. Zero is an exact match. */
   readonly distance: number;
@@ -52,7 +52,7 @@ export interface LessonProgress {
 
 export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
-/** The maximum attempts per action. `few` applies if the match is already close, a workload runs, or an earlier step diverged. */
+/** The maximum tries per action. `few` applies if the match is close, a workload is running, or an earlier step diverged. */
 const TRIES = { most: 24, few: 3 } as const;
 const TURNS_MAX = 3;
 const ROUNDS = 6;
@@ -73,7 +73,10 @@ export class Reenactment {
     this.#onProgress = onProgress;
   }
 
-  /** Returns the draft whose end best matches the run. Each round backtracks further, since a mismatch may start earlier. */
+  /**
+   * Returns the draft whose final state best matches the run's. Each round backtracks further, in case the mismatch began
+   * earlier.
+   */
   async search(dryRun: LessonDryRun): Promise<Read<LessonDraft>> {
     const empty = {
       rehearsal: dryRun,
@@ -116,7 +119,7 @@ export class Reenactment {
     return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
   }
 
-  /** Plays the remaining segments. `drafts` holds the draft before each segment so far, and is appended to. */
+  /** Plays the remaining segments. `drafts` holds the draft from before each segment so far, and new ones are appended to it. */
   async #playOn(drafts: LessonDraft[]): Promise<{ drafts: LessonDraft[]; end: Read<LessonDraft> }> {
     let end: Read<LessonDraft> = { ...(drafts.at(-1) as LessonDraft), ok: true };
     const count = this.#episodes.length - 1;

@@ -29,7 +29,7 @@ import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
 export interface GeneratedScene {
   readonly scene: Scene;
-  /** The ways in which the lesson's end differs from the run's. They must be shown to the author. */
+  /** How the lesson's final state differs from the run's. These warnings must be shown to the author. */
   readonly warnings: readonly string[];
 }
 

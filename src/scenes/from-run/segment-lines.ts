@@ -22,10 +22,11 @@ import { roundDuration } from './waits.ts';
 /** The longest wait that a lesson puts between two hidden setup commands. */
 const LONGEST_PAUSE: Micros = 5 * SECOND;
 
-/** Converts Loom's automatic commands to console lines, adding a wait wherever time passed before the next one or `end`. */
+/** Converts Loom's automatic commands to console lines, adding a wait after each one if time passed after it. */
 export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
   const typed = commands.filter(({ command }) => isUserIssuable(command));
-  // Replace commands that convert sample keys to transactional keys with `try prepare`, the only line that records this.
+  // Replace the commands that make sample keys transactional with `try prepare`. No other console line marks keys as
+  // converted.
   const converts = typed.some(({ mark }) => mark?.role === 'convert');
   const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
   const lines = rest.flatMap(({ at, command, mark }, i) => {
@@ -51,8 +52,8 @@ const isReadAtTimestamp = (command: Command): boolean =>
   command.type === 'request' && command.request.type === 'read' && command.request.at !== null;
 
 /**
- * Checks whether the run's opening must be replayed to the millisecond. That applies to a transaction schedule's setup,
- * which refers to Regions, leaders and timestamps that are valid only at specific times.
+ * Checks whether the run's initial setup must be replayed to the millisecond. A transaction schedule's setup must be,
+ * because it refers to Regions, leaders and timestamps that are valid only at specific times.
  */
 export const isTimedOpening = ({ unseen }: RunSegment): boolean =>
   unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
@@ -95,11 +96,11 @@ export function actionLines(
     command: withIdsOf(world, timed.command, before),
   }));
   const [fitting] = tryRequestsBehind(world, commands);
-  // Keep a staged one-click action as its `try` line, because separate lines cannot reproduce its timing.
+  // Keep these one-click actions as a single `try` console command, because separate lines cannot reproduce their timing.
   const tryRequest = STAGED_ACTIONS.some((type) => type === recorded?.type)
     ? recorded
     : recorded && fitting;
-  // Prefer the `try` line for a bank transfer or split. It does its own setup, so it still works if an earlier step is
+  // Prefer the `try` command for a bank transfer or split. It does its own setup, so it works even if an earlier step is
   // deleted.
   const needsTry =
     tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
@@ -128,7 +129,7 @@ function linesOf(command: Command, world: World): string[] {
 }
 
 /**
- * Translates a command's Region, message and timestamp ids for the lesson. They are assigned sequentially, so they differ
+ * Maps a command's Region ids, message ids and timestamps to the lesson's. They are assigned sequentially, so they differ
  * from the original run's.
  */
 function withIdsOf(world: World, command: Command, run: World): Command {

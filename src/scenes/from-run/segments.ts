@@ -1,5 +1,5 @@
-// Replays a run and splits it into segments, from which a lesson is generated: first the opening, then each user action
-// with its effects up to the next one.
+// Replays a run and splits it into the segments that a lesson is generated from: first the initial setup, then each user
+// action along with everything up to the next action.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -20,11 +20,11 @@ import { LessonDryRun } from './dry-run.ts';
 import { distance, fingerprintOf, type Fingerprint } from './fingerprint.ts';
 
 export interface RunSegment {
-  /** The commands that Loom issued automatically since the previous action. The opening segment has no others. */
+  /** The commands that Loom issued automatically since the previous action. The first segment has only these. */
   readonly unseen: readonly TimedCommand[];
   /** The action's commands, with their setup. */
   readonly commands: readonly TimedCommand[];
-  /** The `try` request that produced the commands, if any. */
+  /** The one-click action (`try` console command) that produced the commands, if any. */
   readonly request: TryRequest | undefined;
   /** The run's world just before the action, used to resolve the ids in its commands. */
   readonly before: World;
@@ -46,7 +46,7 @@ export const isReload = ({ command }: TimedCommand): boolean => command.type ===
 
 type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
 
-/** Splits the commands into one range per action. A crash or a later page reload gets its own, as it affects the outcome. */
+/** Splits the commands into one range per action. A crash or a mid-run page reload affects the outcome, so it counts as one. */
 function spansOf(commands: readonly TimedCommand[]): Span[] {
   const spans: Span[] = [];
   for (const { from, to, own } of commandGroupsOf(commands)) {
@@ -117,7 +117,10 @@ function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedC
   );
 }
 
-/** Checks whether two segments are the read and the write of one `+10` click. If the read had to wait, they were two clicks. */
+/**
+ * Checks whether two segments are the read and the write from a single click on `+10`. A read that had to wait takes two
+ * clicks.
+ */
 function isReadFor(read: RunSegment, { request, before, unseen }: RunSegment): boolean {
   if (read.request?.type !== 'step' || request?.type !== 'step' || unseen.length > 0) return false;
   if (!('by' in request.step) || read.request.client !== request.client) return false;

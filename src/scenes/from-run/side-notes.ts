@@ -14,7 +14,7 @@ import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { LessonDryRun } from './dry-run.ts';
 
-/** Describes requests from earlier actions that ended after `since`, unless the headline already covers them. */
+/** Describes the requests that earlier actions issued and that ended after `since`, unless the headline covers them. */
 export function unreportedOutcomes(dryRun: LessonDryRun, since: Micros): string[] {
   const { world } = dryRun.lab;
   const { claims } = dryRun.narration();

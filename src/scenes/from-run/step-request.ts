@@ -15,7 +15,10 @@ import type { StepMark } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 
-/** Returns the `try` request that repeats the action under the same transaction name, or null if it is not a transaction step. */
+/**
+ * Returns the `try` console command that repeats the action under the same transaction name. Null if it is not a
+ * transaction step.
+ */
 export function stepRequestOf(world: World, action: readonly TimedCommand[]): StepRequest | null {
   const own = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
@@ -51,7 +54,10 @@ export function stepRequestOf(world: World, action: readonly TimedCommand[]): St
 const writtenIn = (requests: readonly ClientRequest[]): Bytes | undefined =>
   requests.find((each) => 'value' in each)?.value;
 
-/** Checks that a relative write would produce `value`. `+10` builds on the last write, but a schedule on the last read. */
+/**
+ * Checks that a relative write would produce `value`. A manual `+10` adds to the last write, but a schedule adds to the
+ * last read.
+ */
 function addsUpTo(world: World, stepRequest: StepRequest, value: Bytes | undefined): boolean {
   const offer = offerOf(world, stepRequest);
   if (!offer.ok || offer.isReadFirst) return false;

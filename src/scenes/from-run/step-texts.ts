@@ -73,7 +73,8 @@ export function actionStep(
       : undefined;
   const { world } = dryRun.lab;
   const verdict = verdictSentences(world, narration);
-  // Let the serializability verdict replace the text about an ordinary commit, unless that commit ended another's wait.
+  // Show the serializability verdict instead of the text about a routine commit, unless the commit unblocked another
+  // transaction.
   const isRoutine =
     narration.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
   const reason = isRoutine && verdict.length > 0 ? null : narration.then;
@@ -134,15 +135,15 @@ export function restingStep(
   return { id, ...textsOf({ what, then: then ?? led }, sideNotes) };
 }
 
-/** Matches a word that a lesson would parse as a placeholder or mark. Only user-entered keys and values look like that. */
+/** Matches a word that a lesson would parse as a placeholder or highlight link. Only user-entered keys and values can match. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
 /** The maximum length of a generated text. It leaves room for placeholders and for the author's own additions. */
 const SAY_MAX = LONGEST_SAY - LONGEST_TITLE;
 
 /**
- * Builds a step's title and text. Words that look like markup go into bindings, so that they stay literal. The reason for
- * the verdict is dropped if the text gets too long.
+ * Builds a step's title and text. Words that look like markup are inserted through variables, so that they are not
+ * parsed. If the text gets too long, the reason for the serializability verdict is dropped.
  */
 function textsOf(
   { what, then: reason }: Wording,

@@ -1,5 +1,5 @@
 // Chooses where a generated lesson pauses after an action: at notable events (turning points), such as a lost leader or a
-// deadlock, and finally at the state that best matches where the user acted next.
+// deadlock, and finally at the state closest to the one in which the user took the next action.
 
 import { must } from '../../base/assert.ts';
 import type {
@@ -67,13 +67,16 @@ const BACKGROUND: ReadonlySet<NarrationKind> = new Set(['calm', 'news', 'traffic
 
 /** Extra time allowed for reaching the run's outcome, because the lesson's timers are out of phase with the run's. */
 const SLACK: Micros = 6 * SECOND;
-/** How long a lesson shows a workload. It takes a few seconds to have an effect, and may never stop by itself. */
+/** How long a lesson shows a workload, which takes a few seconds to have an effect and may never stop by itself. */
 const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
 /** How often wait conditions are checked under a workload, when checking after every change would be too slow. */
 const LOAD_POLL_INTERVAL: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
-/** Runs on after the action and returns where the lesson should pause: up to `turns` intermediate stops and a final one. */
+/**
+ * Keeps running after the action, and returns where the lesson should pause: up to `turns` intermediate stops and a final
+ * one.
+ */
 export async function findStops(
   dryRun: LessonDryRun,
   segment: RunSegment,
@@ -119,7 +122,10 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
   return { stops, distance: least };
 }
 
-/** Waits for the transactions to settle, as the Transactions tab does. A `try step` line has already waited. */
+/**
+ * Waits for the transactions to settle, as the Transactions tab does. The `try step` console command already does this
+ * itself.
+ */
 async function settle(
   { lab }: LessonDryRun,
   { request, commands }: RunSegment,
@@ -151,7 +157,8 @@ async function watch(
     const fingerprint = fingerprintOf(dryRun, narration);
     const away = time < earliest ? Infinity : distance(fingerprint, outcome);
     moments.push({ time, narration, met, isNew, situation: fingerprint, distance: away });
-    // After a match, look one second further for a wait condition, which reads better in a lesson than a fixed delay.
+    // Once the state matches the run's, spend up to a second looking for a wait condition, which reads better than a
+    // fixed delay.
     if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
   };
   const isOver = (): boolean => conductor.now - began >= latest;

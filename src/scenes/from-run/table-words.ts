@@ -1,4 +1,4 @@
-// Writes the sentences about transactions that a lesson generated from a run adds to Loom's usual status headline.
+// Writes the extra sentences about transactions that a generated lesson adds to Loom's usual status headline.
 
 import { t } from '../../language/translate.ts';
 import type { Narration, Wording } from '../../projections/explanations/narrator/narration.ts';
@@ -17,7 +17,7 @@ import { operationOfCommand, stepAround } from '../../projections/topics/clients
 import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Describes the initial keys, for the first step of a lesson about transactions. Returns null once one has begun. */
+/** Describes the initial keys for the first step of a lesson about transactions. Returns null once a transaction has begun. */
 export function emptyTableWords(world: World, startsByHand: boolean): Wording | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
@@ -38,7 +38,7 @@ export function emptyTableWords(world: World, startsByHand: boolean): Wording | 
   };
 }
 
-/** Returns the verdict on the transactions' results and its reason, if the Transactions tab would show them now. */
+/** Returns the serializability verdict and its reason, if the Transactions tab would show them now. */
 export function verdictSentences(world: World, narration: Narration): string[] {
   const verdict = verdictOf(world, unitsOf(world));
   if (verdict === null || stepsHeadline(world, narration) === null) return [];
@@ -51,7 +51,7 @@ export const hasEndedWait = ({ transactions }: World, since: Micros): boolean =>
     waited.some((wait) => wait.since <= since && wait.until > since),
   );
 
-/** Shortens the headline of an unlocked write by omitting who can see it. Returns null for any other headline. */
+/** Shortens the headline for a write that takes no lock, by omitting who can see it. Returns null for any other headline. */
 export function plainWrite(
   world: World,
   headline: string,

@@ -18,7 +18,7 @@ import { heldLocks } from '../../projections/topics/transactions/transaction.ts'
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import { LONGEST_WAIT } from '../scene-format.ts';
 
-/** Returns the conditions that hold now, simplest first. Skips request conditions under load, where they change constantly. */
+/** Returns the conditions that hold now, simplest first. Under load, those about requests change constantly and are skipped. */
 export const conditionsMet = (world: World): string[] => [
   ...(hasLoad(world) ? [] : aboutRequests(world)),
   ...aboutRegions(world),
@@ -105,7 +105,7 @@ export function firstMet(
 export const waitLine = (until: string, within: string): string =>
   durationOf(until) === null ? `wait until ${until} within ${within}` : `wait ${until}`;
 
-/** The unit to which a duration of this length is rounded. */
+/** Returns the unit that a duration of this length is rounded to. */
 export function roundingUnit(time: Micros): Micros {
   if (time < SECOND / 5) return SECOND / 100;
   return time < 2 * SECOND ? SECOND / 10 : SECOND;

@@ -19,12 +19,12 @@ export interface QuestionChoice {
   readonly text: string;
   /** A sentence that states this answer, used if it is correct. */
   readonly verdict: string;
-  /** The reason this answer is wrong, used if it is incorrect. */
+  /** Why this answer is wrong, if it is. */
   readonly flaw?: string;
 }
 
 export interface AnswerExplanation {
-  /** The reason for the correct answer in this run. */
+  /** Why the correct answer is correct in this run. */
   readonly reason: string | null;
   readonly principle: AnswerTakeaway | null;
 }
@@ -35,7 +35,7 @@ export interface DraftQuestion {
   /** An expression that gives the id of the right choice. */
   readonly answer: string;
   readonly interest: number;
-  /** Whether the question can be answered only by knowing each of the step's requests. */
+  /** Whether students need to know each of the step's requests to answer the question. */
   readonly needsRequests?: true;
   /** Whether the question itself describes everything that the step does. */
   readonly needsNoPremise?: boolean;
@@ -43,7 +43,7 @@ export interface DraftQuestion {
   readonly explanation?: AnswerExplanation & { readonly unit: WorkUnit };
 }
 
-/** How much a class learns from a question. The editor offers the highest first. */
+/** How instructive each kind of question is. The editor offers the highest-ranked first. */
 export const PRIORITY = {
   isolation: 6,
   surprise: 5,
@@ -55,7 +55,7 @@ export const PRIORITY = {
 
 export const stepDuration = ({ before, after }: StepFacts): Micros => after.at - before.at;
 
-/** Whether the step breaks or repairs something, so that a class may expect a change. */
+/** Whether the step breaks or repairs something, in which case students may expect a change. */
 export const isDisturbed = ({ commands }: StepFacts): boolean =>
   commands.some((command) => !isChance(command) && commandMark(command).kind !== 'asked');
 
@@ -64,8 +64,8 @@ const isChance = (command: Command): boolean =>
   /^(?:set-timer|reseed)\b/.test(printCommand(command));
 
 /**
- * Returns when a question applies, such as `afterward` or `after 2 s`. If nothing changed, it gives an exact time, since
- * a change could still come later. `ifWaiting` is used for a step that only waits for the change.
+ * Returns a question's time phrase, such as `afterward` or `after 2 s`. If nothing changed, the time is exact, because a
+ * change could still come later. `ifWaiting` is the phrase for a step that only waits for the change.
  */
 export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
@@ -107,12 +107,12 @@ export function premisesOf(
 interface Counts {
   readonly was: number;
   readonly now: number;
-  /** The bounds of the numbers that would be plausible as options. */
+  /** The range of numbers that are plausible as options. */
   readonly least: number;
   readonly most?: number;
 }
 
-/** Offers the old count, the new one and a number above or below, alternating so the answer is not always in the middle. */
+/** Offers the old count, the new count and one more number, alternately above and below so the answer's position varies. */
 export function countChoices(
   { index }: StepFacts,
   { was, now, least, most = Infinity }: Counts,

@@ -19,7 +19,7 @@ import { literal, type StepFacts } from './step-facts.ts';
 
 export const commitQuestions = (facts: StepFacts): DraftQuestion[] =>
   statementsIn(facts)
-    // Skip the mode without transactions, in which a commit does nothing.
+    // Skip commits when transactions are turned off, because they do nothing.
     .filter(({ unit, step }) => step.does === 'commit' && unit.mode !== 'none')
     .flatMap((statement) => questionAbout(facts, statement) ?? []);
 

@@ -43,7 +43,7 @@ const isIssued = ({ commands, before }: StepFacts, operation: Operation): boolea
       equalPlain(command.request, operation.request),
   );
 
-/** Lists the operations that the step began, or that were waiting before it. A load's operations are left out. */
+/** Lists the operations that the step started or that were already pending, excluding those of a workload. */
 const operationsIn = (facts: StepFacts): Operation[] =>
   Object.values(facts.world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
@@ -114,7 +114,7 @@ function valueChoices(
   const tests = values.map((value, i) => `${expression} == ${literal(value)} ? 'value-${i + 1}'`);
   return {
     choices: [...choices, { id: 'none', text: t('No value'), verdict: verdictOf(null) }],
-    // Let any other value match no option, so that validation fails if the lesson is later edited to write one.
+    // Any other value matches no option, so validation fails if the lesson is later edited to write such a value.
     answer: [...tests, `${expression} ?? 'none'`].join(' : '),
     needsRequests: true,
   };

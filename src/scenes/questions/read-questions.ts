@@ -20,7 +20,7 @@ import { plausibleValues } from './read-values.ts';
 import { literal, type StepFacts } from './step-facts.ts';
 import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts';
 
-/** The outcome of a read, which may still be waiting. */
+/** The outcome of a read, even if the read is still waiting. */
 interface ReadResult {
   readonly asked: Operation;
   readonly key: Bytes;
@@ -39,13 +39,14 @@ export const readQuestions = (facts: StepFacts): DraftQuestion[] =>
 
 const READS: readonly string[] = ['txn-get', 'txn-scan', 'read', 'lock'];
 
-/** Returns a read's outcome, or null if it has neither a value nor a lock to wait for, as when its store is down. */
+/** Returns a read's outcome, or null if it has no value and is not waiting for a lock, as when its store is down. */
 function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | null {
   const reads = step.ops
     .flatMap((op) => operation(world, op) ?? [])
     .filter(({ request }) => READS.includes(request.type));
   const [first] = reads;
-  // A locking scan gets its values from the lock requests that follow it, but a missed key shows only in the scan itself.
+  // A locking scan gets its values from the lock requests that follow it, but a key that it missed appears only in the
+  // scan.
   const isMiss = first?.request.type === 'txn-scan' && first.reading?.keys[0]?.value === null;
   const asked = isMiss ? first : reads.at(-1);
   if (asked === undefined) return null;

@@ -18,7 +18,10 @@ interface PlausibleValue {
 
 const VALUES_MAX = 3;
 
-/** Returns up to three values to offer as options, sorted so the order gives no clue. `found` evaluates to the real one. */
+/**
+ * Returns up to three values to offer as options, sorted so the order gives no clue. `found` is an expression for the
+ * real one.
+ */
 export function plausibleValues(
   { world, evaluate }: StepFacts,
   { attempt, step }: LessonStatement,

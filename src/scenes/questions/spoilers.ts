@@ -19,7 +19,7 @@ export interface StepWording {
   readonly say?: string;
 }
 
-/** New words for the step at `index`. */
+/** Replacement text for the step at `index`. */
 export interface Rewording {
   readonly index: number;
   readonly wording: StepWording;
@@ -36,8 +36,8 @@ export interface StepRemarks {
 }
 
 /**
- * Returns both wordings of the current step. Returns null if there is no explanation, or if it reports the end of a lock
- * wait that began before `since`, which must stay visible.
+ * Returns both wordings of the current step. Returns null if there is no explanation, or if the explanation must be kept
+ * because it reports the end of a lock wait that began before `since`.
  */
 export function remarksAt(world: World, now: Micros, since: Micros): StepRemarks | null {
   if (world.transactions.list.length === 0) return null;
@@ -83,8 +83,8 @@ function reworded(
 }
 
 /**
- * Rewords earlier steps that could spoil a question about the transaction `unit`. These are the previous step, unless it
- * answers its own question, and any step that explains visibility since `unit` or an overlapping transaction began.
+ * Rewords earlier steps that could spoil a question about the transaction `unit`: the previous step (unless it answers
+ * its own question), and any step that has explained visibility since `unit` or an overlapping transaction began.
  */
 export function neutralWordings(
   earlier: readonly SceneStep[],
@@ -106,7 +106,7 @@ export function neutralWordings(
   });
 }
 
-/** Restores the explanation of a neutralized step that now gets its own question, unless that would spoil a later one. */
+/** Restores a reworded step's explanation when the step gets its own question, unless that would spoil a later question. */
 export const explainedWording = (step: SceneStep, remarks: StepRemarks | null): StepWording =>
   remarks === null || remarks.isAboutVisibility
     ? {}

@@ -27,7 +27,7 @@ export interface RegionFacts {
 
 export interface ClusterFacts {
   readonly at: Micros;
-  /** How many records the journal has. */
+  /** The number of records in the journal. */
   readonly records: number;
   /** The start timestamps of the transactions whose outcome is decided. */
   readonly decided: readonly number[];
@@ -36,7 +36,7 @@ export interface ClusterFacts {
   /** The Regions with a running PD operator. Students can see an operator's goal, which may give an answer away. */
   readonly operated: readonly RegionId[];
   readonly openOps: readonly number[];
-  /** The values of the keys that requests have named most recently. */
+  /** The values of the keys that were most recently requested. */
   readonly values: ReadonlyMap<Bytes, string | null>;
   readonly locks: number;
   /** Whether any node is not running or any link is cut. */
@@ -48,20 +48,20 @@ export interface ClusterFacts {
 export interface StepFacts {
   readonly step: SceneStep;
   readonly index: number;
-  /** The commands of the step's `do`. */
+  /** The commands from the step's `do` field. */
   readonly commands: readonly Command[];
   readonly before: ClusterFacts;
   readonly after: ClusterFacts;
   /** The generated remarks for each step up to this one. */
   readonly remarks: readonly (StepRemarks | null)[];
-  /** Every value that a key has had or that a request has tried to give it, oldest first. */
+  /** For each key, every value that it has had or that a request has tried to write, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
   /** The cluster's state at the end of the step. It is mutable, so it is valid only until the listener returns. */
   readonly world: World;
   readonly evaluate: (expression: string) => Value;
 }
 
-/** Writes a text as a literal of the condition language. */
+/** Quotes text as a string literal for use in a condition. */
 export const literal = (text: string): string =>
   `'${text.replace(/['\\]/g, '\\$&').replaceAll('\n', '\\n')}'`;
 

@@ -104,8 +104,7 @@ function worded(scene: Scene, facts: StepFacts, candidate: DraftQuestion): Quest
     .find(({ length }) => length <= LONGEST_QUESTION);
   const areDistinct = new Set(choices.map(({ text }) => text.trim())).size === choices.length;
   if (right === undefined || question === undefined || !areDistinct) return [];
-  // State the answer in the step's title. If the author wrote a title, keep it and correct wrong options via `why`
-  // instead.
+  // Put the answer in the step's title. If the author already wrote a title, put it in each wrong option's `why` instead.
   const verdict = literalText(right.verdict);
   const hasTitle = facts.step.title !== null;
   const options = choices.map(({ id, text }) => ({
@@ -164,7 +163,7 @@ const rotated = <Item>(list: readonly Item[], turn: number): Item[] => [
   ...list.slice(0, -turn),
 ];
 
-/** Builds a wrong option's `why`: the correct answer, then the step's own text (which `why` replaces) if it fits. */
+/** Builds a wrong option's `why`: the correct answer, followed by the step's text if it fits, since `why` replaces that text. */
 function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
   const whole = paragraph([verdict, sceneText(scene, say)]);
   return whole.length <= LONGEST_SAY ? whole : verdict;

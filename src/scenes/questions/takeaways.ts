@@ -6,7 +6,7 @@ import type { Mode } from '../../sim/mark.ts';
 
 export interface AnswerTakeaway {
   readonly rule: () => string;
-  /** The engine rule's id. Absent if the outcome depends only on the client's own buffer. */
+  /** The engine rule's id. Omitted if the outcome depends only on the client's write buffer. */
   readonly decidedBy?: string;
 }
 

@@ -46,7 +46,7 @@ export function testConflicts(schedule: Schedule): ConflictTest {
   return { isSerializable: true, order };
 }
 
-/** Returns the shortest cycle in the conflict graph. It never returns if there is none, so callers must check first. */
+/** Returns the shortest cycle in the conflict graph. It loops forever if there is none, so callers must check first. */
 function shortestCycle(edges: readonly Conflict[]): Conflict[] {
   let paths = edges.toSorted(([a], [b]) => a.txn - b.txn).map((edge) => [edge]);
   for (;;) {

@@ -5,13 +5,13 @@ import { must } from '../../base/assert.ts';
 import { below, newRng } from '../../base/rng.ts';
 import { programsOf, txnsOf, type Schedule } from './schedule.ts';
 
-/** If there are more orders than this, only a sample of this size runs. */
+/** If there are more interleavings than this, only a sample of this size is run. */
 export const ORDERS_MAX = 2000;
-/** The maximum number of orders for which all isolation modes run automatically. Above it, only the selected one does. */
+/** All isolation modes run automatically if there are at most this many interleavings. Otherwise only the selected mode runs. */
 export const ALL_MODES_MAX = 200;
 
 export interface OrderList {
-  /** The total number of orders, which is rounded beyond 2^53. */
+  /** The total number of interleavings. It is approximate above 2^53. */
   readonly total: number;
   /** The orders that will run, sorted. */
   readonly orders: readonly string[];
@@ -41,7 +41,7 @@ export const inOrder = (schedule: Schedule, order: string): Schedule => ({
   steps: indexesOf(schedule, order).flatMap((index) => schedule.steps[index] ?? []),
 });
 
-/** Returns the same transactions one after another, which is the canonical form shared by all their orders. */
+/** Returns the schedule with its transactions run serially. This is the canonical form shared by all its interleavings. */
 export const serialForm = (schedule: Schedule): Schedule => ({
   ...schedule,
   steps: programsOf(schedule).flat(),

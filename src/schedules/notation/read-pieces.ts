@@ -37,9 +37,9 @@ class PieceReader {
   readonly #masked: string;
   readonly #pieces: SchedulePieces = { start: [], steps: [] };
   #at = 0;
-  /** The transaction that the last `T1:` named. */
+  /** The transaction named by the last label such as `T1:`. */
   #owner: number | null = null;
-  /** Where each `T1:` first appears. */
+  /** Where each transaction's label, such as `T1:`, first appears. */
   readonly #owners = new Map<number, SourceSpan>();
   /** Whether the steps so far are an interleaved schedule, as opposed to separate listings of each transaction. */
   #isSchedule = false;
@@ -156,7 +156,7 @@ class PieceReader {
     return true;
   }
 
-  /** Returns the transaction of the step at `at`: that of its column in a table, or else that of the last `T1:` label. */
+  /** Returns the transaction that the step at `at` belongs to, based on its table column or else the last `T1:` label. */
   #ownerAt(at: number): number | null {
     if (this.#header === null || at < this.#header.index) return this.#owner;
     const [header] = this.#header;
@@ -199,7 +199,7 @@ class PieceReader {
     return this.#masked.slice(this.#masked.lastIndexOf('\n', at) + 1, at);
   }
 
-  /** Rejects a table with an empty column, which happens when copying from a PDF loses the spacing or splits the header. */
+  /** Rejects a table with an empty column. This happens when text copied from a PDF loses its spacing or has a split header. */
   #checkColumns(): void {
     const { 0: header = '', index: from = 0 } = this.#header ?? {};
     const columns = [...header.matchAll(spelled.HEADER_NAMES)].map(

@@ -1,4 +1,4 @@
-// Tests the schedule parser. Every spelling gives the same schedule, and any other text gets a helpful error.
+// Tests the schedule parser. Every supported notation gives the same schedule, and any other text gets a helpful error.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -40,7 +40,7 @@ export type ScheduleParse =
   | ScheduleSyntaxError;
 
 interface ReadOptions {
-  /** Whether Loom printed the text. It then includes the implied commits, which must not count toward the step limit. */
+  /** Whether Loom generated the text. If so, it spells out the implicit commits, which must not count toward the step limit. */
   readonly isPrinted?: boolean;
 }
 
@@ -194,7 +194,7 @@ function checkPrograms({ steps }: SchedulePieces, keys: readonly Bytes[], plain:
   }
 }
 
-/** The names that a step defines for its transaction's later expressions. */
+/** Returns the names that this step makes available to later expressions in its transaction. */
 export function namesRead(step: ScheduleStep, keys: readonly Bytes[]): Bytes[] {
   if (step.does === 'scan') return [COUNT, ...keys.filter((key) => isInRange(key, step))];
   return step.does === 'read' || step.does === 'lock' ? [step.key] : [];

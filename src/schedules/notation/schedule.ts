@@ -65,7 +65,7 @@ export function startValues(schedule: Schedule): ReadPair[] {
   return keysOf(schedule).map((key) => [key, given.get(key) ?? (isInserted(key) ? null : '0')]);
 }
 
-/** Returns the transaction that writes the most keys, where a crash is most instructive. */
+/** Returns the transaction that writes the most keys, since crashing it is the most instructive. */
 export function busiestWriter(schedule: Schedule): number {
   const keysWritten = (txn: number): number =>
     new Set(schedule.steps.flatMap((step) => (step.txn === txn && isChange(step) ? step.key : [])))

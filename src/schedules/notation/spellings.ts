@@ -4,7 +4,7 @@
 
 import { PIECE_MAX, type ScheduleStep } from './schedule.ts';
 
-/** Maps each verb to a step type, or to null for `end`, which is ignored. All lock verbs give TiKV's exclusive lock. */
+/** Maps each verb to a step type, or to null for `end`, which is ignored. All lock verbs map to TiKV's exclusive lock. */
 export const VERBS: Readonly<Record<string, ScheduleStep['does'] | 'unlock' | null>> = {
   ...Object.fromEntries(
     Object.entries({
@@ -31,7 +31,10 @@ const VERB = Object.keys(VERBS)
   .join('|');
 const LETTER = String.raw`[\p{L}\p{N}_]`;
 const KEY = String.raw`${LETTER}+|'_*'`;
-/** Matches a transaction number such as `1`, `_1`, `_{1}`, `T1` or `_{T_1}`, after an optional space from PDF copying. */
+/**
+ * Matches a transaction number such as `1`, `_1`, `_{1}`, `T1` or `_{T_1}`. Text copied from a PDF may have a space
+ * before it.
+ */
 const SUBSCRIPT = String.raw` ?_?\{?(?:T_?)?(\d{1,4})(?!\d)\}?`;
 const TXN = String.raw`(?:Transaction T?|TX?) ?_?\{?(\d{1,4})\}?`;
 const KEYED_STEP = String.raw`(?:${VERB})(?:${SUBSCRIPT})? ?[(\[]`;

@@ -53,7 +53,7 @@ export const replaceNames = (
     found.startsWith("'") ? found : replacement(found, at),
   );
 
-/** Each name in the expression that is neither known nor a literal, with its place. */
+/** Returns each name in the expression that is neither known nor a literal, with its position. */
 export function unknownNames(
   expression: string,
   isKnown: (key: Bytes) => boolean,
@@ -69,8 +69,8 @@ function valueOfRead(bytes: Bytes | null): Value {
 }
 
 /**
- * Parses an expression whose names are the keys read so far. Non-ASCII or reserved names get an alias, as do strings with
- * escapes, so that these are decoded the same way as initial values.
+ * Parses an expression whose variables are the keys read so far. Non-ASCII and reserved names are replaced with aliases.
+ * So are strings with escapes, so that they are decoded the same way as initial values.
  */
 export function parseOver(
   expression: string,
@@ -106,7 +106,7 @@ export function computeValue(expression: string, read: ReadValues): Bytes | null
   return `${value}`.length > PIECE_MAX ? null : bytesOf(`${value}`);
 }
 
-/** The expression with the values that were read in place of their names, such as `100*2`. */
+/** Substitutes the values that were read for the names in an expression, giving for example `100*2`. */
 export const withValues = (expression: string, read: ReadValues): string =>
   replaceNames(expression, (name) => {
     const value = read.get(bytesOf(name));
@@ -114,8 +114,8 @@ export const withValues = (expression: string, read: ReadValues): string =>
   });
 
 /**
- * Gives each write without a value a unique one, such as 201 and 202 for T2, keyed by step index. If other steps compute
- * values, these are spaced further apart, so that a small addition cannot cause a collision.
+ * Assigns a unique value to each write that has none, such as 201 and 202 for T2, keyed by step index. If other steps
+ * compute their values, the assigned ones are spaced further apart, so that a small addition cannot cause a collision.
  */
 export function defaultWriteValues({ start, steps }: Schedule): Map<number, Bytes> {
   const given = steps.flatMap((step) => (isChange(step) ? (step.value ?? []) : []));

@@ -47,7 +47,7 @@ export function pictureOf(run: EndedRun, folds: StepsTableOptions['folds'] = {})
 export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Promise<RunPicture> {
   if (crash === undefined) return pictureOf(await playToEnd(plan), folds);
   const { player, result } = await playCrash(plan, crash);
-  // Expand the reads that hit a lock by default, because resolving those locks is what a crash demonstrates.
+  // Expand the reads that hit a lock by default, because the point of a crash is to show how those locks are resolved.
   const reads =
     txnHistoryOf(player.lab.world).attempts.find(({ name }) => name === READER)?.steps ?? [];
   const lockedReads = reads.filter(({ parts }) => parts.length > 0);

@@ -58,11 +58,11 @@ export function runWords(run: EndedRun, { tellsRemedy = true } = {}): RunWords {
   }
 }
 
-/** Checks whether a write depends on earlier reads. As in textbooks, a write without a value is assumed to. */
+/** Checks whether a write depends on earlier reads. Textbooks assume that a write without a value does, and so does Loom. */
 const isComputed = ({ does, value, condition }: ChangeStep): boolean =>
   condition !== undefined || (does !== 'delete' && valueOfLiteral(value ?? '') === null);
 
-/** Returns the safe SQL for a write: a single UPDATE for arithmetic on the key's own value, or else a locking read. */
+/** Returns the safe way to do a write in SQL: one UPDATE for arithmetic on the key's own value, or else a locking read. */
 function sqlOf({ key, value = '', condition }: ChangeStep): string {
   const formula = replaceNames(value, (name) => (bytesOf(name) === key ? 'v' : '?'));
   const isArithmetic = formula.includes('v') && /^[v\d\s.()*/+-]+$/.test(formula);
@@ -109,7 +109,7 @@ function wrongWords(
   return { what, then: paragraph([snapshot ?? null, why, reason]), op: asked?.op ?? null };
 }
 
-/** Whether the transaction waited for another's lock, and this later read still missed a newer version. */
+/** Whether the transaction waited for another transaction's lock, but this later read still missed a newer version. */
 const isStaleAfterWait = (world: World, read: NamedStep, steps: readonly NamedStep[]): boolean =>
   read.ops.some((op) => operation(world, op)?.reading?.keys.some(({ newer }) => newer)) &&
   steps.some(
@@ -236,7 +236,10 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]):
   };
 }
 
-/** Describes what the step at `index` just did. Writes name the transaction, since the client name c1 looks like a commit. */
+/**
+ * Describes what the step at `index` just did. Writes are credited to the transaction, as client c1 reads like the commit
+ * `c1`.
+ */
 export function scheduleStepWords({ lab, plan, results }: SchedulePlayer, index: number): Wording {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];

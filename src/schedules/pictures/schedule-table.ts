@@ -83,7 +83,7 @@ export function scheduleTable(
     return newRow({
       id: ids[index] ?? '',
       type: result === undefined ? 'planned' : 'unsent',
-      // Sort the row between two records, after any earlier steps at the same position.
+      // Position the row between two records, after any earlier steps that have the same position.
       n: (result?.n ?? NOT_YET) - 0.5 + index / 1000,
       client: clientOfTxn(schedule, step.txn),
       txn: nameOfTxn(step.txn),

@@ -30,7 +30,7 @@ export interface RemainingProgram {
 export interface TurnPicture extends RunPicture {
   /** The schedule, reordered so that the steps picked so far come first. `table.stepAt` indexes into it. */
   readonly schedule: Schedule;
-  /** What is left of each transaction, in the order of `txnsOf`. An entry's index is its digit in `given`. */
+  /** Each transaction's remaining steps, in the order of `txnsOf`. The digits in `given` are indexes into this list. */
   readonly programs: readonly RemainingProgram[];
   /** The complete interleaving, or null until every transaction has ended. */
   readonly order: string | null;

@@ -30,7 +30,7 @@ import { SchedulePlayer } from './schedule-player.ts';
 
 export type CrashPoint =
   | { readonly type: 'commit'; readonly step: CommitStep }
-  /** A crash with transactions turned off: just before the step at `index`, after `done` of the program's `writes`. */
+  /** A crash with transactions turned off. It happens just before the step at `index`, when `done` of `writes` have completed. */
   | {
       readonly type: 'gap';
       readonly index: number;
@@ -63,8 +63,8 @@ export interface CrashResult {
 
 export const READER = 'R';
 /**
- * How long a killed store or PD stays down, which is enough for an election. PD has only one member here, so the commit
- * can only wait for it.
+ * How long a killed store or PD stays down: long enough for an election. PD has only one member here, so the commit has
+ * to wait for it to restart.
  */
 const DOWN_FOR: Micros = 3_000_000;
 const EXPIRY_MARGIN: Micros = 100_000;
@@ -88,7 +88,7 @@ async function playUpTo(player: SchedulePlayer, index: number): Promise<boolean>
 const attemptsOf = ({ lab }: SchedulePlayer, txn: number): TxnAttempt[] =>
   txnHistoryOf(lab.world).attempts.filter(({ name }) => name === nameOfTxn(txn));
 
-/** Returns the attempt and key of each write by this transaction that would create a new version. */
+/** Returns the attempt and key for each of this transaction's writes that would create a new version. */
 const writesOf = (player: SchedulePlayer, txn: number): (readonly [TxnAttempt, Bytes])[] =>
   attemptsOf(player, txn).flatMap((attempt) =>
     attempt.writes.flatMap(([key]) => (cancelsOut(attempt, key) ? [] : [[attempt, key] as const])),
@@ -108,7 +108,7 @@ async function* heldSteps(player: SchedulePlayer, txn: number): AsyncGenerator<C
   }
 }
 
-/** Finds the possible crash points by playing the run without a crash. There are none if the transaction commits no write. */
+/** Finds the possible crash points by playing the run without a crash. There are none unless the transaction commits a write. */
 export async function findCrashPoints(job: {
   readonly plan: RunPlan;
   readonly txn: number;
@@ -170,7 +170,7 @@ export async function playCrash(
   const read = await readEveryKey(player, reader);
   const versions = txnHistoryOf(world).keys;
   const writes = writesOf(player, txn);
-  // Count a remaining lock of a committed transaction as applied, because readers take its value without removing it.
+  // A committed transaction's leftover lock counts as applied, because readers use its value without removing the lock.
   const applied = writes.filter(
     ([attempt, key]) =>
       versions.get(key)?.versions.some(({ startTs }) => startTs === attempt.startTs) ||

@@ -28,7 +28,7 @@ export interface SerialResult extends Pick<OrderResult, 'failed'> {
 }
 
 interface Order {
-  /** The indexes of the schedule's steps, in the sequence in which this order runs them. */
+  /** The indexes of the schedule's steps, in this interleaving's execution order. */
   readonly indexes: readonly number[];
   result?: OrderResult;
 }
@@ -44,8 +44,8 @@ export async function playOrders(job: {
 }
 
 /**
- * Runs the orders as a tree: they share one run until their next steps differ, and then the cluster is forked. Orders
- * that differ only in steps delayed by a wait, or skipped after a failure, share the whole run.
+ * Runs the interleavings as a tree: they share one run until their next steps differ, and then the cluster is forked.
+ * Those that differ only in steps delayed by a wait or skipped after a failure share the whole run.
  */
 async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promise<void> {
   const nexts = orders.map(({ indexes }) => player.nextOf(indexes));

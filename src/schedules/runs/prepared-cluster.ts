@@ -99,7 +99,7 @@ async function prepare(
     for (const client of ALL_CLIENTS.slice(0, clients))
       await sendRequests(lab, client, [{ type: 'read', keys, at }]);
   if (without !== undefined) await issue(lab, { type: 'mutate', rule: without, on: true });
-  // Let the followers apply the setup, so that copies do not have to include unsynced writes.
+  // Let the followers apply the setup, so that the cluster's copies do not have to include unsynced writes.
   await lab.pass(AT_REST);
   return copierOf({ lab, monitor, disks: hosts });
 }

@@ -140,7 +140,7 @@ export class SchedulePlayer {
     return this.nextOf([...this.results.keys()]);
   }
 
-  /** Returns the first of these indexes whose step can run now, or −1 if there is none or a rollback must come first. */
+  /** Returns the first of these indexes whose step can run now, or −1 if there is none or if a rollback must run first. */
   nextOf(indexes: readonly number[]): number {
     if (this.#programs.some(({ state }) => state === 'failing')) return -1;
     const canRun = (index: number): boolean =>

@@ -92,8 +92,8 @@ export function linksAmong(
 }
 
 /**
- * Returns the nodes that a fault targets. For links, these are the most frequent endpoints, such as a partition's smaller
- * side.
+ * Returns the nodes that a fault targets. For a link fault, these are the nodes on the most links, such as a partition's
+ * minority.
  */
 export function targetsOf({ nodes, links }: Pick<CommandFault, 'nodes' | 'links'>): NodeId[] {
   const counts = new Map<NodeId, number>();
@@ -113,6 +113,6 @@ export function soleTargetOf(fault: Pick<CommandFault, 'nodes' | 'links'>): Node
 export const affectsService = (fault: CommandFault | null): boolean =>
   fault !== null && ['power', 'power-cut', 'pause', 'disk', 'cut'].includes(fault.kind);
 
-/** Checks whether this repair brings back a stopped or isolated node. A disk repair does not, as the node stayed reachable. */
+/** Checks whether this repair brings back a stopped or isolated node. A disk repair does not count: the node was reachable. */
 export const bringsBack = (fault: CommandFault | null): boolean =>
   affectsService(fault) && fault?.does === 'repair' && fault.kind !== 'disk';

@@ -36,7 +36,7 @@ import {
 import { bothWays, onLinks, type CommandFault, type LinkPattern } from './fault.ts';
 
 export type NetworkCommand =
-  /** Cuts all links between different groups, both ways (or only from the first group to the others). */
+  /** Cuts all links between groups in both directions or, with `oneWay`, only those from the first group to the others. */
   | {
       readonly type: 'partition';
       readonly groups: readonly (readonly NodeId[])[];
@@ -88,7 +88,7 @@ export type NetworkCommand =
       readonly from: NodeId | null;
       readonly to: NodeId | null;
     }
-  /** Drops every message of a kind that is in flight or held now. Later ones are not affected. */
+  /** Drops every message of a kind that is currently in flight or held. Later messages are not affected. */
   | ({ readonly type: 'drop-kind' } & HoldFilter)
   /** Releases one held message or, if `message` is null, releases all of them and removes every hold filter. */
   | { readonly type: 'release'; readonly message: RecordId | null };

@@ -1,4 +1,4 @@
-// Commands for nodes, their disks and their clocks, and the crash reports that only hosts issue.
+// Commands for nodes, disks and clocks, plus the crash reports issued by hosts (the workers that run the nodes).
 
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import {
@@ -66,8 +66,8 @@ export type NodesCommand =
       readonly missed?: MissedNodes;
     }
   /**
-   * The browser tab was closed or crashed, so every node lost power. `kept` says how far past this point each node's disk
-   * got.
+   * The browser tab was closed or crashed, so every node lost power. `kept` gives each node's last input that reached its
+   * disk, which may be later than this command.
    */
   | {
       readonly type: 'power-cut';
@@ -239,7 +239,7 @@ function downProblem(
 const storesAmong = (nodes: NodeStatuses): NodeId[] =>
   [...nodes.keys()].filter((id) => parseNodeId(id)?.kind === 'store');
 
-/** Returns the id after the highest store number ever used. */
+/** Returns the next store id: one more than the highest store number ever used. */
 export const nextStore = (stores: readonly NodeId[]): NodeId =>
   storeNode(Math.max(0, ...stores.map((id) => parseNodeId(id)?.number ?? 0)) + 1);
 

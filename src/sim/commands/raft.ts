@@ -1,4 +1,4 @@
-// Commands for elections, timers and single replicas.
+// Commands for elections, timers and individual replicas.
 
 import { storeNode, type NodeId, type Micros, type RegionId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';

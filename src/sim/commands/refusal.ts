@@ -5,7 +5,7 @@ import type { Mistake } from '../../base/expression-mistake.ts';
 import type { NodeId, NodeKind } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 
-/** The work that a command needs a running node to do. */
+/** The tasks for which a command needs a running node. */
 export type NodeTask =
   | 'commit'
   | 'request'

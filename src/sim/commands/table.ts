@@ -36,7 +36,7 @@ export type CommandTable<Family extends AnyCommand> = {
   readonly [Each in Family['type']]: CommandHandler<Extract<Family, { readonly type: Each }>>;
 };
 
-/** Builds the executor of a command that changes the nodes' environment. The command is journaled before its effects. */
+/** Builds an executor for a command that changes the nodes' environment. The command is journaled before its effects. */
 export const journaled =
   <C extends AnyCommand>(
     change: (

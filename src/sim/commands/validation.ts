@@ -19,7 +19,7 @@ export interface ValidationContext {
   /** Looks up an in-flight message, or returns null. `raft` is true for Raft messages and false for RPCs. */
   message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
   readonly anyHeld: boolean;
-  /** The filters for messages that are held as soon as they are sent. */
+  /** The active hold filters. A matching message is held as soon as it is sent. */
   readonly holds: readonly HoldFilter[];
   readonly geography: Geography;
   /** The current settings, including changes made by commands. */

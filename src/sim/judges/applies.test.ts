@@ -70,7 +70,7 @@ describe('R10 applied bound', () => {
     journal.kill('s1');
     journal.start('s1', stored);
     expect(failedJudges(journal)).toEqual([]);
-    // The peer is removed, and the power fails before its tombstone is on disk.
+    // The peer is removed, and the store loses power before the tombstone is on disk.
     journal.tell('s1', { type: 'raftstore/peer-destroyed', region: 1, peer: 101, reason: 'told' });
     for (const _ of ['once', 'again']) {
       journal.kill('s1');

@@ -31,7 +31,10 @@ export const stateMachineSafety = (): Judge =>
     },
   });
 
-/** Checks that a store applies only committed entries that are on its disk. A leader may apply its own before syncing them. */
+/**
+ * Checks that a store applies only committed entries that are on its disk. A leader may apply its own entries before the
+ * fsync.
+ */
 export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
@@ -66,7 +69,7 @@ export const appliedBound = (): Judge =>
           facts,
           witnesses: [peer.log.at(index)?.by],
         };
-      // Entries that the peer took from its own log as leader may be applied later, since they cannot have been replaced.
+      // Entries that the peer appended as leader cannot have been replaced, so it may apply them before they are on disk.
       if (peer.ledTerm === term || onDisk(peer, { index, term, digest, by: id })) return null;
       return {
         says: phrase('{store} applied entry {index} of term {term}, which is not on its disk.', {
@@ -81,8 +84,8 @@ export const appliedBound = (): Judge =>
   });
 
 /**
- * Checks whether the Region or a neighbor overlaps the destroyed range. Neighbors count, as a merge is applied before it
- * is reported.
+ * Checks whether the Region or a neighbor overlaps the destroyed range. A merge with a neighbor may be applied but not
+ * yet reported.
  */
 function isNear(
   destroyed: BytesRange,

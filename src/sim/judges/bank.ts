@@ -21,7 +21,7 @@ interface Change {
 
 export const SAME_TOTAL = 'same-total';
 
-/** Checks whether an invariant applies to this cluster, so that one that does not apply is not reported as passing. */
+/** Checks whether an invariant applies to this cluster, so that an irrelevant one is not reported as passing. */
 export const isCheckedIn = (
   { accounts = [] }: Pick<ClusterConfig, 'accounts'>,
   { name }: Pick<Judge, 'name'>,

@@ -78,7 +78,7 @@ function changesCommitted(
   };
 }
 
-/** Reports the first entry in [from, to] that differs from the one first committed there, or returns null. */
+/** Reports the first entry in [from, to] that differs from the one originally committed at its index, or returns null. */
 function differs(
   { id: region, committed }: RegionPast,
   of: {
@@ -183,7 +183,7 @@ export function notOnDisks(
   return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
 }
 
-/** Like `notOnDisks`, but for a forced leader in an unsafe recovery, where every surviving voter must have the entry. */
+/** Like `notOnDisks`, but for a force leader in an unsafe recovery, where every surviving voter must have the entry. */
 export function notOnSurvivors(
   region: RegionPast,
   conf: Voters,

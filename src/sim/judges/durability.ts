@@ -13,10 +13,7 @@ import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerLabel } from './peer-name.ts';
 
-/**
- * Checks that any term or vote that a Raft message announces, and any entry that it acknowledges, is already on the
- * sender's disk.
- */
+/** Checks that every term, vote or acknowledged entry in a Raft message is already on the sender's disk. */
 export const persistBeforeReply = (): Judge =>
   judgeOf({
     id: 'inv:R11',
@@ -85,7 +82,7 @@ function unpersistedHardState(
   };
 }
 
-/** Finds an acknowledgment of an entry that the disk lacks, or has in another version. */
+/** Finds an acknowledged entry that is missing from the disk, or that differs from the entry there. */
 function unpersistedEntry(
   region: RegionPast,
   peer: PeerPast,
@@ -106,7 +103,8 @@ function unpersistedEntry(
       facts,
       witnesses: [peer.log.at(index)?.by],
     };
-  // Compare with the recipient's log only if it leads this term, since otherwise the intended entry is unknown.
+  // Compare with the recipient's log only if it is this term's leader. Otherwise there is no telling which entry is
+  // meant.
   const leader = region.byId.get(to);
   if (leader?.role !== 'Leader' || leader.term !== term) return null;
   const meant = leader.log.at(index);

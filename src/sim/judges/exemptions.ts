@@ -1,6 +1,6 @@
-// Exempts transactions that the invariant checks cannot verify: those from an earlier history, and those torn by unsafe
-// recovery or UnsafeDestroyRange. Lost locks and versions are forgotten as if never written, but everything that survived
-// must still be there.
+// Exempts transactions that the invariant checks cannot verify: those from an earlier run, and those torn (partly lost)
+// by unsafe recovery or UnsafeDestroyRange. Lost locks and versions are forgotten as if they had never been written, but
+// everything that survived must still be there.
 
 import type { BytesRange } from '../../base/bytes.ts';
 import { deleteKey, keysInRange } from '../../base/key-ranges.ts';
@@ -45,7 +45,7 @@ function survivorOf(write: WritePast, past: TxnsPast, loss: DataLoss): WritePast
   return replaced === undefined ? [] : survivorOf(replaced, past, loss);
 }
 
-/** Checks whether a violation should be ignored, because its transaction is torn or predates this run. */
+/** Checks whether a violation should be ignored because its transaction was partly lost (torn) or predates this run. */
 export function isExempt(
   { facts }: { readonly facts: Readonly<Record<string, Plain>> },
   { torn, firstIssued }: TxnsPast,

@@ -26,7 +26,7 @@ interface Reader {
   heardAt: Micros;
   /** When the client last sent PD such a report. */
   triedAt: Micros;
-  /** Whether the client has been paused, or had its clock set, since that report. */
+  /** Whether the client has been paused or had its clock changed since that report. */
   isStalled: boolean;
 }
 
@@ -42,13 +42,13 @@ const newMemory = () => ({
   /** The reported start timestamps by client and call. Null means that the client has stopped reading. */
   reports: new Map<string, Ts | null>(),
   pdClock: newClock(),
-  /** The PD group's leader, whose monotonic clock is the reference, and the drift of each node. */
+  /** The PD leader, whose monotonic clock serves as the reference, and each node's clock drift. */
   pdLeader: null as NodeId | null,
   drifts: new Map<NodeId, number>(),
   readers: new Map<NodeId, Reader>(),
   txnSafePoint: 0,
   locks: [] as readonly OldLock[],
-  /** The highest safe point that the user has set explicitly. It is allowed to overtake open transactions. */
+  /** The highest safe point that the user has set explicitly. Such a safe point may advance past open transactions. */
   named: 0,
 });
 type Memory = ReturnType<typeof newMemory>;
@@ -157,7 +157,7 @@ function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): vo
 }
 
 /**
- * Reports a safe point that overtakes an open transaction. That is allowed only if PD has no recent report from the
+ * Reports a safe point that advances past an open transaction. That is allowed only if PD has no recent report from the
  * client, and the client either tried to send one or was stalled.
  */
 function disturbedReader(
@@ -217,7 +217,7 @@ function leftoverLock(
   };
 }
 
-/** Reports the removal of a version that reads at or after the safe point still need. Rollback records may always go. */
+/** Reports the removal of a version that is still needed by reads at or after the safe point. Rollback records never are. */
 function neededVersion(
   event: EventOfType<'mvcc/write-removed'>,
   { txns: { keys, safePoint } }: RaftPast,

@@ -12,8 +12,8 @@ import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judg
 type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
 
 /**
- * A running store never returns to an older epoch. After a power loss, it must not fall behind what it has sent to
- * others; a change that reached neither the disk nor the network had no effect.
+ * Checks that a running store never returns to an older epoch. After a power loss, its epoch must be at least the one
+ * that it last sent to others. A change that reached neither the disk nor the network may be lost.
  */
 export function epochMonotonic(): Judge {
   const known: Epochs = new Map();

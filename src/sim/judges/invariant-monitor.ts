@@ -1,5 +1,5 @@
-// Runs all judges (invariant checkers) over one journal. Each judge gets only the event types that it subscribes to. It
-// stops after its first violation, because later ones may only be consequences of the first.
+// Runs all judges (invariant checkers) over one journal. Each judge gets only the event types that it subscribes to, and
+// stops after its first violation, because later ones may just be consequences of it.
 
 import { assert } from '../../base/assert.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
@@ -212,7 +212,7 @@ export class InvariantMonitor {
     }
   }
 
-  /** Returns each judge's verdict so far, in the order in which the constructor got the judges. */
+  /** Returns each judge's verdict so far, in the order the judges were passed to the constructor. */
   verdicts(): InvariantStatus[] {
     return this.#judges.map((judge) => {
       const { id, name } = judge;

@@ -109,7 +109,7 @@ export const nodeLabel = (node: string): string =>
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** Checks for an event type that neither the invariant checkers nor `RaftPast` may receive. These make up 40% of all records. */
+/** Checks for the event types that are never passed to the invariant checkers or `RaftPast`. They make up 40% of all records. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

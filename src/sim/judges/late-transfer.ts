@@ -51,7 +51,7 @@ export function noteTransfer(
   } else if (transfer?.term !== term) transfers.set(key, { term, abandoned: null, obeyed: null });
 }
 
-/** If this bug caused a finding about `holder`'s lease, adds that to the finding's text and as the fact `lateTimeoutNow`. */
+/** If this bug caused a violation of `holder`'s lease, says so in the violation's text and adds the fact `lateTimeoutNow`. */
 export function withLateTransfer(
   finding: Finding,
   holder: PeerPast,

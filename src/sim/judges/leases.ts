@@ -25,10 +25,10 @@ interface Lease {
 }
 
 /**
- * Checks that no newer leader exists while a lease is usable, meaning unexpired by its holder's clock, with an entry of
- * the holder's term applied. Leases rely on followers refusing to vote for that long and on clocks running at the same
- * rate, so disabling check-quorum, forcing an election or making a clock jump can violate this. While
- * `client.lease-reads` is off, only reads actually served from a lease are checked.
+ * Checks that no newer leader exists while a lease is usable. A lease is usable if it has not expired by its holder's
+ * clock and the holder has applied an entry from its own term. Leases rely on followers refusing to vote for that long
+ * and on clocks running at the same rate, so disabling check-quorum, forcing an election or making a clock jump can
+ * violate this. While `client.lease-reads` is off, only reads actually served from a lease are checked.
  */
 export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, NodeClock>();

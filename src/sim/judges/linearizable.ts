@@ -1,13 +1,10 @@
-// Checks whether one order of all operations explains every answer. Each operation must take effect between its call
-// and its end. Each key is a separate register, so each is checked alone.
-//
-// The search is Lowe's just-in-time linearization ("Testing for linearizability", 2017), a refinement of Wing and
-// Gong's. It walks over the calls and ends in order, and keeps every distinct state that the key may be in: the value,
-// and which running operations have already taken effect. An operation is placed no later than its end. The first end
-// that leaves no state is the answer that no order explains.
-//
-// An operation without an end may take effect at any time or never, and a failed one has no effect. A scan counts as
-// one read of each key that it covers; whether those reads are atomic is not checked.
+// Checks whether some order of the operations explains every response. Each operation must take effect between its start
+// and its end. Each key is an independent register and is checked separately. The search is Lowe's just-in-time
+// linearization ("Testing for linearizability", 2017), a refinement of Wing and Gong's. It processes the starts and ends
+// in order, and keeps every state that the key could be in: its value, and which running operations have already taken
+// effect. An operation is linearized by the time it ends. If that leaves no valid state, no order explains its response.
+// An unfinished operation may take effect at any time or never, and a failed one has no effect. A scan counts as one read
+// of each key that it covers; its atomicity is not checked.
 
 import { englishOf, phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -106,7 +103,10 @@ type SearchResult =
   | 'too-many'
   | { readonly op: RegisterOp; readonly possible: RegisterValue[] };
 
-/** Decides quickly using lookahead. On failure, searches again without it, since lookahead may blame the wrong operation. */
+/**
+ * Searches with lookahead first, for speed. On failure, searches again without it, as lookahead may blame the wrong
+ * operation.
+ */
 function* checkRegister(
   ops: readonly RegisterOp[],
   initial: readonly RegisterValue[],
@@ -146,7 +146,7 @@ function* searchOrders(
     moments.push({ at: call, op, ends: false });
     if (end !== null) moments.push({ at: end, op, ends: true });
   }
-  // A call and an end at the same moment count as overlapping.
+  // If one operation starts at the moment another ends, they count as overlapping.
   moments.sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends) || a.op - b.op);
   const search = new Search(ops, initial, horizon === null ? null : new Lookahead(ops, horizon));
   for (const { at, op, ends } of moments) {
@@ -269,7 +269,7 @@ class Search {
     return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
   }
 
-  /** Whether the operation can take effect next, and doing so is useful. */
+  /** Whether the operation can take effect next and is worth trying. */
   #fits({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
     if (step.sets === undefined || done.includes(op) || !allows(step, value)) return false;
@@ -297,7 +297,10 @@ class Search {
     return false;
   }
 
-  /** Linearizes `op`. Pending writes whose values are not needed later go just before it, together with their readers. */
+  /**
+   * Linearizes `op`. Pending writes whose values are not needed later are placed just before it, along with the reads of
+   * them.
+   */
   #place({ value, done }: State, op: number): State {
     const { step } = this.#op(op);
     let placed = [...done, op];

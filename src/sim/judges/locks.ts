@@ -32,7 +32,8 @@ export const oneLock = (): Judge =>
 
 /**
  * Checks that a prewrite lock is removed only with a commit or rollback record. Another transaction's commit at the
- * lock's start_ts counts as the rollback record. Pessimistic locks are exempt, because they guarantee nothing yet.
+ * lock's start_ts counts as the rollback record. Pessimistic locks are exempt, because nothing is guaranteed until
+ * prewrite.
  */
 export const noLostLock = (): Judge =>
   judgeOf({
@@ -86,7 +87,10 @@ const LOCKS_MAX = 1000;
 
 /** Checks that a finished transaction's locks can be removed. There is no time limit, since locks are resolved lazily. */
 export function noOrphanLock(): Judge {
-  /** Counts how often each operation has resolved each lock. Keyed by operation too, as stale reads can share a timestamp. */
+  /**
+   * Counts how often each operation has resolved each lock. The key includes the operation, as stale reads can share a
+   * timestamp.
+   */
   const settled = new Map<string, number>();
   return judgeOf({
     id: 'inv:M13',

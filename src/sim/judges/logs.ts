@@ -109,7 +109,7 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
   return null;
 }
 
-/** Checks that a leader has all entries committed in earlier terms, both at its election and when an old leader commits late. */
+/** Checks that a leader has all entries committed in earlier terms, even those that an old leader commits after the election. */
 export const leaderCompleteness = (): Judge =>
   judgeOf({
     id: 'inv:R4',

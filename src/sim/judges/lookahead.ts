@@ -4,7 +4,7 @@
 import type { RegisterOp, RegisterValue } from './register.ts';
 
 export class Lookahead {
-  /** For each value, the start of the last operation that writes it, may read it, and must read it before the horizon. */
+  /** For each value, the start times of the last write, the last possible read, and the last certain read before the horizon. */
   readonly #lastWrite = new Map<RegisterValue, number>();
   readonly #lastNeed = new Map<RegisterValue, number>();
   readonly #lastCertainNeed = new Map<RegisterValue, number>();
@@ -21,7 +21,7 @@ export class Lookahead {
     }
   }
 
-  /** Checks whether an operation that starts after `now` reads this value, although none that starts after `now` writes it. */
+  /** Checks whether an operation that starts after `now` reads this value, but no operation that starts after `now` writes it. */
   isAwaited(value: RegisterValue, now: number): boolean {
     return (
       (this.#lastCertainNeed.get(value) ?? now) > now && (this.#lastWrite.get(value) ?? now) <= now

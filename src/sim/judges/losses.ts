@@ -1,5 +1,5 @@
-// Works out from the journal which data an unsafe recovery lost. A Region's entries are first applied in order, so
-// everything that a survivor lacks was applied after one journal position. The invariant checks exempt only that data.
+// Works out from the journal which data an unsafe recovery lost. A Region's entries are applied in order, so everything
+// that a survivor lacks was first applied after a certain journal position. The invariant checks exempt only that data.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
@@ -15,9 +15,9 @@ export interface DataLoss {
   readonly region: Region;
   readonly since: number;
   readonly until: number;
-  /** The record of the first lost entry, if known. Everything answered before it has survived. */
+  /** The record of the first lost entry, if known. Every operation that was answered before it has survived. */
   readonly firstLost?: number | undefined;
-  /** The index of the last surviving entry, or null if these keys do not belong to the forced leader's log. */
+  /** The index of the last surviving entry, or null if these keys do not belong to the force leader's log. */
   readonly kept: number | null;
   /** False if the survivor is behind the oldest tracked entry. `since` is then 0, and some of the data may survive. */
   readonly isExact: boolean;
@@ -35,7 +35,7 @@ interface FirstApplies {
   mergedAt: number | null;
   /** The Region after each split and merge among these entries. */
   shapes: { readonly index: number; readonly region: Region }[];
-  /** The Region after its newest PrepareMerge, and the record of that entry's first application. */
+  /** The Region as of its latest PrepareMerge, and the record in which that entry was first applied. */
   frozen: { readonly region: Region; readonly record: number } | null;
   /** The CommitMerge entries that this Region's leaders have proposed, whether or not they were applied. */
   merges: { readonly index: number; readonly term: number; readonly source: RegionId }[];
@@ -62,7 +62,7 @@ const firstsFrom = (base: number, record: number): FirstApplies => ({
   merges: [],
 });
 
-/** The number of entries tracked per Region, which grows to twice this before being trimmed. */
+/** The number of entries tracked per Region. The list grows to twice this size before it is trimmed. */
 const ENTRIES_KEPT = 2048;
 
 export function noteApplied(
@@ -170,7 +170,7 @@ function lastKept(
   return kept;
 }
 
-/** Returns the parts of a recreated empty Region whose keys no surviving store had when the recovery began. */
+/** Returns the key ranges of a recreated empty Region that no surviving store had when the recovery began. */
 const lostWithoutSurvivor = ({ keys }: AppliedOrder, empty: Region): Region[] =>
   partsOutside(empty, keys.survived);
 

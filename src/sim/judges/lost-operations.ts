@@ -5,7 +5,7 @@ import { decodeRawKey, encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import type { OperationEntry } from './operation-entry.ts';
 import { isLostKey, type DataLoss } from './losses.ts';
 
-/** Whether the operation names a key of the Region. */
+/** Whether the operation touches a key in the Region that lost data. */
 function touches(entry: OperationEntry, loss: DataLoss): boolean {
   if (!('to' in entry)) return isLostKey(loss, 'raw', entry.key);
   const first = loss.region.startKey < encodeRawKey('') ? '' : decodeRawKey(loss.region.startKey);
@@ -14,9 +14,9 @@ function touches(entry: OperationEntry, loss: DataLoss): boolean {
 }
 
 /**
- * Adjusts the operation history for lost data. A confirmed write entirely within the loss is removed, so it must not be
- * seen later. Other overlapping writes may have survived and become `unknown`. Overlapping reads no longer prove anything
- * and are removed.
+ * Adjusts the operation history for lost data. A confirmed write that falls entirely within the loss is removed, so no
+ * later read may see it. Other overlapping writes become `unknown`, since they may have survived. Overlapping reads no
+ * longer prove anything and are removed.
  */
 export function withoutLost(
   operationHistory: readonly OperationEntry[],

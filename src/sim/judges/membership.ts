@@ -17,7 +17,7 @@ interface ConfEntry {
  * exempt, because it proposes no others until they are applied.
  */
 export function singleConfChange(): Judge {
-  /** Membership changes in a peer's log, ascending, by Region and node. */
+  /** The membership changes in each peer's log, in index order, keyed by Region and node. */
   const pending = new Map<number, ConfEntry[]>();
   /** Replicas that have restored a snapshot. Their next configuration event comes from the snapshot and is not a change. */
   const restored = new Set<number>();
@@ -107,10 +107,7 @@ function nested(
   };
 }
 
-/**
- * A membership change that a peer has reported in one of its two views, Raft's or the Region's, but not yet in the
- * other.
- */
+/** Membership changes that a peer has reported in its Raft configuration or its Region metadata, but not yet in both. */
 interface UnmatchedChanges {
   /** The Region's metadata after each membership change that Raft has not reported yet, oldest first. */
   readonly changed: readonly Region[];

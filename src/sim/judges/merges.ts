@@ -1,4 +1,5 @@
-// Checks the merge-handover invariant: the source Region's keys always have one owner and all reach the target.
+// Checks the merge-handover invariant: the source Region's keys always have exactly one owner, and all end up in the
+// target.
 
 import { phrase } from '../../base/phrase.ts';
 import type { RegionId } from '../../tikv/ids.ts';
@@ -88,7 +89,8 @@ export function mergeHandover(): Judge {
           };
         }
         case 'raftstore/read-served': {
-          // Check only lease reads. A ReadIndex read was confirmed before the merge, however late its response is sent.
+          // Check only lease reads. A ReadIndex read was confirmed before the merge, so it is valid even if it is
+          // answered later.
           const taken = event.path === 'local' ? merged.get(event.region) : undefined;
           if (taken === undefined) return null;
           return {

@@ -4,8 +4,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
 /**
- * `ok` means that the operation succeeded, and `fail` that it certainly had no effect. `unknown` means that it may take
- * effect at any time after its call, even after the client gave up, or never.
+ * `ok` means that the operation succeeded, and `fail` that it definitely had no effect. `unknown` means that it may never
+ * take effect, or may do so at any time after it started, even after the client gave up.
  */
 export type OperationEntryStatus = 'ok' | 'fail' | 'unknown';
 

@@ -1,5 +1,5 @@
-// Builds the history of client operations for the linearizability checker, each with its call, end and result. An
-// operation without a response may or may not have happened.
+// Builds the history of client operations for the linearizability checker, each with its start, end and result. An
+// operation without a response may or may not have taken effect.
 
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
@@ -15,11 +15,11 @@ export type { OperationEntry } from './operation-entry.ts';
 interface Open {
   readonly timed: Pick<OpTiming, 'op' | 'client' | 'call' | 'calledAt'>;
   readonly request: RawClientRequest;
-  /** Set for a request from an outside program. */
+  /** Set for a request from an external program. */
   readonly message?: OutsideMessage;
 }
 
-/** Collects an operation history from the records as they come. */
+/** Builds an operation history incrementally from journal records. */
 export class OperationHistory {
   readonly #entries: OperationEntry[] = [];
   /** The open operations, keyed by client and operation number. */
@@ -126,7 +126,7 @@ export function operationHistoryOf(records: readonly JournalRecord[]): Operation
   return operationHistory.entries();
 }
 
-/** Converts a request to history entries, one per key for a batch. A key-only scan gives none, as it reveals no values. */
+/** Converts a request to history entries, one per key for a batch. A key-only scan reveals no values, so it yields no entries. */
 function entriesOf(
   { timed, request }: Open,
   end: Pick<OpTiming, 'return' | 'returnedAt' | 'status'>,

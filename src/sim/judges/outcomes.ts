@@ -40,8 +40,8 @@ export const trueFailure = (): Judge =>
   });
 
 /**
- * Checks that a reported commit_ts matches the transaction's first version, which for an async commit is written later.
- * M6 ties the other versions to the first.
+ * Checks that a reported commit_ts matches the transaction's first version, which an async commit writes only afterward.
+ * Invariant M6 checks that the other versions match the first.
  */
 export const trueCommit = (): Judge =>
   judgeOf({
@@ -75,8 +75,8 @@ export const trueCommit = (): Judge =>
       if (event.commitTs === null) return null;
       if (commit !== null)
         return commit.ts === event.commitTs ? null : untrue(event.commitTs, commit.ts);
-      // Skip async commits, which have no versions yet, and unnamed transactions, which may have committed before this
-      // journal.
+      // Skip async commits, which have no versions yet, and unnamed transactions, which may have committed in an earlier
+      // run.
       return event.path === 'async' || txn.name === null ? null : untrue(event.commitTs, null);
     },
   });

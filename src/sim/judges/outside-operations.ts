@@ -1,4 +1,5 @@
-// Translates the raw requests of outside programs into the operations of Loom's own client, so that one operation history holds both.
+// Converts external programs' raw requests into the operations that Loom's own client uses, so that one operation history
+// can hold both.
 
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import type { ClientResult, RawClientRequest } from '../../tikv/client/request.ts';

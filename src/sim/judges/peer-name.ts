@@ -1,4 +1,4 @@
-// Names a peer in the message of an invariant violation.
+// Formats a peer's name for an invariant violation message.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { PeerId } from '../../tikv/ids.ts';

@@ -47,7 +47,7 @@ export class PeerPast {
   readonly disk = new IndexedLog<TrackedEntry>(0);
   committed = 0;
   applied = 0;
-  /** The last index applied before it was on the peer's own disk. After a restart, the commit index may be lower than this. */
+  /** The last index that was applied before it reached the peer's own disk. After a restart, the commit index may be lower. */
   appliedFirst = 0;
   /** The term of the last entry applied since the peer started, or 0. */
   appliedTerm = 0;

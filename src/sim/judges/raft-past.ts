@@ -25,7 +25,7 @@ import { newTxnsPast, takeRequest, takeTxn, type TxnsPast } from './txn-past.ts'
 /** The first entry seen as committed at an index. */
 export interface FirstCommit {
   readonly entry: TrackedEntry;
-  /** The term of the first peer that saw it committed. */
+  /** The term of the first peer that saw the entry committed. */
   readonly term: number;
   /** The voters at the time of the commit, according to the first peer that saw it. */
   readonly conf: Voters;
@@ -48,7 +48,7 @@ export interface ElectedLeader {
   readonly by: RecordId;
 }
 
-/** The number of past leaders to remember. No peer can win an election in a term that is further behind. */
+/** The number of past leaders to remember. No peer can still win an election in a term older than these. */
 const LEADERS_MAX = 4096;
 
 /** How many entries to keep below the index that all peers have persisted and applied, and how often to prune the rest. */
@@ -66,14 +66,14 @@ export class RegionPast {
   lastLed = 0;
   readonly committed: IndexedLog<FirstCommit>;
   readonly applied: IndexedLog<FirstApply>;
-  /** The term of the latest leader forced by an unsafe recovery, which commits without a majority. */
+  /** The term of the latest force leader in an unsafe recovery. Such a leader commits without a majority. */
   forcedTerm = 0;
-  /** The stores that the forced leader treats as failed. One that is still running may get a new, empty replica. */
+  /** The stores that the force leader treats as failed. If one is still running, it may get a new, empty replica. */
   forcedWithout: readonly NodeId[] = NONE;
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
-  /** The position in `peers` of the last lookup, which `peerOn` tries first. */
+  /** The index in `peers` that the last lookup found. `peerOn` tries it first. */
   private asked = 0;
 
   constructor(id: RegionId, base: number) {
@@ -180,7 +180,7 @@ const ROLES = {
   'raft/became-leader': 'Leader',
 } as const satisfies Record<string, StateRole>;
 
-/** A RaftPast after a structured clone: the same objects, without their classes. */
+/** A `RaftPast` after a structured clone: the same objects, without their prototypes. */
 export interface SavedRaftPast {
   readonly regions: ReadonlyMap<RegionId, RegionPast>;
   readonly onNode: ReadonlyMap<NodeId, PeerPast[]>;
@@ -229,7 +229,7 @@ export class RaftPast {
     return this.region(region)?.peerOn(node);
   }
 
-  /** The peers that live on a node. */
+  /** Returns the peers on a node. */
   peersOn(node: NodeId): readonly PeerPast[] {
     return this.#onNode.get(node) ?? NONE;
   }
@@ -302,8 +302,8 @@ export class RaftPast {
         const survivor = region?.peerOn(id.node);
         if (region === undefined || survivor === undefined) return;
         region.forcedWithout = event.failed.map(storeNode);
-        // Remove only the peers that are down. The forced leader also excludes running peers without data, which may get
-        // it later.
+        // Remove only the peers that are down. The force leader also excludes running peers that have no data yet, but
+        // those may still receive it.
         for (const node of region.forcedWithout)
           if (region.peerOn(node)?.alive !== true) this.#leave(region.id, node);
         return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
@@ -390,7 +390,8 @@ export class RaftPast {
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
-    // On reused disks, a store may start ahead of the entries seen so far. Their writes are unknown, so forget all keys.
+    // On reused disks, a store may start out with entries that this journal never showed. Their writes are unknown, so
+    // forget all keys.
     if (this.txns.firstIssued > 0 && region.reached > 0 && peer.applied > region.reached)
       this.txns.keys.clear();
     region.reached = Math.max(region.reached, peer.applied);

@@ -17,7 +17,7 @@ const isRead = ({ operation }: OperationEntry): boolean =>
   operation === 'get' || operation === 'cas' || operation === 'scan';
 
 export class RangeOperations {
-  /** The range bounds beyond the current key, with the nearest last. */
+  /** The range boundaries after the current key, sorted so that the nearest is last. */
   readonly #bounds: { readonly key: Bytes; readonly entry: RangeEntry }[] = [];
   /** The confirmed deletes that cover the current key, in the order of their calls. */
   readonly #deletes: RangeEntry[] = [];
@@ -58,7 +58,7 @@ export class RangeOperations {
     }
   }
 
-  /** Returns the range deletes that a read might observe: those that began before it ended and were not certainly superseded. */
+  /** Returns the range deletes that a read might observe: those that began before it ended and were not definitely superseded. */
   #deletesSeenBy(read: OperationEntry): RangeEntry[] {
     const seen: RangeEntry[] = [];
     let hiddenBefore = -Infinity;

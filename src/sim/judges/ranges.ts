@@ -57,7 +57,7 @@ interface LedRegion {
   readonly by: RecordId;
 }
 
-/** Checks that led Regions of the same epoch version never overlap. Across versions they may, if an old leader missed a split. */
+/** Checks that Regions with a leader and the same epoch version never overlap. Others may, if an old leader missed a split. */
 export function leadersDisjoint(): Judge {
   const ranges = new RangeTracker();
   const led = new Map<RegionId, LedRegion>();

@@ -1,5 +1,5 @@
-// Checks the client's half of invariant M9: a transaction must read at the timestamp that its isolation level requires,
-// which is its start timestamp or, under read committed, the statement's own.
+// Checks the client's half of invariant M9: a transaction must read at the timestamp that its isolation level requires.
+// That is its start timestamp or, under read committed, a new timestamp for each statement.
 
 import { phrase } from '../../base/phrase.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -23,7 +23,7 @@ export const READER_EVENTS = [
   'node/booted',
 ] as const;
 
-/** The timestamp at which a read has to be made. It is null if a read-committed statement has not asked for one. */
+/** The timestamp that a read must use. `readTs` is null if a read-committed statement has not requested one. */
 interface RequiredReadTs {
   readonly startTs: Ts;
   readonly readTs: Ts | null;

@@ -80,7 +80,7 @@ export function readIndex(): Judge {
           return null;
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
-          // A replica retries if it gets no response, so keep the first request, which the leader already has.
+          // A replica retries if it gets no response. Track only its first request, which the leader may already have.
           if (!rounds.has(round)) note(rounds, round, record, past.region(event.region));
           return null;
         }

@@ -1,5 +1,5 @@
-// Converts an operation history into operations on registers, one per key, for the linearizability check. Each operation
-// has the value that it requires and the value that it writes.
+// Converts an operation history into operations on registers, one register per key, for the linearizability check. Each
+// operation is reduced to the value that it expects and the value that it writes.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { Steps } from '../../base/steps.ts';
@@ -100,8 +100,8 @@ function scanCovers(scan: Scan, key: Bytes): boolean {
 }
 
 /**
- * Drops unfinished operations whose value no client ever saw. Any order that is valid with them is valid without them,
- * and dropping them keeps the search small.
+ * Drops unfinished operations whose value no client ever saw. This keeps the search small, and is safe because any order
+ * that is valid with them is also valid without them.
  */
 function withoutUnseen(ops: readonly RegisterOp[]): RegisterOp[] {
   const uses = lastUses(ops);

@@ -1,6 +1,6 @@
-// Runs the judges (invariant checkers) on real nodes. Correct nodes must never cause a violation, and each disabled
-// safety rule must. The faults target elections: the cluster is partitioned, a store on each side campaigns, and clients
-// reach every store.
+// Runs the judges (invariant checkers) on real nodes. Correct nodes must never cause a violation, and disabling any
+// safety rule must cause one. The faults target elections: the cluster is partitioned, a store on each side campaigns,
+// and clients can reach every store.
 
 import { describe, expect, test } from 'vitest';
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -141,7 +141,7 @@ function request(rng: Rng, n: number): Command {
   }
 }
 
-/** A random admin request for every store. The leader executes it if it can, and the others refuse. */
+/** Returns a random admin request to send to every store. The leader executes it if it can, and the others reject it. */
 function administration(rng: Rng, stores: number): AdminRequest {
   const store = between(rng, 1, stores);
   switch (below(rng, 10)) {

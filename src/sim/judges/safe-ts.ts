@@ -1,7 +1,7 @@
-// Checks the guarantee behind stale reads: a replica has every commit at or below its safe-ts, now and later. A reader
-// that encounters a lock still gets the right value, so the read checks would miss most violations. After an unsafe
-// recovery, the only exemptions are replicas that were abandoned or had applied lost entries, and transactions that lost
-// a lock or version and then wrote a lock again.
+// Checks the guarantee behind stale reads: a replica has every commit at or below its safe-ts, and no more can appear
+// later. This needs its own check, because a reader that hits a lock still gets the right value, which hides most
+// violations. After an unsafe recovery, the only exemptions are replicas that were abandoned or had applied lost entries,
+// and transactions that lost a lock or version and then wrote a lock again.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { keysInRange } from '../../base/key-ranges.ts';

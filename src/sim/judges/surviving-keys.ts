@@ -21,8 +21,8 @@ export interface SurvivingKeys {
   /** The stores that PD has not seen go silent. */
   readonly heard: Set<StoreId>;
   /**
-   * True if PD, after a restart, declared a store failed without seeing it go silent. The survivors may then still trust
-   * PD's earlier word that their Regions have a majority.
+   * True if a restarted PD declared a store failed without seeing it go silent. The survivors may then still rely on PD's
+   * earlier assurance that their Regions have a majority.
    */
   isEarly: boolean;
 }
@@ -80,8 +80,8 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
 }
 
 /**
- * Updates `survived` for keys that a store legitimately deletes before it reports: because of a committed removal, a
- * leader's snapshot, or a removal notice that it may still trust.
+ * Updates `survived` when a store legitimately deletes keys before it reports to PD. The cause can be a committed
+ * removal, a leader's snapshot, or a removal notice that the store may still trust.
  */
 function noteLateRemovals(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
   const isRemoval =

@@ -68,7 +68,7 @@ export interface TxnPast {
   secondaries: readonly Bytes[] | null;
   /** The minimum commit_ts of each prewritten key. */
   readonly prewritten: Map<Bytes, Ts>;
-  /** Whether any key was prewritten for two-phase commit, in which case the primary decides. */
+  /** Whether any key was prewritten for two-phase commit, in which case the primary key determines the outcome. */
   hasPlainLock: boolean;
   forUpdateTs: Ts;
   /** Keys that a pessimistic transaction prewrote without a lock. Stores skip the conflict check for them. */
@@ -83,14 +83,17 @@ export interface TxnPast {
   failed: RecordId | null;
   /** The transaction's first rollback record, on any key. */
   rollback: { readonly key: Bytes; readonly by: RecordId } | null;
-  /** The keys on which a store has reported the transaction as rolled back. If one is the primary, that is final. */
+  /**
+   * The keys on which a store has reported the transaction as rolled back. If they include the primary, the rollback is
+   * final.
+   */
   readonly over: Map<Bytes, RecordId>;
 }
 
 export interface TxnsPast {
   readonly keys: Map<Bytes, KeyPast>;
   readonly txns: Map<Ts, TxnPast>;
-  /** Versions that are not needed by reads at or after this timestamp may have been removed. */
+  /** GC may have removed any version that no read at or after this timestamp needs. */
   safePoint: Ts;
   /** Transactions that have lost a lock or a record to an unsafe recovery or to UnsafeDestroyRange. */
   readonly torn: Set<Ts>;
@@ -102,8 +105,8 @@ export interface TxnsPast {
   /** The highest timestamp that PD has issued. */
   issued: Ts;
   /**
-   * Read timestamps that an external program used before PD had reached them, such as ones made from the wall clock. PD
-   * can still issue a lower commit_ts, so such a read is not a consistent snapshot, in TiKV or here.
+   * Read timestamps that an external program used before PD had reached them, such as ones derived from the wall clock.
+   * PD can still issue a lower commit_ts, so such a read is not a consistent snapshot, in TiKV or in Loom.
    */
   readonly madeUp: Set<Ts>;
 }

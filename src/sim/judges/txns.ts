@@ -60,7 +60,7 @@ export const judgeOfWrites = (
 export const txnWords = (past: RaftPast, startTs: Ts): Phrase | string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
-/** Returns the start_ts that a record rolls back, as a Rollback record or through a commit's rollback flag. Otherwise null. */
+/** Returns the start_ts that a Rollback record or a commit's rollback flag rolls back, or null for any other record. */
 const rolledBackBy = ({ type, ts, hasRollback }: AppliedWriteRecord): Ts | null =>
   type === 'Rollback' || hasRollback ? ts : null;
 
@@ -143,7 +143,7 @@ export function primaryDecides(): Judge {
   });
 }
 
-/** Checks that no transaction is both committed (or acknowledged) and rolled back on different keys. M3 covers a single key. */
+/** Checks that no transaction is committed (or acknowledged) on one key and rolled back on another. M3 covers the same key. */
 export const allOrNothing = (): Judge =>
   judgeOfWrites({
     id: 'inv:M5',

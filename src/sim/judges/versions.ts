@@ -17,7 +17,10 @@ import {
 import { isData, visibleAt, type LockPast } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
-/** Checks that no version is overwritten. A commit may replace a rollback record if it is unprotected or is kept as a flag. */
+/**
+ * Checks that no version is overwritten. A commit may replace a rollback record only if the rollback is unprotected, or
+ * the commit record keeps it as a flag.
+ */
 export const versionStays = (): Judge =>
   judgeOfWrites({
     id: 'inv:M7',
@@ -206,7 +209,7 @@ interface Acknowledged {
   readonly by: RecordId;
 }
 
-/** Returns the commit timestamp that a store's response confirms to an external program, or 0 if it confirms none. */
+/** Returns the commit timestamp that a store's response reports to an external program, or 0 if it reports no commit. */
 function confirmedIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
   if (answer.type !== 'txn-response' || !answer.result.ok) return 0;
   const { response } = answer.result;

@@ -1,6 +1,6 @@
-// Checks raw responses to external programs as they are sent. A program may run for days, so this uses bounded memory
-// instead of the full search in linearizable.ts. Each value read must come from a write that was not certainly
-// overwritten before the read began. When memory runs out, responses go unchecked rather than being flagged.
+// Checks RawKV responses to external programs as they are sent: each value read must come from a write that was not
+// definitely overwritten before the read began. A program may run for days, so this uses bounded memory instead of the
+// full search in linearizable.ts. At the memory limit, responses go unchecked rather than being flagged.
 
 import { phrase } from '../../base/phrase.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
@@ -24,9 +24,9 @@ interface Write {
   /** Undefined if the value could be anything. */
   value: RegisterValue | undefined;
   readonly begun: number;
-  /** The time by which the write had certainly taken effect. */
+  /** The time by which the write had definitely taken effect. */
   ended: number;
-  /** The time by which the write was certainly overwritten, as `goneBy` proves. */
+  /** The time by which the write was definitely overwritten. `goneBy` is the record that proves it. */
   gone: number;
   goneBy: RecordId | null;
   /** The compare-and-swap that replaced this write's value, if any. At most one can succeed against each write. */
@@ -37,7 +37,7 @@ interface Register {
   /** Reads that began before this are not checked. */
   since: number;
   writes: Write[];
-  /** Whether a range delete has certainly emptied the key. Later range deletes skip it until it is used again. */
+  /** Whether a range delete has definitely emptied the key. Later range deletes skip it until it is used again. */
   isCleared: boolean;
 }
 
@@ -63,7 +63,7 @@ export const REGISTERS_MAX = 11_000;
 const REGISTERS_KEPT = 10_000;
 const CALLS_MAX = 10_000;
 const RANGES_MAX = 64;
-/** Per-key limits on overwritten writes and on all writes. */
+/** How many overwritten writes, and how many writes in total, are kept per key. */
 const GONE_MAX = 32;
 const WRITES_MAX = 256;
 /** Longer values are abbreviated to their length and both ends. A collision can hide a violation, but not cause a false one. */
@@ -172,7 +172,7 @@ function close(registers: Registers, call: string, { request }: Call): Register[
   return [...writesOf(request).keys()].flatMap((key) => registers.keys.get(key) ?? []);
 }
 
-/** Records that the call certainly had no effect. */
+/** Records that the call definitely had no effect. */
 export function noteFailure(registers: Registers, call: string): void {
   const pending = registers.calls.get(call);
   if (pending === undefined) return;

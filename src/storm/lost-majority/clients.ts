@@ -6,7 +6,7 @@ import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/** The transactional keys, which are also the raw keys that get overwritten. Other raw keys have one as a prefix. */
+/** The transactional keys, which double as the raw keys that get overwritten. Every other raw key starts with one of them. */
 export const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 export const TXN_CLIENTS: readonly NodeId[] = ['c1', 'c2'];
@@ -15,7 +15,7 @@ export const RAW_CLIENT: NodeId = 'c3';
 export class LossClients {
   readonly #rng: Rng;
   readonly #modes: readonly TxnMode[];
-  /** Each client's remaining requests in its transaction. */
+  /** The requests remaining in each client's transaction. */
   readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
   #values = 0;
   /** Whether clients may begin new work. While false, they only finish their open transactions. */
@@ -86,7 +86,7 @@ export class LossClients {
     if (chance(rng, 150_000)) return [{ type: 'read', keys, at: null }];
     const mode = pick(rng, this.#modes);
     const locks: ClientRequest[] = mode.pessimistic ? [{ type: 'lock', keys, wait: 500 }] : [];
-    // Now and then the first key is only locked, so that the primary has no value.
+    // Occasionally lock the first key without writing it, so that the primary has no value.
     const written = keys.slice(Number(locks.length > 0 && keys.length > 1 && chance(rng, 150_000)));
     const name = `t${this.#value()}`;
     return [

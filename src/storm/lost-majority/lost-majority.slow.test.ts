@@ -14,29 +14,29 @@ import { stormWithout } from '../storm-rules.ts';
 
 const SEEDS = [
   202, 211, 216, 227,
-  // An empty peer receives data after its leader was forced.
+  // An empty peer receives data after its leader became a force leader.
   1171,
   // A salvaged log has unapplied writes.
   1627,
-  // The survivor's log has the release of a lock, but not the lock that was taken next.
+  // The survivor's log contains a lock's release, but not the next lock that was taken.
   5678,
   // A client has cached a split that PD never heard of.
   5996,
-  // The lost history reused a Region's id for other keys.
+  // Log entries that were lost had reused a Region's id for other keys.
   6173,
   // An empty peer hides the tombstone that blocks a member of the recovered Region.
   101_236,
   // The survivor asks a newer peer on its own store whether it is still a member.
   101_242,
-  // A reader's rollback is lost, and the client is then told that it has committed.
+  // A reader's rollback of a transaction is lost, and the transaction's client is then told that it committed.
   102_057,
   // A reader commits the primary while the client is still retrying a prewrite whose lock was lost.
   102_502,
-  // A reader has cached a lost rollback, and so partly rolls back the commit that follows.
+  // A reader has cached a rollback that was later lost, so it rolls back part of the commit that follows.
   201_620,
   // A reader has rolled back a key that an async commit has yet to prewrite.
   300_061,
-  // A survivor is made forced leader twice, and the lost history had merged its keys into another Region.
+  // A survivor becomes force leader twice, and the lost log entries had merged its keys into another Region.
   301_667,
   // A lost rollback had set the overlapped flag on another transaction's commit record, which survives.
   400_141,

@@ -70,8 +70,8 @@ const STEPS_IN: Readonly<Record<LossMoment, number>> = { merge: 9, move: 18, spl
 /** The interval between the clients' turns. */
 const ROUND: Micros = 40_000;
 /**
- * The time allowed to settle. It exceeds both the clients' retry period and the delay before a replica asks PD whether it
- * is still a member.
+ * How long the cluster has to settle. This is longer than both the clients' retry period and the delay before a replica
+ * asks PD whether it is still a member.
  */
 const AT_REST_WITHIN: Micros = 45_000_000;
 const RECORDS_MAX = 300_000;
@@ -84,7 +84,7 @@ export interface LossOptions {
   readonly broken?: readonly string[];
   /** A scripted failure to use instead of the timing and lag drawn from the seed. */
   readonly twist?: StagedLoss | undefined;
-  /** Replaces the plan that the seed draws. */
+  /** Overrides the plan generated from the seed. */
   readonly plan?: LossPlan;
   /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
@@ -190,7 +190,7 @@ class LostMajority {
     return Object.keys(this.#storm.world.pd.operators).length === 0;
   }
 
-  /** Lets the clients work until the time is up or `isDue` returns true. With `isExact`, it is checked after every input. */
+  /** Runs the clients until time is up or `isDue` returns true. With `isExact`, `isDue` is checked after every input. */
   async #pass(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
     const storm = this.#storm;
     const { conductor } = storm;
@@ -335,7 +335,10 @@ class LostMajority {
     }
   }
 
-  /** Makes the leader a survivor, lets it apply ahead of its disk, and cuts its power. Returns the restart command. */
+  /**
+   * Picks the leader as a survivor, lets it apply entries before they are on disk, and cuts its power. Returns the
+   * restart command.
+   */
   async #applyAhead(): Promise<Command[]> {
     const node = this.#leader();
     if (node === null) return [];
@@ -346,7 +349,7 @@ class LostMajority {
     return [{ type: 'restart', node }];
   }
 
-  /** Spares a follower that has stored a membership change without applying it. Returns false if there is none. */
+  /** Picks as survivor a follower that has stored a membership change but not applied it. Returns false if there is none. */
   async #leaveChangeInTail(): Promise<boolean> {
     const { world } = this.#storm;
     const { id } = this.#region();
@@ -466,7 +469,10 @@ class LostMajority {
     await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
   }
 
-  /** Ends the lag. A survivor that is still cut off from `leader` encounters tombstones but gets no entries. */
+  /**
+   * Ends the faults that made the survivors lag. If `leader` is given, its links to them are cut again, so they can learn
+   * of tombstones from other stores but receive no log entries.
+   */
   async #heal(leader: NodeId | null): Promise<void> {
     await this.#give({ type: 'heal', node: null });
     for (const node of this.#spared.map(storeNode)) {
@@ -568,7 +574,7 @@ class LostMajority {
     onTrial?.(trial);
     const wrong = forecastProblems(trial);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
-    // Split once more, because only a new split could reuse a Region version from the lost history.
+    // Split once more, because only a new split could reuse a Region version that the lost stores had already used.
     await this.#ask(this.#split(1));
     await this.#pass(500_000);
     const unserved = await unservedKeys(storm, KEYS, txnKeys);

@@ -8,7 +8,7 @@ import { SHORT_LOGS } from '../profiles/profiles.ts';
 /** The operation in progress when the stores die. */
 export type LossMoment = 'merge' | 'move' | 'split' | 'commit';
 
-/** The way in which a survivor falls behind. With `ahead`, it is a leader cut off with entries that no other peer has. */
+/** How a survivor falls behind. With `ahead`, it is instead an isolated leader with entries that no other peer has. */
 export type SurvivorLag =
   | 'none'
   | 'isolated'
@@ -33,7 +33,7 @@ const FEATURES = {
   'far-behind': 25,
   // The failed stores' last messages arrive after the recovery.
   'late-messages': 20,
-  // The survivor is a leader that applied ahead of its disk and then lost power.
+  // The survivor is a leader that applied entries before they were on disk, and then lost power.
   'applied-ahead': 6,
   // The stores die as soon as a survivor has stored a membership change.
   'change-in-tail': 25,

@@ -42,13 +42,13 @@ export interface LossContext {
 const STAGED_LOSSES: Readonly<
   Record<StagedLoss, (context: LossContext, survivor: StoreId) => Promise<StoreId[]>>
 > = {
-  // The survivor has stored its own removal, and has not applied it.
+  // The survivor has stored the entry that removes it, but has not applied it.
   async 'own-removal'(context, survivor) {
     const doomed = othersIn(context.region(), survivor);
     await changeUntilStored(context, { do: 'remove-peer', store: survivor }, survivor);
     return doomed;
   },
-  // The survivor's log adds a voter that the others have removed again.
+  // The survivor's log adds a voter that the other replicas have since removed.
   async 'passing-voter'(context, survivor) {
     const doomed = othersIn(context.region(), survivor);
     const store = freeStore(context, context.region());
@@ -94,7 +94,7 @@ const STAGED_LOSSES: Readonly<
     await storm.ask('c1', [{ type: 'scan', from: '', to: '', limit: 1000 }]);
     return othersIn(context.region(), survivor);
   },
-  // The survivor misses its removal, and another store that leaves after it keeps a tombstone.
+  // The survivor misses its own removal, and a replica that is removed later leaves a tombstone on another store.
   async 'late-tombstone'(context, survivor) {
     const region = context.region();
     const free = servingStores(context.storm.world).filter(
@@ -134,7 +134,8 @@ export async function playStagedLoss(staged: StagedLoss, context: LossContext): 
     await (staged === 'missed-removal'
       ? waitForPdCheck(context)
       : deliverRemovalLate(context, doomed));
-    // Check here that a replica survives, because the later data-loss forecast would simply accept its absence.
+    // Check here that a replica survives, because the later data-loss forecast would not treat a missing replica as a
+    // bug.
     if (!replicasOf(world, region.id).some(({ store }) => world.nodes[store]?.status === 'up'))
       breaches.push(
         `recovery:last-copy: S${survivor} deleted the last replica of Region ${region.id}`,
@@ -164,7 +165,7 @@ async function deliverRemovalLate(context: LossContext, failed: readonly StoreId
 export const isGivenUp = ({ pd }: World, failed: readonly StoreId[]): boolean =>
   failed.every((id) => pd.stores[id]?.state !== 'Up');
 
-/** Returns commands that hold the other stores' messages to a store that has missed a replica's removal. */
+/** Returns commands that hold all messages from other stores to any store that does not know its replica was removed. */
 export function removalNoticeHolds(world: World): Command[] {
   const isRemoved = ({ region, peer }: Replica): boolean =>
     world.regions[region]?.region.peers.some(({ id }) => id === peer) !== true;

@@ -245,7 +245,7 @@ const RAFT_KINDS = [
 ];
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
-/** Builds a fault generator for a single profile that shares the mixed test's random stream. */
+/** Builds a fault generator for a single profile. It shares the mixed test's random stream. */
 const nemesisOf = ({ rng, keys }: FaultContext, profile: StormProfile): Nemesis => ({
   rng,
   profile,
@@ -268,7 +268,10 @@ const membersOf = ({ world, region }: FaultContext): StoreId[] =>
 
 const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
-/** Decides whether another store may go down. Usually only one may, because little is tested without a majority. */
+/**
+ * Decides whether another store may go down. Usually only one is down at a time, because a cluster without a majority
+ * exercises little code.
+ */
 const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || chance(rng, 300_000);
 
@@ -321,7 +324,7 @@ export const zoneOf = (store: StoreId): StoreLabel[] => [
   { key: 'zone', value: `z${1 + (store % 3)}` },
 ];
 
-/** Spreads the clients over the stores' zones, of which the first two are close and the third is far from both. */
+/** Spreads the clients across the stores' zones. The first two zones are close together, and the third is far from both. */
 export const spreadOut = ({ clients }: World): Command[] => [
   ...Object.keys(clients).map((node, i): Command => ({ type: 'label', node, labels: zoneOf(i) })),
   ...['z1', 'z2', 'z3'].flatMap((a, i, zones) =>
@@ -381,7 +384,7 @@ function operator(context: FaultContext): PdCommand {
   }
 }
 
-/** The schedulers that may be paused. Extending this list would change the runs of the pinned seeds. */
+/** The schedulers that may be paused. Extending this list would change the runs for the seeds that tests rely on. */
 const PAUSED = SCHEDULER_NAMES.slice(0, 5);
 
 function scheduler({ world, rng, store: node }: FaultContext): FaultSteps {

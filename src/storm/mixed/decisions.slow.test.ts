@@ -88,8 +88,8 @@ function changesOf(seed: number, on: boolean): Command[] {
 }
 
 /**
- * Plays a randomized run. Rules are changed only in its middle, so that the page cannot rely on the final state to tell
- * which rule applied.
+ * Plays a randomized run. Rules are changed only for the middle part of the run, so that the page cannot rely on the
+ * final state to tell which rule applied.
  */
 async function play(
   seed: number,

@@ -25,9 +25,9 @@ export class MergeDriver {
   #nextAt: Micros = 0;
   /** The target Region of the merge that was just proposed, and the store that proposed it. */
   #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
-  /** The commands that end a stall, issued with the next split or merge. */
+  /** Commands that end a stall. They are issued when the next split or merge is due. */
   #ending: Command[] = [];
-  /** A merge that waits until prewrites have piled up. */
+  /** A merge command, delayed until held prewrites have piled up. */
   #delayed: Command[] = [];
 
   constructor(seed: number) {
@@ -62,8 +62,9 @@ export class MergeDriver {
   }
 
   /**
-   * Holds prewrites across a merge, so that their timestamps are older than the source's last reads, then releases them
-   * client by client. The target's leader is moved first, so that another store has served those reads.
+   * Holds prewrites during a merge, so that their timestamps are older than the source Region's last reads, then releases
+   * them client by client. If one store leads both Regions, the target's leader is moved first, so that the merged
+   * Region's leader has not seen those reads.
    */
   #underCommits(context: FaultContext): readonly Command[] {
     const { world, rng } = context;
@@ -90,7 +91,7 @@ function splitOrMerge(context: FaultContext): readonly Command[] {
   return FAULT_ACTIONS[isFew ? 'splits' : 'merges'](context)[0];
 }
 
-/** Splits the target without going through PD, which races with CommitMerge. */
+/** Splits the merge's target Region without going through PD, so that the split races with CommitMerge. */
 function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
   const space = pick(rng, spaces);
   const bounds = keys.map((key) => boundOf(space, key)).filter(() => chance(rng, 500_000));

@@ -14,16 +14,16 @@ export type StormFocus = (typeof FOCUSES)[number];
 interface MixFeature {
   /** The focus areas in which a test is much more likely to include this feature. */
   readonly in: readonly StormFocus[];
-  /** The percentage of storms that draw the feature, regardless of their focus. */
+  /** The percentage of storms that include the feature, regardless of their focus. */
   readonly percent?: number;
   readonly settings?: SettingChanges;
-  /** Marks a feature added after tests pinned their seeds, so that only later seeds draw it. */
+  /** Marks a feature that was added after tests came to rely on particular seeds. Only higher seeds include it. */
   readonly late?: true;
   /** Another feature that this one requires. */
   readonly needs?: 'pd-group' | 'merges' | 'resolved-ts' | 'traffic';
 }
 
-/** Seeds up to this one draw no `late` features, so the storms that tests rely on do not change. */
+/** Seeds up to this one get no `late` features, so the storms that tests rely on do not change. */
 const LAST_PINNED_SEED = 100;
 
 const [T, G, P, R] = FOCUSES;
@@ -153,7 +153,7 @@ const SETTINGS = {
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
   'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
-  // Merges so eagerly that a Region split by load stays split only while it is hot.
+  // Merges so eagerly that a load-based split lasts only while the Region stays hot.
   'eager-merges': {
     ...OF_TRAFFIC,
     settings: {
@@ -183,7 +183,7 @@ const MIX_FEATURES = { ...WORKLOADS, ...ACTIONS, ...TACTICS, ...SETTINGS } as Re
 >;
 export const MIX_FEATURE_NAMES = Object.keys(MIX_FEATURES) as readonly MixFeatureName[];
 
-/** The percent chance of including a feature that belongs to the test's focus area, and one that does not. */
+/** The percent chance of including a feature, depending on whether it belongs to the test's focus area. */
 const IN_FOCUS_PERCENT = 60;
 const OFF_FOCUS_PERCENT = 14;
 
@@ -205,7 +205,7 @@ export function drawMix(
 ): StormMix {
   const rng = newRng(seed, 'mix');
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
-  // Each feature has its own random stream, so that adding one does not change what known seeds draw.
+  // Each feature has its own random stream, so that adding one does not change the features of existing seeds.
   const isDrawn = (name: MixFeatureName): boolean => {
     const { in: chapters, percent, late, needs } = MIX_FEATURES[name];
     if (fixed[name] !== undefined) return fixed[name];
@@ -254,7 +254,7 @@ export const staleReadMix = (seed: number): StormMix =>
     [pick(newRng(seed, 'commits'), ['2pc', 'async', '1pc'])]: true,
   });
 
-/** A random mix on busy stores. It omits `small-regions`, since the growing keys would create hundreds of Regions. */
+/** A random mix with heavy traffic. It omits `small-regions`, since the growing data would create hundreds of Regions. */
 export const trafficMix = (seed: number): StormMix =>
   drawMix(seed, {
     traffic: true,
@@ -262,7 +262,7 @@ export const trafficMix = (seed: number): StormMix =>
     ...(seed % 5 === 0 && { 'resolved-ts': true, 'unlocked-keys': false }),
   });
 
-/** Combines frequent resolved-ts rounds and every kind of commit with only the given features. */
+/** Builds a mix of frequent resolved-ts rounds, every commit mode and the given features, with nothing random. */
 export const safeTsMix =
   (...more: MixFeatureName[]) =>
   (): StormMix => ({
@@ -274,7 +274,7 @@ export const safeTsMix =
     drawn: ['2pc', 'async', '1pc', 'resolved-ts', 'quick-rounds', 'no-balancing', ...more],
   });
 
-/** Tests only PD's leadership. Odd seeds have a lease that outlasts an election. */
+/** Tests only PD leadership. With odd seeds, PD's lease outlasts an election. */
 export const pdGroupMix = (seed: number): StormMix => ({
   chapter: T,
   stores: 3,
@@ -338,7 +338,7 @@ export const recoveryMix = (): StormMix => ({
   drawn: ['raw', 'lost-majority', 'five-replicas', 'cut-links', 'partitions', 'members'],
 });
 
-/** One store is lost, and the disk of another stays almost full. */
+/** One store is lost, and another store's disk stays almost full. */
 export const fullDiskMix = (): StormMix => ({
   chapter: P,
   stores: 3,

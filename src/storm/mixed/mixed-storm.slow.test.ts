@@ -39,9 +39,9 @@ test.each<[seed: number, names: MixFeatureName[], cause: 'lateTimeoutNow' | 'mis
   [192, ['lost-majority', 'members'], null],
   // The primary of an async commit is lost, and a read then bypasses its other lock.
   [633, ['lost-majority', 'async'], null],
-  // A forced leader's log promotes a learner whose disk is almost full.
+  // A force leader's log promotes a learner whose disk is almost full.
   [1099, ['lost-majority', 'lasting-full-disk'], null],
-  // A voter was told of its removal, and another has missed the split that made its Region.
+  // One voter was told that it was removed, and another has missed the split that created its Region.
   [2299, ['lost-majority'], null],
   [2784, ['lost-majority'], null],
   // A read is under way while a recovery loses entries.

@@ -43,8 +43,8 @@ import { RegionShrinker } from './shrinks.ts';
 import { StaleReads } from './stale-reads.ts';
 
 /**
- * The protocol steps at which the storm injects faults. A fault that is due waits for one of the `frequent` steps. A
- * `rare` step can trigger one even if none is due, because it would otherwise almost never be hit.
+ * The protocol steps at which the storm injects faults. Once a fault is due, it waits for a `frequent` step. A `rare`
+ * step can trigger a fault even when none is due, because faults would otherwise almost never coincide with it.
  */
 const STEPS: Readonly<Record<StormFocus, Record<'frequent' | 'rare', readonly ProtocolStep[]>>> = {
   transactions: {
@@ -71,8 +71,8 @@ const STEPS: Readonly<Record<StormFocus, Record<'frequent' | 'rare', readonly Pr
 };
 
 /**
- * How long before a fault ends its target may get a follow-up fault. This exposes bugs that appear only around the end of
- * a fault.
+ * A follow-up fault may hit the same target this long before the first fault ends. This exposes bugs that appear only as
+ * a fault is ending.
  */
 const FOLLOW_UP_LEAD: Micros = 50_000;
 
@@ -138,7 +138,7 @@ export class SwarmStorm implements StormKind {
   readonly #comebacks: PdRejoinDriver | null;
   /** Kills a majority for good, then runs unsafe recovery. It is null unless the mix includes `lost-majority`. */
   readonly #disaster: MajorityLoss | null;
-  /** Replaces the stores while one of them is away. It is null unless the mix includes `replaced-stores`. */
+  /** Replaces all the other stores while one is down. It is null unless the mix includes `replaced-stores`. */
   readonly #replacement: StoreReplacement | null;
   /** The store whose disk stays almost full. It is null unless the mix includes `lasting-full-disk`. */
   readonly #full: NodeId | null;
@@ -262,7 +262,7 @@ export class SwarmStorm implements StormKind {
     const { conductor, world } = storm;
     const rng = this.#rng;
     const faults = this.#strikes;
-    // Inject faults if an awaited protocol step has occurred, or if the next injection is overdue by `pace`.
+    // Inject faults if a targeted protocol step has occurred, or if the next injection is overdue by `pace`.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
     const due = this.#encores.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);

@@ -16,16 +16,13 @@ interface PdFaultContext {
 
 type Fault = readonly [begin: readonly Command[], end?: readonly Command[]];
 
-/** Picks a PD member, usually the leader. A single PD consumes no random number, so existing seeds are unaffected. */
+/** Picks a PD member, usually the leader. With a single PD, no random number is used, so existing seeds are unaffected. */
 export function somePd({ world, rng }: PdFaultContext): NodeId {
   if (!isPdGroup(world)) return PD_NODE;
   return chance(rng, 700_000) ? pdNode(world) : pick(rng, pdMembers(world));
 }
 
-/**
- * Transfers PD's leadership. Sometimes it also slows the successor's disk, so that it leads for longer without a saved
- * timestamp bound.
- */
+/** Transfers PD leadership. Sometimes it also slows the new leader's disk, which delays saving its timestamp bound. */
 export function handOver({ world, rng }: PdFaultContext): Fault {
   const others = pdMembers(world).filter((each) => each !== pdNode(world));
   const node = pick(rng, others);
@@ -37,8 +34,8 @@ export function handOver({ world, rng }: PdFaultContext): Fault {
 }
 
 /**
- * Cuts one PD member off from the others. It often stays reachable by stores and clients, since two leaders are dangerous
- * only then.
+ * Cuts one PD member off from the others. Stores and clients can often still reach it, because only then is it dangerous
+ * to have two leaders.
  */
 export function splitPd(context: PdFaultContext): Fault {
   const { world, rng } = context;
@@ -67,8 +64,8 @@ export function skewPd({ world, rng }: PdFaultContext): Fault {
 }
 
 /**
- * Isolates PD's leader until another member takes over. The old leader then rejoins with stale state, at about the time
- * that the new leader is isolated in turn.
+ * Isolates PD's leader until another member takes over. The old leader then rejoins with stale state, around the time the
+ * new leader is itself isolated.
  */
 export class PdRejoinDriver {
   readonly #rng: Rng;

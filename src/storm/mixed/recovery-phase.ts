@@ -122,7 +122,7 @@ async function stopSplitMergeLoop(
     await conductor.give({ type: 'config-set', name, value: AN_HOUR });
 }
 
-/** Checks that PD's leader has been in office for a while, since a recently isolated one may be about to step down. */
+/** Checks that PD has had the same leader for a while, since a recently isolated one may be about to step down. */
 const hasSteadyPd = (world: World): boolean =>
   pdLeader(world) !== null && world.at - world.pd.group.since > SETTLING;
 

@@ -14,7 +14,7 @@ import { forecastProblems, isDamaged, type ForecastSnapshot } from '../recovery/
 import type { StormViolation, Storm } from '../run/storm-run.ts';
 import { joining } from './actions.ts';
 
-/** How long a fault can still disturb a recovery after it has ended, while the survivors catch up. */
+/** How long after a fault ends it can still disturb a recovery, because the survivors are catching up. */
 const AFTERMATH: Micros = 3_000_000;
 
 interface Attempt {
@@ -89,7 +89,7 @@ export class MajorityLoss {
   }
 
   #failed({ nodes, pd }: World): StoreId[] {
-    // Leave out stores that PD does not know, because a single one makes it reject the whole command.
+    // Leave out stores that PD does not know, because even one unknown store makes it reject the whole command.
     return this.#lost.map((node) => nodes[node]?.number ?? 0).filter((id) => id in pd.stores);
   }
 

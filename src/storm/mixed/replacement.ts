@@ -16,7 +16,7 @@ const NEW_STORES = 3;
 
 export class StoreReplacement {
   readonly #seed: number;
-  /** The old stores that still run. Null until the replacement has begun. */
+  /** The old stores that are still running. Null until the replacement has begun. */
   #leaving: readonly NodeId[] | null = null;
 
   constructor(seed: number) {

@@ -13,7 +13,7 @@ import type { Storm } from '../run/storm-run.ts';
  */
 const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 
-/** The longest pause between two membership changes, which must outpace PD's repairs. */
+/** The longest pause between two membership changes. It is short so that the changes outpace PD's repairs. */
 const PAUSE_MAX: Micros = 500_000;
 
 interface KillTarget {
@@ -79,7 +79,8 @@ export class RegionShrinker {
     } as const;
     const request = { type: 'change-peer', changes: [change] } as const;
     await conductor.give({ type: 'admin', node, region, request });
-    // Rarely kill the leader before the last step, because elections take seconds and the Region would seldom get small.
+    // Only rarely kill the leader before the last follower is removed. Elections take seconds, so frequent kills would
+    // keep the Region from shrinking.
     const shouldKill = chance(rng, followers.length === 1 ? 800_000 : 150_000);
     return shouldKill ? { node, region, stage: pick(rng, STAGES), after } : null;
   }

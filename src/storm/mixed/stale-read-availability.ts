@@ -137,7 +137,7 @@ function isListed(world: World, { client }: OpenRead, server: CapableReplica): b
   );
 }
 
-/** Checks whether a replica can serve the read now. It cannot if it missed a split or merge, or is a forced leader. */
+/** Checks whether a replica can serve the read now. It cannot if it missed a split or merge, or is a force leader. */
 function canServe(world: World, { client, ts }: OpenRead, server: CapableReplica): boolean {
   const store = storeNode(server.peer.storeId);
   const replica = world.replicas[store]?.[server.region.id];

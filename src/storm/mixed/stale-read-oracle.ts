@@ -28,7 +28,7 @@ interface PendingRead {
   readonly keys: readonly Bytes[];
   readonly at: Ts | null;
   readonly began: number;
-  /** How the read was served. If its parts differ, a fallback outranks the leader, which outranks a follower. */
+  /** How the read was served. If that differs between its keys, report a fallback first, then the leader, then a follower. */
   way: keyof StaleReadOracle['counts'];
 }
 
@@ -39,7 +39,7 @@ export class StaleReadOracle {
   readonly #open = new Map<number, PendingRead>();
   /** The stale read that each RPC belongs to, keyed by client and RPC id. */
   readonly #calls = new Map<string, PendingRead | undefined>();
-  /** The stale read that was just routed, and so owns the next RPC sent. */
+  /** The stale read that was just routed. The next RPC sent belongs to it. */
   #routed: PendingRead | undefined;
   readonly #reads: Read[] = [];
   readonly #past = new RaftPast();

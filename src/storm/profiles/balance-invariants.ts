@@ -13,8 +13,8 @@ const SIZE_MIN = SETTINGS['pd.min-region-size'].teach;
 const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
 
 /**
- * Checks that PD's tree tiles the key space, that each Region has identical voting replicas on exactly the stores it
- * lists, and that PD knows each leader.
+ * Checks that PD's Regions cover the key space exactly once, that each has identical voting replicas on exactly the
+ * stores it lists, and that PD knows each leader.
  */
 export function ownersProblems(world: World): StormViolation[] {
   const known = Object.values(world.pd.regions);
@@ -62,10 +62,10 @@ export const regionWeights = ({ pd }: World): RegionWeight[] =>
   }));
 
 /**
- * balance-leader is done when no Region's leader store has over `LEADER_TOLERANCE` more leaders than another of its
- * stores. balance-region is done when no replica could move to a store that lacks its Region and is lighter by more than
- * this Region's size or the average, whichever is larger. Neither guarantees anything for stores that share no Region. PD
- * does not move hot Regions, but there are none here because writes have stopped.
+ * balance-leader is done when no Region's leader store has more than `LEADER_TOLERANCE` leaders above another of the
+ * Region's stores. balance-region is done when no replica could move to a store that lacks its Region and holds less
+ * data, by a margin of more than the Region's size or the average size, whichever is larger. Neither guarantees anything
+ * for stores that share no Region. PD does not move hot Regions, but there are none here because writes have stopped.
  */
 export function evennessProblems(
   regions: readonly RegionWeight[],

@@ -43,7 +43,7 @@ export interface BankClientOptions {
   readonly replicas?: number;
   /** A pessimistic payment also writes `NOTE`, which it does not lock. */
   readonly notes?: boolean;
-  /** Payments commit step by step, and half of the sums and of the pessimistic payments run at read committed. */
+  /** Payments commit step by step. Half of the account sums and half of the pessimistic payments use read committed. */
   readonly byHand?: boolean;
 }
 

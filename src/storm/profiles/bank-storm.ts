@@ -17,7 +17,7 @@ import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
 import { FaultScheduler } from '../run/fault-scheduler.ts';
 import { fault, newNemesis, type Nemesis } from './nemesis.ts';
 
-/** The protocol steps at which a fault may be injected: those of transactions, plus GC and splits. */
+/** The protocol steps at which a fault may be injected: transaction steps, GC and splits. */
 export const TXN_STEPS = [
   'client/txn-begun',
   'mvcc/key-read',
@@ -42,7 +42,7 @@ export const TXN_STEPS = [
   'raftstore/region-split',
 ] as const;
 
-/** The steps that faults target when clients pause mid-commit: the pauses themselves and other clients' work meanwhile. */
+/** The steps that faults target when clients pause mid-commit: the pauses, and what other clients do in the meantime. */
 const HELD_STEPS = [
   'client/commit-held',
   'client/commit-continued',
@@ -77,7 +77,7 @@ export class BankStorm implements StormKind {
   readonly #held: HeldCommits;
   readonly #strikes = new FaultScheduler();
 
-  /** Whether to skip the replay check, which runs for only every fourth seed. */
+  /** Whether to skip the replay check. It runs only for every fourth seed. */
   readonly isRunOnce: boolean;
 
   constructor(of: Plan, cluster: ClusterConfig) {
@@ -136,8 +136,8 @@ export class BankStorm implements StormKind {
   }
 
   /**
-   * Kills or pauses the node that reached the target step, or a store or PD. A client or its RPCs may be paused for
-   * longer than the lock TTL. At least half of the stores stay up.
+   * Kills or pauses either the node that reached the target step, or a random store or PD. A client or its RPCs may be
+   * paused for longer than the lock TTL. At least half of the stores stay up.
    */
   async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
     const rng = this.#rng;
@@ -168,7 +168,7 @@ export class BankStorm implements StormKind {
         { type: 'resume', node },
       ],
     ];
-    // A client's messages are already in flight by now, so only `kill-at` can stop it in the middle of a step.
+    // By the time a client's step is seen here, its messages are already sent, so use `kill-at` to stop it mid-step.
     const trap = (client: NodeId): FaultPair => [
       { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
       null,

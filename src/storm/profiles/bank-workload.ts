@@ -25,7 +25,7 @@ import {
 import { isTombstone } from '../run/progress.ts';
 import type { StormViolation, Storm } from '../run/storm-run.ts';
 
-/** The outcome of an idle period, in which the client sent no request. */
+/** A placeholder outcome for an idle period, in which the client sent no request. */
 const IDLE_OUTCOME: ClientOutcome = { status: 'ok', result: { type: 'buffered' } };
 
 /** How long an expired lock may remain after a client has run into it, once the faults have ended. */
@@ -69,7 +69,7 @@ export class BankWorkload {
     return [...this.#counters.keys()];
   }
 
-  /** Limits the audit to locks, for when the disks show that an unsafe recovery has lost a payment. */
+  /** Makes the audit check only locks. Call it when the disks show that an unsafe recovery has lost a payment. */
   excuse(): void {
     this.#isExcused = true;
     this.wrong.length = 0;
@@ -123,7 +123,7 @@ export class BankWorkload {
     ];
   }
 
-  /** Checks the total at each commit timestamp since the bank opened, and reports the first wrong one. */
+  /** Checks the total at each commit timestamp since the accounts were funded, and reports the first wrong one. */
   #everyTotal(): readonly StormViolation[] {
     const amounts = new Map<string, number>();
     const writes = [...this.#written.values()]
@@ -146,7 +146,7 @@ export class BankWorkload {
     );
     const fund = (): ReturnType<Storm['ask']> => storm.ask('c1', [BEGIN, ...paid, COMMIT]);
     let outcome = await fund();
-    // Retry once, because after a split vote a client with a short backoff gives up before there is a leader.
+    // Retry once, because after a split vote, a client with a short backoff gives up before a leader is elected.
     if (outcome?.status === 'failed' && outcome.why.type === 'gave-up') {
       const { last } = outcome.why;
       if (last.type === 'refused' && last.error === 'NotLeader') outcome = await fund();

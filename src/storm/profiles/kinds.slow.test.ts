@@ -14,7 +14,7 @@ test('a store that forgets what it acknowledged is found out', async () => {
 });
 
 test('a cluster that splits under faults ends even, with all that was acknowledged', async () => {
-  // A short run. `npm run storm -- --profile splits` continues to fifty splits, with one seed after another.
+  // A short run. `npm run storm -- --profile splits` runs seed after seed, each up to fifty splits.
   const { breaches, counts } = await runStorm({ seed: 5, profile: 'splits', seconds: 15 });
   expect(breaches).toEqual([]);
   expect(counts).toMatchObject({ undecided: 0 });

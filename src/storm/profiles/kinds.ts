@@ -32,7 +32,7 @@ import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemes
 export interface StormPlan {
   readonly seed: number;
   readonly profile: StormProfile | 'generic' | 'splits' | 'readers';
-  /** The duration of the faults, in virtual seconds. */
+  /** How long faults are injected, in virtual seconds. */
   readonly seconds: number;
   readonly stores?: number;
   readonly clients?: number;
@@ -148,7 +148,7 @@ const SPLITS = 50;
 
 /**
  * Uses tiny Regions and lets PD run several operators at once. Every second seed enables hibernation, and every third
- * lease reads. `plan.seconds` is only an upper limit.
+ * seed enables lease reads. `plan.seconds` is only an upper limit.
  */
 function splits(plan: StormPlan): StormKind {
   const drawn = newNemesis(plan.seed, 'splits');

@@ -58,7 +58,7 @@ export function request(
   const { rng, keys } = nemesis;
   const client = pick(rng, clients);
   const key = pick(rng, keys);
-  // Mostly read, which renews the lease but keeps the logs equal, so that another store can win an election.
+  // Send mostly reads. They renew the lease without growing the log, so another store can still win an election.
   if (nemesis.profile === 'leases' && chance(rng, 950_000))
     return { type: 'request', client, request: { type: 'get', key } };
   nemesis.writes += 1;
@@ -211,7 +211,7 @@ function cut(nemesis: Nemesis, world: World): Command {
     const lost = followersOf(world, leader).at(-1) ?? '';
     return { type: 'partition', groups: [[leader], [lost]], oneWay: false };
   }
-  // A store cut off from the leader requests votes from stores that can still reach the leader.
+  // Cut one store off from the leader, so that it requests votes from stores that can still reach the leader.
   if (profile === 'elections' && chance(rng, 600_000)) {
     const stores = storesOf(world);
     const groups = [[leader ?? pick(rng, stores)], [pick(rng, stores)]];
@@ -271,7 +271,7 @@ function link({ rng, profile }: Nemesis, world: World): Command {
   };
 }
 
-/** Draws a disk fault. Only the `liars` profile has disks that fake fsync, because that alone violates invariants. */
+/** Draws a disk fault. Only the `liars` profile has disks that fake fsync, because that is enough to violate invariants. */
 function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
   const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;

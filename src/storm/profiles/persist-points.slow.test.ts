@@ -1,6 +1,6 @@
-// Tests a power cut at every persistence point. A randomized run is played once to find when each disk write began and
-// became durable, and then again for each of those instants, with that node's power cut there. All invariant checkers
-// watch each run.
+// Tests a power cut at every persistence point. A first randomized run finds when each disk write began and when it
+// became durable. The run is then repeated for each of those instants, cutting that node's power at that moment. All
+// invariant checkers watch each run.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -31,7 +31,7 @@ async function issue(storm: Storm, { commands }: Recording, from: number, to: nu
   }
 }
 
-/** Finds three points for each store write: after its start, one microsecond before its end, and after its end. */
+/** Finds three points for each store write: just after it starts, one microsecond before it ends, and just after it ends. */
 async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
   const points = new Map<string, PersistPoint>();
   const note = (node: NodeId, at: number) => points.set(`${node} ${at}`, { node, at });
@@ -72,7 +72,7 @@ test.each(SEEDS)('a power cut at a persist point breaks nothing: seed %d', async
     profile: 'raft',
     seconds: 6,
   });
-  // Remove snapshot requests. A peer that waits for a snapshot that nobody can make stalls until it restarts
+  // Remove snapshot requests. If no peer can generate the snapshot, the requester stalls until it restarts
   // (differences.md#stores-and-regions).
   const commands = recording.commands.filter(
     ({ command }) => !(command.type === 'admin' && command.request.type === 'request-snapshot'),

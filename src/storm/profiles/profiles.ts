@@ -51,7 +51,7 @@ const REGIONS_SPLIT = {
   'coprocessor.region-max-keys': 6,
 } as const;
 
-/** Settings for the bank-transfer workload. Its Regions are mostly idle, so hibernation and rarer heartbeats save work. */
+/** Settings for the bank-transfer workload. Its Regions are mostly idle, so hibernation and fewer heartbeats save work. */
 const BANK = {
   'replication.max-replicas': 3,
   'coprocessor.region-split-keys': 8,
@@ -96,13 +96,13 @@ const PROFILE_CONFIGS = {
     kinds: { power: 1, cut: 1, heal: 2, behind: 16, campaign: 1, drift: 1, admin: 24 },
     settings: { ...QUIET_PD, ...SHORT_LOGS, 'replication.max-replicas': 5 },
   },
-  // A store that is several membership changes behind campaigns among the voters of its outdated configuration.
+  // A store that has missed several membership changes requests votes from the voters in its outdated configuration.
   stragglers: {
     faults: 70,
     kinds: { straggle: 1 },
     settings: { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false },
   },
-  // No pre-vote, and messages arrive twice or a whole term late.
+  // Pre-vote is off, and messages arrive twice or a whole term late.
   elections: {
     faults: 45,
     kinds: { power: 4, cut: 6, link: 12, heal: 4, message: 3, campaign: 3, timer: 2 },
@@ -125,8 +125,8 @@ const PROFILE_CONFIGS = {
     settings: { ...REGIONS_SPLIT, ...SHORT_LOGS },
     keys: LETTERS,
   },
-  // Cuts off leaders and restarts voters within a lease's duration. It never forces an election, because that would break
-  // the assumption that leases rely on.
+  // Cuts off leaders and restarts voters before a lease expires. It never forces an election, because leases rely on
+  // followers waiting out the election timeout.
   leases: {
     faults: 30,
     kinds: { power: 2, cut: 3, heal: 1, timer: 3 },
@@ -191,7 +191,7 @@ const PROFILE_CONFIGS = {
     keys: LETTERS,
     habits: { collects: 10, adds: 1, looksBack: 20, thinks: 60, shops: 0 },
   },
-  // Commits stop at each step while Regions split and leaders change, and some transactions run at read committed.
+  // Commits pause at each step while Regions split and leaders change. Some transactions use read committed.
   held: {
     faults: 3,
     kinds: { cut: 2, heal: 10, disk: 1, message: 4, campaign: 2, drift: 1, admin: 10 },

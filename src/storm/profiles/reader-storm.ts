@@ -1,6 +1,6 @@
-// A storm (randomized fault test) of GC with long-running readers. Transactions stay open through outages so long that PD
-// forgets them and the client times out. GC runs as soon as the client has had time to report them to PD again, and they
-// must still be able to read.
+// A storm (randomized fault test) that tests GC with long-running readers. Transactions stay open through outages so long
+// that PD forgets them and the client times out. GC runs as soon as the client has had time to report them to PD again,
+// and the transactions must still be able to read.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -42,7 +42,10 @@ export function readerStorm(
   let startTs: number | null = null;
   let reads = 0;
 
-  /** Begins a new transaction, often just above the previous start_ts, before the client has withdrawn that one from PD. */
+  /**
+   * Rolls back the open transaction and begins another, often at the old start_ts + 1, while PD still considers the old
+   * one open.
+   */
   async function begin(storm: Storm): Promise<void> {
     const at = startTs !== null && chance(rng, 600_000) && { at: startTs + 1 };
     const ending: ClientRequest[] = startTs === null ? [] : [{ type: 'rollback', name: null }];

@@ -1,5 +1,6 @@
-// Draws faults for a store whose disk is so slow that its voter list is several changes out of date. Once a majority of
-// its old voters is a minority of the current ones, that group is partitioned off and the store is made to campaign.
+// Draws faults for a store whose disk is so slow that its voter list is several changes out of date. Once some nodes form
+// a majority of the old voters but only a minority of the current ones, they are partitioned off and the store is made to
+// campaign.
 
 import { between, chance, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';

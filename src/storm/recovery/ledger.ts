@@ -14,7 +14,7 @@ export type RawWrite = readonly [key: Bytes, value: Bytes | null];
 
 export interface AppliedWrite {
   readonly value: Bytes | null;
-  /** When a log first held the write. */
+  /** When the write was first appended to a log. */
   readonly logged: number;
   /** When a replica first applied the write. */
   readonly applied: number;
@@ -39,7 +39,7 @@ export interface LedgerTxn {
   /** When the client learned the outcome or died, or Infinity if the transaction is open. */
   ended: number;
   isConfirmed: boolean;
-  /** Whether another client has found the transaction committed. */
+  /** Whether another client has seen the transaction as committed. */
   isSeenCommitted: boolean;
   /** The transaction's locks and records, each with the position at which a replica first applied it. */
   readonly traces: (MvccTrace & { readonly applied: number })[];
@@ -58,7 +58,7 @@ export class RecoveryLedger {
   /** The writes of each raw key, in the order in which they took effect. */
   readonly applied = new Map<Bytes, AppliedWrite[]>();
   readonly confirmed: ConfirmedWrite[] = [];
-  /** The numbers of the records that end operations. */
+  /** The journal record numbers at which operations ended. */
   readonly endings: number[] = [];
   readonly txns = new Map<number, LedgerTxn>();
   readonly restarts: RestoredRange[] = [];
@@ -69,7 +69,7 @@ export class RecoveryLedger {
   /** The entry that each replica has at each log index, keyed by `store region index`. */
   readonly #inLogs = new Map<string, string>();
   readonly #started = new Map<number, number>();
-  /** The transaction whose lock each store last wrote on each key. */
+  /** For each store and key, the transaction that locked it most recently. */
   readonly #holders = new Map<string, LedgerTxn>();
 
   note({ event, id, n }: JournalRecord): void {

@@ -30,7 +30,7 @@ export interface FinalDiskState {
   readonly traces: readonly MvccTrace[];
 }
 
-/** Reads each Region from the disk of its leader. */
+/** Reads each Region from its leader's disk. */
 export function finalStateOn(
   disks: ReadonlyMap<NodeId, DiskImage>,
   leaders: readonly { readonly store: NodeId; readonly region: Region }[],
@@ -125,7 +125,7 @@ function rawProblem(
   if (text(appeared) !== text(appearing))
     return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;
   const newest = after.at(-1);
-  // If the key was written after the forecast, check only that write, because it hides which earlier ones survived.
+  // If the key was written after the forecast, check only that write, because it hides which earlier writes survived.
   if (newest !== undefined)
     return now === newest.value ? null : `${key} is ${now}, although ${newest.value} came last`;
   const isConfirmed = ({ value, applied }: AppliedWrite): boolean =>
@@ -145,7 +145,7 @@ function rawProblem(
     unconfirmed: valuesIn(forecast.regions.flatMap((region) => region.unconfirmed)),
     reverts: valuesIn(forecast.regions.flatMap((region) => region.reverts)),
   };
-  // The forecast knows only recent operations, so it may omit an older write provided that it sets `hasMore`.
+  // The forecast covers only recent operations, so it may omit an older write as long as it sets `hasMore`.
   const mustBeListed = ({ value, logged }: AppliedWrite): boolean =>
     [...predicted.lost, ...predicted.unconfirmed].includes(value) ||
     !forecast.regions.some(
@@ -211,7 +211,7 @@ export function isDamaged(
 /** The locks and write records that the surviving stores held when the data loss was forecast. */
 interface SurvivorTraces {
   readonly applied: ReadonlyMap<NodeId, readonly MvccTrace[]>;
-  /** Everything that any survivor had, applied or in a log. */
+  /** Everything that any survivor had, whether applied or only in a log. */
   readonly anywhere: readonly MvccTrace[];
 }
 
@@ -335,7 +335,8 @@ function undecidedProblem(
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
   const isCommitted = primary !== null && isApplied({ key: primary, startTs, kind: 'commit' });
-  // A reader may finish an async commit whose client is still prewriting, and that client may yet restore a lost lock.
+  // A reader may finish an async commit while its client is still prewriting, and that client may then rewrite a lost
+  // lock.
   const mayBeRelocked = (key: Bytes): boolean =>
     isSeenCommitted && ended >= place && !has(held.anywhere, { key, startTs, kind: 'prewrite' });
   const isDecided = (key: Bytes): boolean =>

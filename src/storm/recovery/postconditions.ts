@@ -20,7 +20,7 @@ import { finalStateOn, type ForecastSnapshot, type FinalDiskState } from './orac
 import { replicasOn } from './store-data.ts';
 import { tilingProblem, type StormViolation, type Storm } from '../run/storm-run.ts';
 
-/** The longest that an unsynced write takes to reach the disk. */
+/** The maximum time an unsynced write takes to reach the disk. */
 const FLUSHED: Micros = 600_000;
 /** How long to wait for locks to clear. They expire within seconds, unless a committing client keeps extending the TTL. */
 const LOCKS_GONE_WITHIN: Micros = 30_000_000;
@@ -89,7 +89,7 @@ export async function recoveryProblem(storm: Storm, since: Micros): Promise<Stor
   return `progress:recovery: the recovery did not finish: ${why}`;
 }
 
-/** The Regions as their leaders know them. */
+/** The Regions as their leaders see them. */
 export function ledRegions({ replicas, nodes }: World): { store: NodeId; region: Region }[] {
   return Object.values(replicas)
     .flatMap((held) => Object.values(held))
@@ -132,7 +132,8 @@ export async function unservedKeys(
   txnKeys: readonly Bytes[],
 ): Promise<StormViolation[]> {
   const scan = { type: 'scan', from: '', to: '', limit: 1000 } as const;
-  // Start the scan in the half of a split that keeps the Region id, before a Region error can refresh the client's cache.
+  // Start the scan in the half of a split that keeps the Region id, so that it is read before a Region error can refresh
+  // the client's cache.
   const isBackward = storm.world.settings['raftstore.right-derive-when-split'];
   const found = [
     await unserved(storm, isBackward ? { ...scan, reverse: true } : scan),

@@ -42,17 +42,17 @@ export function tracesIn(event: MvccEvent): MvccTrace[] {
   return traces;
 }
 
-/** The Regions of which the disk has a replica. */
+/** The Regions that have a replica on this disk. */
 export const replicasOn = (disk: DiskImage): Region[] =>
   regionStatesOn(disk).flatMap(({ state, region }) => (state === 'Tombstone' ? [] : [region]));
 
-/** The locks and records that the disk has applied in these Regions. */
+/** The applied locks and write records on this disk, in these Regions. */
 export const tracesOn = (disk: DiskImage, regions = replicasOn(disk)): MvccTrace[] =>
   eventsOfDisk(disk)
     .flatMap(tracesIn)
     .filter(({ key }) => regions.some((region) => regionHolds(region, boundOf('txn', key))));
 
-/** The locks and records in the disk's logs, whether it has applied them or not. */
+/** The locks and write records in this disk's Raft logs, applied or not. */
 export const tracesInLogs = (disk: DiskImage): MvccTrace[] =>
   (disk.raft_log ?? [])
     .map(([, row]) => row as unknown as Entry)

@@ -1,5 +1,5 @@
-// Checks two hand-optimized paths for frequent events, journal hashing and record packing, against the generic code that
-// walks every field.
+// Checks the hand-optimized journal hashing and record packing of frequent events against the generic code that walks
+// every field.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { equalPlain } from '../../base/plain.ts';

@@ -1,6 +1,6 @@
-// Liveness checks for storms (randomized fault tests). Once the faults have ended, every operation must end, every Region
-// must get a leader and the replicas that its rules require, PD must run out of work, and deleted stores must become
-// tombstones. Each check returns one message per stuck item.
+// Liveness checks for storms (randomized fault tests). Once the faults are over, every operation must finish, every
+// Region must get a leader and the replicas that its rules require, PD must run out of work, and deleted stores must
+// become tombstones. Each check returns one message per stuck item.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { leaderOf, openOperations } from '../../projections/topics/cluster/selectors.ts';
@@ -70,7 +70,7 @@ export const uncommitted = (world: World, full: NodeId): string[] =>
 
 /**
  * Reports pending repairs that need no new store: removing a replica on a tombstone store, or promoting a learner when
- * stores are too few.
+ * there are too few stores.
  */
 export function undoneRepairs(world: World): string[] {
   const { rules, maxReplicas } = world.pd;
@@ -143,7 +143,7 @@ export const servingStores = ({ nodes, pd }: World): StoreId[] =>
     .map(({ number }) => number)
     .filter((id) => pd.stores[id]?.state !== 'Offline' && pd.stores[id]?.state !== 'Tombstone');
 
-/** Whether the serving stores are enough for every rule that applies to this range. */
+/** Whether there are enough serving stores to satisfy every placement rule for this range. */
 export const canPlace = (world: World, range: KeyRange): boolean =>
   canSeat(seatsIn(world, range), servingStores(world), (rule, store) => allows(world, rule, store));
 
@@ -156,7 +156,7 @@ const seatsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
 const allows = ({ pd }: World, { constraints }: PlacementRule, store: StoreId): boolean =>
   meetsLabels(pd.stores[store]?.labels ?? [], constraints);
 
-/** Whether each required replica can get its own store. This avoids PD's own fit algorithm, which is under test. */
+/** Whether each required replica can get its own store. It does not use PD's fit algorithm, since that is under test. */
 function canSeat(
   [seat, ...others]: readonly PlacementRule[],
   stores: readonly StoreId[],

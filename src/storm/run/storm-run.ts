@@ -83,7 +83,7 @@ export class StormCounts {
   /** How many leaders and replicas PD's balance schedulers have moved. */
   leaderMoves = 0;
   regionMoves = 0;
-  /** Histories that the linearizability check gave up on, because they had too many possible orders. */
+  /** Histories that the linearizability check gave up on, because they had too many possible orderings. */
   undecided = 0;
   ok = 0;
   failed = 0;
@@ -91,8 +91,8 @@ export class StormCounts {
   lateTimeoutNow = 0;
   missingLock = 0;
   /**
-   * Stale reads, by how they were served: by a follower or learner alone, by the leader alone, or by falling back on a
-   * lease or a majority.
+   * Stale reads, by how they were served: by a follower or learner, by the leader's local data, or by falling back to a
+   * lease read or a quorum read.
    */
   staleAtFollowers = 0;
   staleAtLeader = 0;
@@ -107,7 +107,7 @@ export class StormCounts {
 /** How long the cluster may take to recover after the faults have ended. */
 const RECOVERY_LIMIT = 120_000_000;
 /**
- * The fast paths that hash and pack records are checked against the generic code on one in this many batches. Checking
+ * One batch in this many is used to check the optimized hashing and packing of records against the generic code. Checking
  * every batch would make a storm about a third slower.
  */
 const BATCHES_PER_SAMPLE = 11;
@@ -147,7 +147,7 @@ export class Storm {
    * restarting the replica breaks this deadlock, so `mend` does that.
    */
   #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
-  /** The record id of the latest command if that command told a replica to request a snapshot, and otherwise null. */
+  /** The latest command's record id if it told a replica to request a snapshot, or else null. */
   #order: RecordId | null = null;
 
   recordsMax = Infinity;

@@ -1,4 +1,4 @@
-// The edits that the shrinker tries in order to simplify a failing recording. Each returns candidates to be rerun.
+// The edits that the shrinker tries when simplifying a failing recording. Each returns candidate recordings to rerun.
 
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -21,7 +21,7 @@ export const without = (
   commands: recording.commands.filter((timed, index) => !isGone(timed, index)),
 });
 
-/** The time of the command at `index`. An index before the first gives the start time, and one past the last the end. */
+/** Returns the time of the command at `index`, or the recording's start or end time if `index` is out of range. */
 export const timeOf = (recording: Recording, index: number): Micros =>
   index < 0
     ? (recording.cluster.begins ?? 0)
@@ -61,7 +61,7 @@ export function withAllRules(recording: Recording): Recording {
   return without({ ...recording, cluster }, ({ command }) => changesRule(command));
 }
 
-/** The groups that a command belongs to. A fault and its end, or a transaction, can often only be removed together. */
+/** The groups that a command belongs to. Related commands, such as a fault and its repair, often must be removed together. */
 export function groupsOf(command: Command): string[] {
   const groups: string[] = [command.type];
   if ('request' in command) groups.push(`${command.type} ${command.request.type}`);

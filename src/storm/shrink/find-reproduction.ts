@@ -11,9 +11,9 @@ import { recordingEnd } from './edits.ts';
 export interface ReproductionSearch {
   /** The first seed. */
   readonly from: number;
-  /** How many storms may pass before the search gives up. */
+  /** How many storms may finish without a failure before the search gives up. */
   readonly seeds: number;
-  /** The duration of each storm's faults, in virtual seconds. */
+  /** How long each storm injects faults, in virtual seconds. */
   readonly seconds: number;
 }
 
@@ -29,18 +29,18 @@ export interface StormSearchResult {
   readonly storms: number;
   /** The first storm that failed. */
   readonly first: { readonly seed: number; readonly breach: StormViolation } | null;
-  /** Null if no storm failed, or if no invariant check can detect the failure in a recording, such as a lack of progress. */
+  /** Null if no storm failed, or if the failure is one that the invariant checkers cannot detect, such as a lack of progress. */
   readonly reproduction: Reproduction | null;
 }
 
-/** The kinds of fault test that target no particular rule, and so get at least `BROAD_SEEDS` seeds. */
+/** These kinds of fault test target no particular rule, so each is run with at least `BROAD_SEEDS` seeds. */
 const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The total number of records that storms and shrinker runs may produce after the first failure. */
 const RECORDS_BUDGET = 5_000_000;
 /**
- * The journal records to spend looking for a run that fails early, which pays off because shrinking reruns it hundreds of
- * times.
+ * How many journal records may be spent looking for a run that fails early. It pays off, because shrinking repeats that
+ * run hundreds of times.
  */
 const SEARCH_BUDGET = 200_000;
 const SHRINK_BUDGET = 2_500_000;
@@ -70,8 +70,8 @@ const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
   recording.commands.length;
 
 /**
- * Searches for a short run that fails without the rule. `onProgress` may yield, or return `stop` to take the best result
- * so far.
+ * Searches for a short run that fails without the rule. `onProgress` may be async, and may return `stop` to accept the
+ * best result so far.
  */
 export async function findReproduction(
   rule: string,

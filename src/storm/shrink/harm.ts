@@ -91,7 +91,7 @@ export const notLinearizable: HarmDetector = ({ base }) => {
     },
     look(_conductor, isEnd) {
       if (ended < due && !isEnd) return null;
-      // Each check reads the whole operation history, so a long one is checked less often.
+      // Each check reads the whole operation history, so check less often as the history grows.
       due = ended + 1 + Math.floor(ended / 8);
       const order = checkLinearizable(operationHistory.entries(), {
         fromEmpty: base === undefined,
@@ -105,7 +105,7 @@ export const notLinearizable: HarmDetector = ({ base }) => {
 
 const CONDITION_EVERY: Micros = 50_000;
 
-/** Detects when all the conditions are true. A condition that cannot be evaluated, say for a removed store, counts as false. */
+/** Detects when all the conditions are true. One that cannot be evaluated (it may name a removed store) counts as false. */
 export const conditions =
   (expressions: readonly string[]): HarmDetector =>
   ({ base }) => {
@@ -122,7 +122,7 @@ export const conditions =
         if (conductor.now < due && !isEnd) return null;
         due = conductor.now + CONDITION_EVERY;
         lab.attach(conductor);
-        // Untranslated: only the command line shrinks toward conditions.
+        // Untranslated: only the command line uses conditions as the failure to preserve.
         return expressions.every(holds)
           ? harmOf('condition', 'condition', expressions.join(' and '))
           : null;

@@ -54,10 +54,13 @@ export function reproductionText({ recording, harm }: Reproduction): string {
 
 export interface ReproductionStep {
   readonly at: Micros;
-  /** The journal's length including this step. */
+  /** The journal's length after this step. */
   readonly records: number;
   readonly words: string;
-  /** The console line, or null for an election, which is not a command but is needed to follow most reproductions. */
+  /**
+   * The console line. Null for an election, which is not a command but is listed because most reproductions make no sense
+   * without it.
+   */
   readonly line: string | null;
   readonly command: Command['type'] | null;
 }

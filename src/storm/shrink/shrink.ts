@@ -1,7 +1,7 @@
-// Shrinks a reproduction (a failing recording) by trying one edit after another and keeping those after which it still
-// fails. Work is measured in runs and records, never in real time, so the result is the same on every machine. Any edit
-// shifts the random delays of all later messages, so a removal that fails once may work after another edit. The passes
-// therefore repeat until a whole round finds nothing.
+// Shrinks a reproduction (a failing recording) by trying one edit after another and keeping those that preserve the
+// failure. Work is measured in runs and records, never in real time, so the result is the same on every machine. Any edit
+// shifts the random delays of all later messages, so a removal that does not work at first may work after another edit.
+// The passes therefore repeat until a whole round finds nothing.
 
 import { below, between, chance, newRng } from '../../base/rng.ts';
 import { clusterProblem } from '../../lab/recording/recording-format.ts';
@@ -32,7 +32,7 @@ export interface ShrinkOptions {
   /** Detects the failure to preserve. Defaults to the one in the original reproduction. */
   readonly target?: HarmDetector;
   readonly limit?: Partial<ShrinkCost>;
-  /** Called after each run, and may yield the thread. Returning `stop` ends shrinking with the best result so far. */
+  /** Called after each run, and may yield to the event loop. Returning `stop` ends shrinking with the best result so far. */
   readonly onProgress?: (
     best: Reproduction,
     done: ShrinkCost,
@@ -51,7 +51,7 @@ export const SHORT_LENGTH = 12;
 
 /** The extra time given to an edited run, because the failure may now appear later, for example after another election. */
 const SLACK: Micros = 3_000_000;
-/** Removing every pair of commands is tried only in reproductions of at most this many commands. */
+/** The shrinker tries removing every pair of commands only if there are at most this many commands. */
 const PAIRS_MAX = 16;
 /** The number of unsuccessful random perturbations before the shrinker gives up, and how far they move commands. */
 const SHAKES = 200;
@@ -173,7 +173,10 @@ class Shrinker {
     }
   }
 
-  /** Tries removing halves, then quarters, down to single commands. Each chunk is first removed along with its duration. */
+  /**
+   * Tries removing halves, then quarters, down to single commands. For a long chunk, it first tries cutting out the
+   * chunk's time as well.
+   */
   async #dropChunks(): Promise<void> {
     for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
       // Work backward, so that each removal leaves the earlier part of the run unchanged.
@@ -235,7 +238,7 @@ class Shrinker {
       const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
       for (const left of kept.toSorted((a, b) => a - b)) {
         const sooner = shiftedEarlier(this.#now, index, Math.floor(pause - left));
-        // The reproduction as a whole must get shorter, or the rounds would never end.
+        // Require the whole reproduction to get shorter, or shrinking would never terminate.
         if (
           await this.#try(
             sooner,

@@ -1,5 +1,5 @@
-// Benchmarks grading a generated class with twelve tasks, as a Moodle and as a Canvas download, and fails unless every
-// planted problem is found. Memory is measured for the whole process, which also generates the class.
+// Benchmarks grading a generated class with twelve tasks, downloaded in both Moodle and Canvas format, and fails unless
+// every planted problem is found. Memory is measured for the whole process, which also generates the class.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -83,9 +83,9 @@ const STRETCH = 4;
 const BATCH = 50;
 
 /**
- * Measures what idle Regions cost three stores, both hibernating and awake. The single-Region case separates the cost of
- * the stores from that of the Regions. As in TiKV, the leader of a hibernating Region still contacts PD and its followers
- * occasionally.
+ * Measures the cost of idle Regions on three stores, with and without hibernation. The single-Region case separates the
+ * per-store cost from the per-Region cost. As in TiKV, the leader of a hibernating Region still contacts PD and its
+ * followers occasionally.
  */
 export async function measureRegions(rounds: number): Promise<Measurement[]> {
   const figures: Measurement[] = [];
@@ -108,8 +108,8 @@ export async function measureRegions(rounds: number): Promise<Measurement[]> {
 }
 
 /**
- * Starts three stores with this many Regions, and waits until all are applied, have leaders, and hibernate if `sleeps` is
- * set.
+ * Starts three stores with this many Regions. Waits until every split is applied and every Region has a leader and, if
+ * `sleeps` is set, is hibernating.
  */
 async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor> {
   const world = newWorld();

@@ -1,5 +1,5 @@
-// Benchmarks how long a user waits for an experiment: short runs in Node, and the built-in experiments and Odds in
-// Chromium.
+// Benchmarks how long a user waits for an experiment: short runs in Node, and the built-in experiments and the Odds
+// screen in Chromium.
 
 import { fork, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -80,7 +80,7 @@ const play = (
     child.send({ library, ...turn });
   });
 
-/** Returns each contender's runs per second of CPU time. */
+/** Returns the runs per CPU second for each implementation being compared. */
 async function ratesInTurns(
   contenders: readonly Contender[],
   runs: number,

@@ -8,14 +8,14 @@ import type { TrySource } from '../../scenes/scene-format.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
 import { percentile, type Measurement } from './measurements.ts';
 
-/** The pixels that the pointer moves per frame, which makes a brisk drag. */
+/** How many pixels the pointer moves per frame. This is a fairly fast drag. */
 const STRIDE = 8;
 const FRAME_MS = 16;
 /** Simulates the time that a user spends reading the “Try it” prompt before dragging. */
 const READING_MS = 1500;
 const REACHING_MS = 500;
 
-/** The draggable controls of the key map view, which this benchmark skips because that view is not a figure. */
+/** The key map view's draggable controls. This benchmark skips them, because that view is not a lesson diagram. */
 const HANDLES_OF_KEYS: readonly string[] = VIEWS.map.handles;
 
 function isDragged(tried: TrySource | undefined): boolean {
@@ -51,7 +51,7 @@ export const measureFigures = (): Promise<Measurement[]> =>
     return [...figures, ...ranks];
   });
 
-/** Drags the first handle to each edge of the figure. Returns the milliseconds from each new position to its frame. */
+/** Drags the first control to each edge of the diagram. Returns how many milliseconds each new position took to be drawn. */
 async function drag(page: Page): Promise<number[]> {
   const handle = page.locator('[data-handle]').first();
   await handle.waitFor();
@@ -91,8 +91,8 @@ async function drag(page: Page): Promise<number[]> {
 }
 
 /**
- * Runs in the page, and records the delay from each pointer move to its paint. A skipped move is timed until a later one
- * is painted.
+ * Runs in the page, and records the delay from each pointer move to its paint. If a move is never painted, its delay ends
+ * when a later one is.
  */
 function watchDelays(): number[] {
   const delays: number[] = [];

@@ -1,5 +1,5 @@
-// Benchmarks a first page load over a slow link: the time until the screen is readable, and until its button has killed
-// the leader.
+// Benchmarks a first page load over a slow link: the time until the screen is readable, and until clicking its button has
+// killed the leader.
 
 import type { Browser } from 'playwright';
 import { inBrowser } from './bench-page.ts';
@@ -27,7 +27,7 @@ export const inTurns = (rounds: number, measure: typeof visit): Promise<Measurem
   });
 
 async function visit(browser: Browser, name: string, site: SlowSite): Promise<Measurement[]> {
-  // Each page has a context of its own, so its caches are empty.
+  // Each page has its own browser context, so its caches are empty.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(site.address, { waitUntil: 'commit' });
   const { began, readable, killed } = await page.evaluate(killAtOnce);
@@ -40,7 +40,7 @@ async function visit(browser: Browser, name: string, site: SlowSite): Promise<Me
   ];
 }
 
-/** Runs in the page. It clicks the button as soon as that is painted, and waits until the headline reports the kill. */
+/** Runs in the page. Clicks the button as soon as it is painted, and waits until the headline reports the kill. */
 async function killAtOnce(): Promise<{ began: number; readable: number; killed: number }> {
   const until = async (holds: () => boolean): Promise<number> => {
     while (!holds()) {

@@ -12,13 +12,13 @@ import { percentile, timed, type Measurement } from './measurements.ts';
 
 const SECOND: Micros = 1_000_000;
 const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
-/** Twenty writes a second. In every minute, a store is down for ten seconds. */
+/** Twenty writes a second. Once a minute, a store is down for ten seconds. */
 const MINUTE = ['wait 30s', 'kill s1', 'wait 10s', 'restart s1', 'wait 20s'];
 const BUSY = ['load hot 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
 const ACT = { line: 'pause s2' };
 /**
- * Measure with and without viewing the fork point first. Viewing it lets the page prepare the fork, unlike `back to` and
- * scripts.
+ * Measure with and without viewing the fork point first. Viewing it lets the page prepare the fork in advance, which does
+ * not happen with the `back to` console command or a script.
  */
 const WAYS = [
   ['without a look', false],

@@ -56,7 +56,10 @@ async function memoryOf(browser: Browser, build: string, site: SlowSite): Promis
   return figures;
 }
 
-/** Runs in the page. Plays at top speed until virtual time reaches `ms`, and returns the actual time at which it stopped. */
+/**
+ * Runs in the page. Plays at top speed until virtual time reaches `ms`, and returns the exact virtual time at which it
+ * stopped.
+ */
 async function playTo(ms: number): Promise<number> {
   const { lab } = globalThis as WithLab;
   await lab.play('max');

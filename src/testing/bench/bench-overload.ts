@@ -1,5 +1,5 @@
-// Benchmarks the playground (Loom's server for real TiKV clients) under a huge transaction, after a process suspension,
-// and when full.
+// Benchmarks the playground (Loom's server for real TiKV clients) during a huge transaction, after its process is
+// suspended, and when it is full.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -12,7 +12,7 @@ import { buildWorkloads, MeasuredPlayground, WORKLOADS } from './measured-playgr
 
 const KEYS = 100_000;
 const SUSPENDED_MS = 25_000;
-/** The lag that still counts as on time. It allows for PD's 50 ms timestamp updates and for the response's transit. */
+/** The most lag that still counts as on time. It allows for PD's 50 ms timestamp updates and the response's travel time. */
 const ON_TIME_MS = 100;
 
 /** All fields are in milliseconds. */

@@ -24,8 +24,8 @@ const costOf = (workload: string, keys: number): Promise<number> =>
   });
 
 /**
- * Compares the cost of 2,000 and 20,000 keys. `fixed` is the cost with no keys, which is subtracted so as not to flatter
- * the ratio.
+ * Compares the cost of 2,000 and 20,000 keys. `fixed`, the cost with no keys, is subtracted because it would make the
+ * ratio look too good.
  */
 async function growthOf(workload: string, how: string, fixed: number): Promise<Measurement[]> {
   const few = await costOf(workload, 2000);

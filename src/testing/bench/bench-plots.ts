@@ -78,8 +78,8 @@ async function processorSeconds(browser: Browser): Promise<number> {
 }
 
 /**
- * Runs in the page. Timing starts when the plot's screen mounts, because the first run already starts behind the prompt
- * for a guess. That prompt is skipped immediately.
+ * Runs in the page. The prompt to guess the result is skipped immediately. Timing starts when the plot's screen mounts,
+ * because the first run begins while that prompt is still showing.
  */
 function watchInPage(signs: PlotSelectors): void {
   const timeOf = (selector: string): Promise<number> =>

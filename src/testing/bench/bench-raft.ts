@@ -19,7 +19,7 @@ const PEERS = [1, 2, 3];
 /** Both logs are compacted every `COMPACT_EVERY` entries, keeping the last `KEEP`. */
 const COMPACT_EVERY = 2000;
 const KEEP = 500;
-/** Proposals per round, chosen so that both libraries take about as long. */
+/** Proposals per round, chosen so that both libraries take about the same time. */
 const OUR_PROPOSALS = 100_000;
 const THEIR_PROPOSALS = 15_000;
 

@@ -11,7 +11,8 @@ const WATCHED_MS = 8000;
 
 async function openTab(browser: Browser, seed: number): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 660 } });
-  // Enter through the first screen, because only it writes the sample keys that the first click has to convert.
+  // Go through the home screen, because only it writes the sample keys. The first click must then make them
+  // transactional.
   await page.goto(`${PAGE_ADDRESS}?seed=${seed}`);
   await page.getByRole('button', { name: /^Kill the leader/ }).waitFor();
   for (const name of ['Workbench', 'Transactions'])
@@ -21,10 +22,7 @@ async function openTab(browser: Browser, seed: number): Promise<Page> {
   return page;
 }
 
-/**
- * Runs in the page. Measures from a click to the end of the first frame that shows it, and of the frame that shows its
- * full result.
- */
+/** Runs in the page. Measures the time from a click until the first visible response is painted, and until the full result is. */
 async function timeClick(button: HTMLElement): Promise<{ press: number; result: number }> {
   // Watch the headline too, because advancing a paused commit by one step changes nothing else.
   const text = (): string =>

@@ -52,7 +52,7 @@ async function scaledOut(browser: Browser, load: string): Promise<Page> {
   return page;
 }
 
-/** Measures speed and CPU cost while this many virtual seconds pass. */
+/** Measures speed and CPU cost over this many virtual seconds. */
 async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
   const before = await processorSeconds(session);
@@ -97,7 +97,10 @@ async function atTopRate(browser: Browser): Promise<Measurement[]> {
   return named('200 a second', figures);
 }
 
-/** Runs in the page. Times the next click until the picture shows the new load, rather than until the button looks pressed. */
+/**
+ * Runs in the page. Measures from the next click until the picture shows the new load, not just until the button looks
+ * pressed.
+ */
 function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
   const time = async (): Promise<number> => {
     const { timeStamp } = await new Promise<Event>((clicked) =>

@@ -17,14 +17,14 @@ interface Way {
   /** Whether both accounts are in the same Region. */
   readonly isNear: boolean;
   /**
-   * The minimum number of round trips before the client has its result: a start timestamp, the reads, and then the
-   * protocol's own. Both keys are read, locked and committed in parallel, except that the primary's commit and
+   * The minimum number of round trips before the client has its result: one for the start timestamp, then the reads, then
+   * the commit protocol's. Both keys are read, locked and committed in parallel, except that the primary's commit and
    * pessimistic lock go first.
    */
   readonly roundTrips: number;
   /**
-   * The minimum number of messages between the client, PD and the stores, including those after the result: one to and
-   * one from each Region.
+   * The minimum number of messages between the client, PD and the stores, including those sent after the result. It
+   * assumes one request and one response per Region for each call.
    */
   readonly messages: number;
 }

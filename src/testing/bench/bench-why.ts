@@ -1,5 +1,5 @@
-// Benchmarks the CPU time of “Why?” explanations: for every possible subject in random runs, and for recent ones after
-// ten busy minutes.
+// Benchmarks the CPU time of “Why?” explanations: for everything that can be asked about in random runs, and for recent
+// events after ten busy minutes.
 
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import type { ClusterLab } from '../../lab/lab.ts';

@@ -1,4 +1,5 @@
-// Runs a playground in a separate process whose CPU time can be read, and the Go programs that put load on it.
+// Runs a playground in a separate process, so that its CPU time can be read. Also runs the Go programs that generate its
+// load.
 
 import assert from 'node:assert/strict';
 import {
@@ -59,7 +60,7 @@ export class MeasuredPlayground {
     this.#lines.on('line', (line) => this.printed.push(line));
   }
 
-  /** Starts the playground of a checkout for `work`, and kills it afterward. */
+  /** Starts a checkout's playground, runs `work` against it, and then kills it. */
   static async runFor<T>(
     work: (playground: MeasuredPlayground) => Promise<T>,
     checkout = root,
@@ -88,7 +89,7 @@ export class MeasuredPlayground {
     return Number(lastWord(await this.#nextLine('used'))) / 1e6;
   }
 
-  /** Runs a program of workloads.go, and returns what it printed. */
+  /** Runs one of the programs in workloads.go, and returns its output. */
   async run(name: string, count = 0): Promise<string> {
     return (await promisify(execFile)(WORKLOADS, [this.address, name, `${count}`])).stdout;
   }

@@ -9,7 +9,7 @@ import type * as Library from '../../package/library.ts';
 import { timed } from './measurements.ts';
 
 export interface BenchTurn {
-  /** The URL of a library bundle, or null to play the runs as an experiment. */
+  /** The URL of a library bundle to benchmark, or null to use the experiment runner. */
   readonly library: string | null;
   readonly seeds: number;
   /** Whether to measure memory. That forces garbage collection, so leave it off for runs whose times are compared. */

@@ -1,5 +1,5 @@
-// Serves a built page through one slow link, with the caching of GitHub Pages. A browser's own throttling would miss the
-// requests of workers.
+// Serves a built page over one slow link, with the same caching as GitHub Pages. The browser's own throttling would miss
+// requests from workers.
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -55,7 +55,7 @@ class Link {
 
 export interface SlowSite {
   readonly address: string;
-  /** Counts the bytes of bodies that were sent between two readings of `Date.now`. */
+  /** Counts the response body bytes sent between two `Date.now()` values. */
   bytesBetween(from: number, to: number): number;
   close(): void;
 }

@@ -66,7 +66,7 @@ export class TxnCluster {
   readonly #clients: number;
   readonly #outcomes = new Map<number, ClientOutcome>();
   readonly #regions = new Map<RegionId, Region>();
-  /** For each Region, the store that leads it and has applied an entry of its term. */
+  /** For each Region, the store that leads it and has applied an entry from its own term. */
   readonly #leaders = new Map<RegionId, { readonly node: NodeId; readonly term: number }>();
   readonly #ready = new Map<RegionId, number>();
   readonly #down = new Set<NodeId>();
@@ -186,7 +186,7 @@ export class TxnCluster {
     const leader = must(this.#leads(this.#regionOf(key)), `the leader of ${key}`);
     await cluster.kill(leader);
     this.#down.add(leader);
-    // Forget the killed store's leaderships, because it must be elected again after a restart.
+    // Forget which Regions the killed store led, because it must be elected again after a restart.
     for (const [id, { node }] of this.#leaders) if (node === leader) this.#leaders.delete(id);
     const { peers } = this.#regionOf(key);
     const alive = peers.filter(({ storeId }) => !this.#down.has(storeNode(storeId)));

@@ -41,7 +41,7 @@ async function bundle(): Promise<void> {
   });
 }
 
-/** Vitest calls this once, and only if the run has a DOM test. */
+/** Vitest calls this once, and only if the run includes a DOM test. */
 export async function setup(): Promise<void> {
   await buildIfStale(FOLDER, bundle);
 }

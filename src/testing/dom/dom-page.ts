@@ -19,7 +19,10 @@ export interface FindOptions {
 }
 
 const PATIENCE_MS = 50_000;
-/** The simulated frame length. The page would treat a much longer frame as a suspension, and not advance virtual time. */
+/**
+ * The simulated frame duration. If it were much longer, the page would assume it had been suspended and not advance
+ * virtual time.
+ */
 const FRAME_MS = 100;
 
 const filesOf = (contents: Record<string, BlobPart>): File[] =>
@@ -163,7 +166,10 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Chooses the first of the palette's entries whose name begins with these words. The first use on a page indexes the manual, which is slow. */
+  /**
+   * Chooses the first command palette entry whose name starts with these words. The first use on a page is slow, because
+   * it indexes the manual.
+   */
   async fromPalette(words: string): Promise<void> {
     await this.press('{Control>}k{/Control}');
     await this.fill(this.css('[role=dialog] [role=combobox]'), words);

@@ -84,7 +84,7 @@ export function fakeWindow(url: string, size: Size, profile: BrowserProfile): Fa
 
 /**
  * Intercepts downloads and file choosers. It hooks `createElement`, because the page clicks elements that may never be
- * attached.
+ * added to the document.
  */
 function catchFileDialogs({ window: { document }, downloads, choosers }: FakeWindow): void {
   const createElement = document.createElement.bind(document);

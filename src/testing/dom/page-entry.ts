@@ -1,4 +1,4 @@
-// The entry of the DOM tests' bundle. It starts the real page, on a clock that only the test moves.
+// The entry point of the DOM tests' bundle. It starts the real page, with a clock that only the test advances.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
@@ -24,8 +24,8 @@ export const clock: ManualClock = manualClock({ ...wallClock, nextFrame });
 export const failure = (): string | null => useViewer.getState().failure;
 
 /**
- * Waits for the page to settle, and also for the virtual time that frames have requested. The latter is skipped at top
- * speed, where it never ends.
+ * Waits until the page has settled and the simulation has caught up with the time that frames have requested. At top
+ * speed it never catches up, so that wait is skipped.
  */
 export async function settled(signal: AbortSignal): Promise<void> {
   await pageSettled(signal);

@@ -1,5 +1,4 @@
-// Fixtures for the DOM tests of the teachers' screens: a custom lesson, challenge and class that play in a few
-// milliseconds.
+// Fixtures for the DOM tests of the teacher screens: a custom lesson, challenge and class that run in a few milliseconds.
 
 import { strToU8 } from 'fflate';
 import {
@@ -58,7 +57,7 @@ export const OUTAGE = {
     task: 'Stop S1 and S2.',
     solved: 'Both are down.',
     because: 'Nothing restarts them.',
-    // Require `now > 50`, because otherwise each goal would already be met before its store has started.
+    // Require `now > 50`, because a store also counts as down before it has started, which would meet the goal at once.
     goals: [
       { text: 'S1 is down', when: "now > 50 && !store('s1').up" },
       { text: 'S2 is down', when: "now > 50 && !store('s2').up" },
@@ -138,7 +137,7 @@ export async function savedBy(
   return { name: file.name, text: await file.text() };
 }
 
-/** Like `savedBy`, but for a file that contains all of Loom. There is no build here, so an empty page is used instead. */
+/** Like `savedBy`, but for a download that embeds all of Loom. These tests have no build, so an empty page stands in for it. */
 export async function packedBy(page: DomPage, button: ElementRef): ReturnType<typeof savedBy> {
   const read = (path: string) =>
     strToU8(path === 'files.json' ? '["assets/single-file-0.html"]' : '<head></head>');

@@ -43,8 +43,8 @@ const words = (count: number): string => keys(count).join(' ');
 const zeros = (count: number): string => times(count, () => 0).join();
 
 /**
- * Builds an expression that takes `steps` evaluation steps. Each AST node costs one, and `map` evaluates its body once
- * per item.
+ * Builds an expression that takes exactly `steps` steps to evaluate. Each AST node costs one, and `map` evaluates its
+ * body once per item.
  */
 function takingSteps(steps: number): string {
   const each = Math.floor(steps / 100) - 3;

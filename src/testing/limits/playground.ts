@@ -72,7 +72,10 @@ async function openConnections(count: number, { route }: Running): Promise<void>
   if (!isServed) throw new Error('The connection was closed.');
 }
 
-/** The bytes that a Raft entry adds to one large raw pair: the epoch, the lengths, the operation and the key's encoding. */
+/**
+ * The bytes that a Raft entry adds to one large raw key-value pair: the epoch, the lengths, the operation and the key's
+ * encoding.
+ */
 const ENTRY_OVERHEAD = 19;
 
 /** Fills a recording segment to one byte short of `size`, and throws if that has already ended the segment. */
@@ -168,7 +171,7 @@ export const PLAYGROUND: Trials = {
   'How far a timestamp may be ahead of PD': {
     Get: served(async (ms, { client, route, playground }) => {
       const { now } = playground.live;
-      // Freeze the clock, because the limit would otherwise advance while the request is in flight.
+      // Freeze the clock, because the highest allowed timestamp would otherwise rise while the request is in flight.
       vi.spyOn(playground.live, 'now', 'get').mockReturnValueOnce(now);
       await client.store(route, 'Get', {
         key: 'k',

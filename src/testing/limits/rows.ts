@@ -42,7 +42,7 @@ const COSTLY = new Set([
 interface LimitCase {
   readonly title: string;
   readonly isCostly: boolean;
-  /** Returns the user-facing message at the limit, and at one past the limit. */
+  /** Returns the messages that the user sees at the limit and just past it. Null means success. */
   readonly tryBoth: () => Promise<(string | null)[]>;
   /** Matches the limit's value, which the error message must mention. */
   readonly named: RegExp;

@@ -5,7 +5,7 @@ import { startInMemory, type Lab } from '../../package/library.ts';
 /** Attempts an action of this size. Returns null on success, or else the message that the user sees. */
 export type Trial = (size: number) => Promise<string | null> | string | null;
 
-/** Maps each limit in the manual to the trials that reach it, or to the reason why it cannot be tested quickly. */
+/** Maps each limit in the manual to the trials that test it, or to the reason it cannot be tested quickly. */
 export type Trials = Readonly<Record<string, Readonly<Record<string, Trial>> | string>>;
 
 type Outcome =

@@ -1,4 +1,4 @@
-// The invariants M1 to M14 of the transaction model check. They look only at stored data and responses, and remember
+// Invariants M1 to M14 of the transaction model checker. They look only at stored data and responses, and remember
 // records that garbage collection has removed.
 
 import { MvccReader } from '../../tikv/mvcc/reader.ts';
@@ -181,7 +181,7 @@ function checkOutcomes(state: ModelState, profile: ModelProfile): ModelViolation
   return checkOrder(state, profile);
 }
 
-/** M8: a transaction that overwrites a version has seen it, or has locked it if it is pessimistic. */
+/** M8: a transaction may overwrite a version only if it has seen it or, if pessimistic, has locked the key. */
 function checkOrder(state: ModelState, profile: ModelProfile): ModelViolation | null {
   for (const key of ALL_KEYS) {
     const versions = state.past.commits.filter((one) => one.key === key && one.type !== 'Lock');
@@ -219,7 +219,7 @@ function checkReads(state: ModelState, invariant: 'M9' | 'M10'): ModelViolation 
   return null;
 }
 
-/** M13, M14 and recoverability: if every client died now, the next one could resolve everything. */
+/** M13, M14 and recoverability: if every client died now, a new client could resolve all their locks. */
 function checkEnd(state: ModelState, profile: ModelProfile): ModelViolation | null {
   let settled = state;
   for (let rounds = 0; ; rounds++) {

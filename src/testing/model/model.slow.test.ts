@@ -1,5 +1,5 @@
-// The part of the model check that runs in the tests: small profiles are explored fully, each mutation is detected, and
-// write skew is counted.
+// Runs the part of the model check that is fast enough for the test suite: it explores small profiles fully, detects each
+// mutation, and counts write skew.
 import { describe, expect, test } from 'vitest';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { MUTATED, SMALL } from './plan.ts';

@@ -22,7 +22,7 @@ export function newNaive(keys: string): Naive {
 
 const cellOf = (naive: Naive, key: string) => naive[key] as Cell;
 
-/** Returns the latest write at or before the timestamp, unless a lock at or before it must be resolved first. */
+/** Returns the latest write at or before the timestamp, unless a lock from at or before that time must be resolved first. */
 export function naiveGet(naive: Naive, key: string, ts: number): string {
   const { lock, writes } = cellOf(naive, key);
   if (lock !== null && lock.startTs <= ts) return `locked by ${lock.startTs}`;

@@ -99,7 +99,7 @@ export const LARGE: readonly ModelProfile[] = [
   smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
 ];
 
-/** For each injected bug, the invariants that it may violate first, and a scenario that detects it. */
+/** For each injected bug, the invariants that may be the first to fail, and a scenario that exposes it. */
 export const MUTATED: readonly (readonly [string, readonly string[], ModelProfile])[] = [
   [
     'mut:M19',

@@ -40,7 +40,7 @@ export function settleLock(
   return runRequest(now, profile, resolve).state;
 }
 
-/** The commit_ts of an async commit according to its secondaries, or 0 if it was rolled back. */
+/** Derives an async commit's commit_ts from its secondaries. Returns 0 if it was rolled back. */
 export function asyncCommitTsOf(response: TxnResponse, primaryMin: number): number {
   if (response.type !== 'check-secondary-locks' || response.status === 'RolledBack') return 0;
   if (response.status === 'Committed') return response.commitTs;

@@ -1,5 +1,5 @@
-// Applies a move of the model check. It calls the engine as a client would, and compares it with the Percolator paper's
-// model.
+// Applies one move of the model check. It calls the engine as a client would, and compares the result with the Percolator
+// paper's model.
 
 import type { TxnError } from '../../tikv/txn/error.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
@@ -38,7 +38,7 @@ function collectorStep(state: ModelState, profile: ModelProfile, { verb }: Model
   return lock === undefined ? state : settleLock(state, profile, lock);
 }
 
-/** A step of one client. */
+/** One step by a single client. */
 class ClientStep {
   state: ModelState;
   readonly #profile: ModelProfile;
@@ -75,7 +75,7 @@ class ClientStep {
     return response;
   }
 
-  /** Compares the engine's answer with that of the paper's model. */
+  /** Compares the engine's response with the Percolator paper's model. */
   #compare(engine: string, paper: (naive: Naive) => string): void {
     if (this.state.naive === null) return;
     const naive = JSON.parse(JSON.stringify(this.state.naive)) as Naive;

@@ -1,4 +1,4 @@
-// Detects a known bug in the Python client's raw scans from the journal. See playground.md#faults-of-the-clients.
+// Uses the journal to detect a known bug in the Python client's raw scans. See playground.md#faults-of-the-clients.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import {
@@ -12,7 +12,7 @@ import type { ProgramRpc } from '../../projections/state/program.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 
-/** Returns the Region error that a raw scan of these keys received, if the client never retried that part. */
+/** Returns the Region error that a raw scan of these keys received, if the client never retried the failed part. */
 export function ignoredScanError(
   records: readonly JournalRecord[],
   keys: { readonly from: Bytes; readonly to: Bytes },

@@ -32,7 +32,7 @@ export function readProtos(folders: readonly string[]): protobuf.Root {
   return root;
 }
 
-/** Walks down from each method, so that each message is compared with the type actually used in that position. */
+/** Starts from each gRPC method and follows its fields, so that each message is compared with the type actually used there. */
 export function compareFields(root: protobuf.Root): { fields: number; problems: string[] } {
   const problems: string[] = [];
   const seen = new Set<string>();

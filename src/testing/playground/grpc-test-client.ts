@@ -1,4 +1,4 @@
-// A minimal gRPC client for a playground, for tests and benchmarks that need only Node. It does nothing beyond routing.
+// A minimal gRPC client for a playground, so that tests and benchmarks need only Node. It only routes requests.
 
 import { Client, credentials, type ClientDuplexStream } from '@grpc/grpc-js';
 import {

@@ -18,9 +18,9 @@ export interface TestPlayground {
   readonly client: GrpcTestClient;
   /** The lines printed to the terminal. */
   readonly said: string[];
-  /** The finished segments, each with its file and any problem that the judges found. */
+  /** The finished recording segments, each with its file and any problem that the invariant checkers found. */
   readonly segments: { readonly file: string; readonly problem: string | null }[];
-  /** Stops the playground and finishes its last recording segment. */
+  /** Stops the playground and finishes the last segment of its recording. */
   readonly close: () => Promise<void>;
 }
 
@@ -70,7 +70,7 @@ export async function testPlayground(
   return { playground, client, said, segments, close };
 }
 
-/** Returns why a saved segment cannot be read or does not replay to its hash, or null if it passes both checks. */
+/** Checks that a saved recording segment can be read and replays to its hash. Returns the problem, or null. */
 export async function replayProblem(file: string): Promise<string | null> {
   const read = readRecording(file);
   if (!read.ok) return read.reason;

@@ -43,7 +43,7 @@ hints:
   - Compare the terms.
 `;
 
-/** This lesson and the next together use every lesson field, including `hi`, the former name of `highlight`. */
+/** This lesson and the next together use every lesson field, including `hi`, the old name for `highlight`. */
 export const FIGURE_LESSON = `format: loom/1
 id: first-timer
 title: { en: Who asks for votes first?, zh: 谁先请求投票？ }

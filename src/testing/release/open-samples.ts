@@ -48,7 +48,7 @@ export const KIND = /loom(?:-[a-z-]+)?\/\d+|#[a-z]=/;
 
 type Opener = (text: string, samples: Samples) => object | Promise<object>;
 
-/** The opener for each sample, by file name if that is listed here, and otherwise by format or link prefix. */
+/** How to open each sample. Samples are looked up by file name first, and then by format or link prefix. */
 const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-recording/1': (text) => replayed(accepted(readRecording(text)).recording),
   '#m=': (text) =>
@@ -107,7 +107,10 @@ async function replayed(recording: Recording): Promise<object> {
   return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
 }
 
-/** Returns the engine version of the release's recording. Restarted traffic would otherwise run on the newest version. */
+/**
+ * Returns the engine version that the release used. The traffic sample must be opened with it, or restarting its load
+ * would upgrade the cluster and change its hash.
+ */
 const editionOf = (samples: Samples): number =>
   accepted(readRecording(samples['recording.json'])).recording.edition;
 

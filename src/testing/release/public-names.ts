@@ -37,7 +37,10 @@ export async function publicNames(): Promise<string[]> {
   return [...new Set(names)].toSorted();
 }
 
-/** Lists each edition (engine version) with all its rules as one name, so that adding or removing a released rule is detected. */
+/**
+ * Lists one string per edition (engine version), containing all its rule ids, so that adding a rule to a released edition
+ * or removing one is detected.
+ */
 function editions(): string[] {
   return [...new Set(ALL_RULES.flatMap(({ edition }) => edition ?? []))].map((number) => {
     const ids = ALL_RULES.filter(({ edition }) => edition === number).map(({ id }) => id);
@@ -68,7 +71,7 @@ async function flagsOf({ main }: Subcommand): Promise<string[]> {
   return flags;
 }
 
-/** Sample arguments of each type, used to advance the parser to the rest of a console line. */
+/** Sample arguments of each type, used to get the parser past an argument to the rest of a console line. */
 const FILLERS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
   node: ['s1', 's2', 'c1'],
   region: ['r1'],

@@ -4,7 +4,7 @@ import { OperationHistory, operationHistoryText } from '../../sim/judges/operati
 import { rebase } from '../../sim/rebase.ts';
 import { accepted, RELEASES, storedBy } from './testdata.ts';
 
-// Loom only writes operation histories, but other programs read them, so their fields must stay the same.
+// Loom never reads operation histories back, but other programs do, so their fields must stay the same.
 test.each(RELEASES)(
   'the recording of %s gives the same hash and operation history',
   async (release) => {

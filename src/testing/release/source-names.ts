@@ -12,7 +12,7 @@ import {
 } from '../../cli/reference/declarations.ts';
 import { filesUnder } from '../../scripts/listing.mjs';
 
-/** Returns the text of each of the product's TypeScript files in a folder. */
+/** Returns the text of each non-test TypeScript file in a folder. */
 export const sourcesUnder = (folder: string): string[] =>
   filesUnder(folder)
     .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.startsWith('testing/'))
@@ -67,7 +67,7 @@ function membersOf(type: DeclaredType | null): string[] {
     : [];
 }
 
-/** These calls read a parameter: those of `URLSearchParams`, and their wrappers in address.ts and session.ts. */
+/** Matches the calls that read a URL parameter: `URLSearchParams` methods, and their wrappers in address.ts and session.ts. */
 const READ = /(?<=\b(?:get|has|integerParam|counted|number|isOn)\(')[a-z-]+(?=')/g;
 
 /** The script in index.html runs before any module, and finds its parameters with regular expressions. */

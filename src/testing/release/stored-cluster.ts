@@ -23,7 +23,10 @@ interface Dump {
 
 const ANY_TRAFFIC: TrafficRequest = { seed: null, last: null };
 
-/** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens the Traffic view's cluster instead. */
+/**
+ * Opens the stored cluster, or a new one-store cluster if there is none. With `traffic`, it opens the Traffic view's
+ * cluster instead.
+ */
 export async function openTab({ room } = testRunningCluster(), traffic?: TrafficRequest) {
   await room.loadDeferred();
   const hold = () => Promise.resolve(() => undefined);
@@ -57,7 +60,7 @@ function revived(_name: string, value: { bytes?: string; clone?: string } | null
     : value;
 }
 
-/** Replaces the browser's databases with those of a dump, and returns their names. */
+/** Replaces the browser's databases with the ones in a dump, and returns their names. */
 export async function restoreDatabases(dump: string): Promise<string[]> {
   globalThis.indexedDB = new IDBFactory();
   const { databases } = JSON.parse(dump, revived) as Dump;
@@ -80,8 +83,8 @@ function emptyBrowser(options: Partial<EngineOptions> = {}): ReturnType<typeof t
 async function closeAndDump(room: RunningCluster): Promise<string> {
   await room.end();
   const dump = JSON.parse(await dumpUnder('loom/')) as Dump;
-  // Add the checkpoints as structured clones. The page's own dump omits the contents of maps and sets, which resuming
-  // needs.
+  // Add the checkpoints as structured clones. The page's own dump omits the contents of maps and sets, which are needed
+  // to resume.
   for (const { name, stores } of dump.databases)
     for (const row of stores['checkpoints'] ?? []) {
       const database = await openDB(name);
@@ -156,7 +159,7 @@ export async function openTraffic(dump: string, edition: number): Promise<object
   return result;
 }
 
-/** Dumps a short history with a checkpoint, and a write that comes after it. */
+/** Dumps a short history that has a checkpoint followed by a write. */
 export async function writeCheckpoint(): Promise<string> {
   // Advance the fake wall clock. Otherwise checkpoints would appear to cost nothing, and the sample would get several.
   let ms = 0;
@@ -170,8 +173,8 @@ export async function writeCheckpoint(): Promise<string> {
 }
 
 /**
- * Opens a dump twice and compares the results: with the checkpoint's engine stamp, which resumes from it, and with
- * another, which forces a replay.
+ * Opens a dump twice and compares the results. The first time, the engine stamp matches the checkpoint's, so the cluster
+ * resumes from it. The second time, the stamp differs, which forces a replay.
  */
 export async function openCheckpoint(dump: string): Promise<object> {
   const { databases } = JSON.parse(dump, revived) as Dump;

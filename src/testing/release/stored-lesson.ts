@@ -1,4 +1,5 @@
-// Plays a stored lesson with all its branches: each option's run, each handle position, and the challenge's attempts.
+// Plays a stored lesson with all its branches: the run for each answer option, each position of its draggable controls,
+// and each attempt at its challenge.
 
 import { attemptIn } from '../../scenes/check-scene.ts';
 import { playScene } from '../../scenes/play-scene.ts';

@@ -1,4 +1,4 @@
-// Writes and reads localStorage samples through the page's own state stores. Those read localStorage on import, so import
+// Writes and reads localStorage samples through the page's own state stores. They read localStorage on import, so import
 // this file only after installing `pageGlobals`.
 
 import { must } from '../../base/assert.ts';

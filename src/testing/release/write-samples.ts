@@ -106,8 +106,8 @@ async function runSamples(): Promise<Samples> {
 }
 
 /**
- * Records a first visit with a transfer. That converts the sample keys first, so the run has every kind of command
- * annotation.
+ * Records a first visit with a transfer. The transfer first makes the sample keys transactional, so the run has every
+ * kind of command annotation.
  */
 async function firstVisitSamples(): Promise<Samples> {
   const lab = await firstVisit(7);

@@ -20,7 +20,7 @@ interface Recovered {
   readonly keys: readonly Bytes[];
 }
 
-/** Accumulates the responses from the Regions of the secondary keys. */
+/** Accumulates the responses from the secondary keys' Regions. */
 interface Tally {
   readonly startTs: number;
   commitTs: number;
@@ -28,12 +28,13 @@ interface Tally {
   /** True if a secondary has a non-async lock, which means that the transaction fell back to two-phase commit. */
   isOrdinary: boolean;
   readonly keys: Bytes[];
-  /** The keys of the Regions that answered "rolled back". */
+  /** The keys in the Regions that answered "rolled back". */
   readonly rolledBack: Bytes[];
 }
 
 /**
- * Checks all secondary keys. Returns null if the transaction fell back to two phases, where the primary alone decides.
+ * Checks all secondary keys. Returns null if the transaction fell back to two-phase commit, in which only the primary
+ * decides the outcome.
  */
 export function* recoverAsyncCommit(calls: Calls, primary: PrimaryLock): Part<Recovered | null> {
   const tally: Tally = {

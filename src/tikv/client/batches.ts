@@ -75,7 +75,7 @@ export function* sendBatch<T extends Keyed>(
   }
 }
 
-/** Describes a request to send for a list of keys, when the responses do not matter. */
+/** A request to send for a list of keys, whose responses are ignored. */
 interface ToKeys {
   /** The batch containing this key must complete before the others are sent. If null, all batches are sent at once. */
   readonly primary: Bytes | null;

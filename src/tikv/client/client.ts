@@ -104,7 +104,7 @@ export class KvClient {
   readonly #pd: PdClient;
   readonly #pdCache: PdCache;
   readonly #health: StoreHealth;
-  /** How many raw writes have timed out at each store since its last message. */
+  /** For each store, how many raw writes have timed out since the client last heard from it. */
   readonly #timeouts: Map<NodeId, number>;
   /** The client's location labels. It prefers replicas on stores with matching labels. */
   labels: readonly StoreLabel[];
@@ -408,7 +408,7 @@ export class KvClient {
     this.#emit({ type: 'client/op-ended', op, request, outcome: { status: 'failed', why } });
   }
 
-  /** Clears the calls and timers of parts that have been canceled. */
+  /** Clears the pending calls and timers of an operation's canceled fibers. */
   #clearCanceled(running: RunningOperation): void {
     const { sink } = this.#options;
     for (const part of running.takeDropped()) {
@@ -523,8 +523,9 @@ export class KvClient {
   }
 
   /**
-   * Called when a fiber of a commit reaches a step. Kills the client if a failpoint is set there, or pauses a
-   * single-stepped commit. If the client has yet to lock the primary or report the outcome, only this fiber pauses.
+   * Called when one of a commit's fibers reaches a step. Kills the client if a failpoint is set there, or pauses a
+   * single-stepped commit. If this fiber got there early (before the primary is locked or the outcome is reported), it
+   * just waits for the others.
    */
   #reach({ running, part }: WaitingPart, wait: Reach): WaitResult | null {
     const { step, startTs, follows = false } = wait;

@@ -1,7 +1,7 @@
 // The steps at which a commit can be paused or its client killed. (client-go has failpoints there:
 // txnkv/transaction/2pc.go)
 
-/** The steps in order. A transaction within one Region has no step between its locks, and no secondary commit. */
+/** The steps in order. A single-Region transaction skips `between-locks` and `before-secondary-commit`. */
 export const COMMIT_STEPS = [
   /** Nothing has been sent yet. */
   'before-locks',

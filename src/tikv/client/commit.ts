@@ -48,7 +48,7 @@ export function* commit(calls: Calls, open: OpenTxn): Part<CommitResult> {
   const keys = keysOf(mutations);
   const event = { type: 'client/txn-prewriting', startTs, primary, keys, path } as const;
   yield { type: 'tell', event };
-  // Get the commit timestamp before the prewrite only if the safety rule against that has been disabled or replaced.
+  // Get the commit timestamp before the prewrite only if the safety rule that forbids this is disabled or replaced.
   const progress = { prewritten: 0, keys: keys.length };
   const isEarly = path === '2pc' && holds(commitTsAfterPrewrite, progress, calls.broken);
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
@@ -108,9 +108,9 @@ function* prepare(
     path === '2pc' ? 0 : startTs + composeTs(elapsedMs + ASYNC_COMMIT_SAFE_WINDOW, 0);
   const isPessimistic = mode.pessimistic === true;
   const lockTtl = lockTtlOf(sizeOfAll(mutations)) + elapsedMs;
-  // The locks of a pessimistic async commit must not expire before maxCommitTs. Another client that finds them expired
-  // then has a later timestamp, and its status check raises max_ts on the primary's store past maxCommitTs. A delayed
-  // prewrite on that store can therefore no longer complete the async commit.
+  // A pessimistic async commit's locks must not expire before maxCommitTs. That way, a client that finds them expired has
+  // a later timestamp, and its status check raises max_ts on the primary's store past maxCommitTs. A delayed prewrite on
+  // that store can then no longer complete the async commit.
   const safeTtl = physicalOf(maxCommitTs) - physicalOf(startTs) + 1;
   return {
     startTs,
@@ -179,7 +179,7 @@ function* groupForCommit(
   txn: Committing,
   locked: readonly KeyMutation[],
 ): Part<{ readonly batch: Batch<KeyMutation>; readonly secondaries: readonly Bytes[] }> {
-  // If the lookup throws, this flag stays set. `commit` then skips the rollback, which would need the same Regions.
+  // If the lookup throws, this flag stays set. `commit` then skips the rollback, which would need the same lookup.
   txn.lacksRegions = true;
   const [first, ...others] = yield* batchesOf(calls, locked, { primary: txn.primary });
   txn.lacksRegions = false;
@@ -285,7 +285,7 @@ function* rollBack(calls: Calls, txn: Committing): Part<void> {
   yield* forAllKeys(calls, keys, { primary, make });
 }
 
-/** Makes `calls` record its unanswered requests in the transaction, because a store may have executed them. */
+/** Makes `calls` record its unanswered requests in the transaction, because a store may still have executed them. */
 function trackUnanswered(calls: Calls, { unanswered }: Committing): Calls {
   calls.onUnanswered = (request, doubt) => unanswered.add(request, doubt);
   return calls;
@@ -293,7 +293,7 @@ function trackUnanswered(calls: Calls, { unanswered }: Committing): Calls {
 
 /**
  * Asks the primary whether an unanswered one-phase prewrite committed the transaction. The client has since fallen back
- * to two phases and prewritten the keys again. That success proves nothing, because a store also accepts a repeated
+ * to two-phase commit and prewritten the keys again, but that proves nothing, because a store also accepts a repeated
  * prewrite of a committed transaction.
  */
 function* checkOnePhaseOutcome(calls: Calls, txn: Committing): Part<void> {

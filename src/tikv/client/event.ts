@@ -10,15 +10,15 @@ import type { Load } from './load.ts';
 import type { OutsideEvent } from './outside.ts';
 import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './request.ts';
 
-/** The events of a transaction's operations. Timestamps are PD's. */
+/** The events that a transaction's operations emit. All timestamps come from PD. */
 export type ClientTxnEvent =
   /** A client chose the timestamp of a stale read. */
   | { readonly type: 'client/stale-ts-chosen'; readonly readTs: number }
-  /** A statement of a read-committed transaction got the timestamp at which it reads. */
+  /** A statement in a read-committed transaction got its read timestamp. */
   | { readonly type: 'client/read-ts-chosen'; readonly startTs: number; readonly readTs: number }
-  /** A step-by-step commit stopped at a step, and waits for `continue`. */
+  /** A step-by-step commit paused at a step, and is waiting for the `continue` console command. */
   | { readonly type: 'client/commit-held'; readonly startTs: number; readonly step: CommitStep }
-  /** A held commit continued. */
+  /** A paused commit resumed. */
   | { readonly type: 'client/commit-continued'; readonly startTs: number }
   /** A client began to prewrite a transaction’s keys. */
   | {
@@ -26,7 +26,7 @@ export type ClientTxnEvent =
       readonly startTs: number;
       readonly primary: Bytes;
       readonly keys: readonly Bytes[];
-      /** The commit protocol, unless it has to fall back. */
+      /** The intended commit protocol. The commit may still fall back to another. */
       readonly path: CommitPath;
     }
   /** A transaction fell back to another commit protocol. */
@@ -38,7 +38,7 @@ export type ClientTxnEvent =
       /** The commit needs more than one request, or a store could not provide a commit timestamp. */
       readonly why: 'several-requests' | 'store';
     }
-  /** All keys are locked, and the client sent the commit of the primary and the other keys in its Region. */
+  /** All keys are locked, and the client sent the commit request for the primary and the other keys in its Region. */
   | {
       readonly type: 'client/txn-committing';
       readonly startTs: number;
@@ -69,13 +69,13 @@ export type ClientTxnEvent =
       readonly lockTs: number;
       readonly primary: Bytes;
     }
-  /** A client learned the status of a lock’s transaction from its primary. */
+  /** A client learned the status of a lock’s transaction from the primary key. */
   | {
       readonly type: 'client/lock-settled';
       readonly startTs: number;
       readonly key: Bytes;
       readonly lockTs: number;
-      /** `unlocked` means that its pessimistic lock is gone. The transaction itself may go on. */
+      /** `unlocked` means that only the pessimistic lock is gone. The transaction itself may still be running. */
       readonly status: 'committed' | 'rolled-back' | 'pushed' | 'alive' | 'unlocked';
       /** Null unless the transaction is committed. */
       readonly commitTs: number | null;
@@ -92,7 +92,7 @@ export type ClientEvent =
       readonly startTs: number;
       readonly mode: TxnMode;
     }
-  /** A client buffered a write of a transaction. A null value is a delete. */
+  /** A client buffered a transaction's write. A null value is a delete. */
   | {
       readonly type: 'client/txn-buffered';
       readonly op: number;
@@ -111,9 +111,9 @@ export type ClientEvent =
       /** Null unless the transaction is committed. */
       readonly path: CommitPath | null;
     }
-  /** A client will lose power at this step of its next commit. Null cancels that. */
+  /** A client is set to lose power at this step of its next commit. A null step cancels the kill. */
   | { readonly type: 'client/trap-set'; readonly step: CommitStep | null }
-  /** A client reached the step at which it loses power. */
+  /** A client reached the commit step at which it was set to lose power. */
   | {
       readonly type: 'client/trap-met';
       readonly op: number;
@@ -141,7 +141,7 @@ export type ClientEvent =
       readonly attempt: number;
       readonly cached: boolean;
     }
-  /** A request was refused, lost or timed out, and the client waits before it retries. */
+  /** A request was refused, was lost or timed out, and the client is backing off before it retries. */
   | {
       readonly type: 'client/backed-off';
       readonly op: number;
@@ -149,7 +149,7 @@ export type ClientEvent =
       readonly kind: BackoffKind;
       readonly waitMs: number;
     }
-  /** A client’s stale and follower reads began to avoid a store that did not answer, or stopped avoiding it. */
+  /** A client started or stopped avoiding an unresponsive store for stale reads and follower reads. */
   | { readonly type: 'client/store-avoided'; readonly store: StoreId; readonly isAvoided: boolean }
   /** A client cached a Region and its leader. */
   | { readonly type: 'client/region-cached'; readonly region: Region; readonly leader: Peer | null }

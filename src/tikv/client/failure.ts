@@ -61,7 +61,7 @@ export type Failure =
 export type Doubt =
   | { readonly type: 'timed-out'; readonly node: NodeId }
   | { readonly type: 'undetermined'; readonly node: NodeId; readonly why: WriteDoubt }
-  /** The write succeeded for `done` keys of a batch, or Regions of a range, and definitely failed for the rest. */
+  /** The write succeeded for `done` keys of a batch (or `done` Regions of a range), and definitely failed for the rest. */
   | { readonly type: 'partly-done'; readonly done: number; readonly rest: Failure }
   /** The request to commit the primary key got no response. */
   | { readonly type: 'primary-unanswered'; readonly primary: Bytes };

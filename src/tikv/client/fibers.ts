@@ -19,7 +19,7 @@ interface Fiber {
   readonly group: Group | null;
 }
 
-/** The parts of one fork, which a parent fiber waits for. */
+/** The fibers that were started together by one fork. Their parent fiber waits for them. */
 interface Group {
   readonly parent: Fiber;
   readonly until: Fork['until'];
@@ -50,7 +50,7 @@ export class Fibers {
     return this.#asked.shift() ?? null;
   }
 
-  /** Returns the parts that were canceled, whose pending waits no longer matter. */
+  /** Returns the fibers that were canceled, so that their pending calls and timers can be cleared. */
   takeDropped(): readonly number[] {
     return drain(this.#dropped);
   }

@@ -26,14 +26,16 @@ export function* collectGarbage(
   const granted = yield* calls.gcState({
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
-    // Unless the user chose the safe point, it must stay behind all active readers, which only PD knows. So evaluate the
-    // safety rule for the worst case, a reader at timestamp 0, and if that is forbidden, have PD check the real readers.
+    // Unless the user chose the safe point, it must stay behind all active readers, but only PD knows who they are. So
+    // ask the safety rule about the worst case, a reader at timestamp 0. If the rule forbids passing it, have PD check
+    // the real readers.
     behindReaders:
       wanted === null &&
       !holds(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken),
   });
   const safePoint = granted.txnSafePoint;
-  // Resolve the old locks unless the safety rule is disabled. Nothing has been scanned yet, so assume that one is left.
+  // Resolve the old locks unless the safety rule is disabled. Nothing has been scanned yet, so tell the rule that one
+  // lock is left.
   if (!holds(resolvedBeforeGc, { locksLeft: 1 }, calls.broken))
     yield* everyRegion((region) => resolveRegion(calls.anew(), region, safePoint));
   // Other clients may have cached the old safe point. This pause lets their caches expire, even if their clocks run 10%

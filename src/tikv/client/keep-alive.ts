@@ -29,8 +29,8 @@ export function* keepAlive(calls: Calls, target: HeartbeatTarget): Part<void> {
 }
 
 /**
- * Waits for the tick that follows `last`, and returns its time. If ticks have passed during a slow heartbeat, it returns
- * the latest one at once, so that missed heartbeats do not come in a burst.
+ * Waits for the next tick after `last`, and returns its time. If ticks were missed during a slow heartbeat, it
+ * immediately returns the latest one, so that the missed heartbeats are not sent in a burst.
  */
 function* nextTick(last: Micros): Part<Micros> {
   const interval = microsOf(INTERVAL_MS);

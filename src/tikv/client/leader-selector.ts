@@ -96,10 +96,13 @@ export class LeaderSelector implements Selector {
     }
   }
 
-  /** Retries immediately at the leader in the store's hint. Without a hint, an election may be in progress, so it backs off. */
+  /**
+   * Retries immediately with the leader that the store suggests. If it suggests none, an election may be in progress, so
+   * the client backs off.
+   */
   *#onNotLeader(leader: Peer | null): Part<boolean> {
     const peer = leader && peerById(this.#region, leader.id);
-    // The leader is a peer that the cache does not know, so the cache is out of date.
+    // The new leader is not in the cached Region, so the cache is out of date.
     if (peer === undefined) return yield* this.#onMiss('NotLeader');
     this.#giveUp();
     if (leader === null || peer === null || peer.id === this.#last.id)

@@ -16,7 +16,7 @@ export const TTL_REFRESHED_TXN_SIZE = 32 * 1024 * 1024;
 /** The maximum number of keys in an async commit, and their maximum total size in bytes. */
 export const ASYNC_COMMIT_KEYS = 256;
 export const ASYNC_COMMIT_KEY_BYTES = 4096;
-/** A store may compute a commit timestamp up to this long after the commit began. */
+/** How long after the commit began a store may still compute a commit timestamp for it. */
 export const ASYNC_COMMIT_SAFE_WINDOW = 2000;
 /** If a transaction has fewer keys than this in a Region, its locks are resolved one by one. */
 export const RESOLVE_LOCK_LITE_BELOW = 512;
@@ -32,7 +32,7 @@ export const REFRESH_EVERY = 1000;
  * are kept longer than this. (TiDB: 30,000)
  */
 export const REPORT_READER_EVERY = 5000;
-/** How long to wait before resending a reader report that PD has not acknowledged. */
+/** How long to wait before reporting the active read timestamp again, if PD has not acknowledged the last report. */
 export const REPORT_AGAIN_AFTER = 500;
 /** How long old versions are kept. (TiDB: 600,000) */
 export const GC_LIFE_TIME = 20_000;
@@ -42,7 +42,7 @@ export const RESTARTS_MAX = 10;
 export const RETRIES_AT_ONCE = 10;
 /** How many times a lock statement retries without a backoff. (TiDB then gives up: max-retry-count) */
 export const STATEMENT_RETRIES_AT_ONCE = 256;
-/** The total time that an operation may back off from busy stores, unless its own backoff limit is higher. (isSleepExcluded) */
+/** The total time that an operation may spend backing off from busy stores, unless its own limit is higher. (isSleepExcluded) */
 export const BUSY_BACKOFF_MAX = 600_000;
 /** How often a client probes an unreachable store. */
 export const HEALTH_CHECK_EVERY = 1000;

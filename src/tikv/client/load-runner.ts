@@ -115,7 +115,7 @@ export class LoadRunner {
     return requests.length < UNANSWERED_MAX ? request : null;
   }
 
-  /** Starts one transaction per second. A client can have only one open, so that second's is skipped if the client is busy. */
+  /** Starts one transaction per second. A client can have only one open, so it skips that second if it is still busy. */
   #transact(running: RunningLoad): void {
     const { begin, isFree } = this.#parts;
     const { rate } = running.load;

@@ -13,8 +13,8 @@ export const TRAFFIC_PATHS = ['leader', 'any'] as const;
 
 export interface Load extends NameOptions, TrafficOptions {
   /**
-   * `uniform` puts and gets all keys evenly, `hot` concentrates on a few keys, `append` puts ever-increasing keys,
-   * `names` puts people's names in key order, and `traffic` follows its options.
+   * `uniform` spreads puts and gets evenly over all keys, `hot` concentrates on a few keys, `append` puts ever-increasing
+   * keys, `names` puts people's names in key order, and `traffic` is configured by its options.
    */
   readonly kind: (typeof LOAD_KINDS)[number];
   /** Operations per second, from 1 to `RATE_MAX`. */
@@ -27,9 +27,9 @@ export interface Load extends NameOptions, TrafficOptions {
 export interface NameOptions {
   /** If set, each second's keys are written in one transaction. */
   readonly space?: 'txn';
-  /** The number of the pass through the list of names. From the second pass on, it is appended to each name. */
+  /** Which pass through the list of names this is. From the second pass on, the number is appended to each name. */
   readonly round?: number;
-  /** The names to skip in the load's first round. */
+  /** The names to skip in the load's first pass. */
   readonly except?: readonly string[];
 }
 
@@ -53,7 +53,7 @@ const HOT_KEYS = 10;
 const HOT_PER_MILLION = 900_000;
 /** The share of reads in `uniform`. The other workloads only write. */
 const READS_PER_MILLION = 500_000;
-/** The maximum number of a load's operations in flight. At the limit, the load silently skips operations. */
+/** The most operations that a load may have in flight. At the limit, it silently skips operations. */
 export const UNANSWERED_MAX = 32;
 
 export interface RunningLoad {
@@ -101,7 +101,7 @@ function personAt(load: Load, place: number): { key: string; value: string } {
   return { key, value: `${30 + 10 * ((place * 3) % 7)}` };
 }
 
-/** One transaction that writes the next `count` names. */
+/** Builds a transaction that writes the next `count` names. */
 export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClientRequest[] => [
   { type: 'begin', name: LOAD_TXN },
   ...Array.from({ length: count }, (_, i) => ({

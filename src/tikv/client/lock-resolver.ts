@@ -28,8 +28,8 @@ type Status =
   /** The transaction has committed or rolled back, and the locks on `keys` still have to be resolved. */
   | { readonly type: 'over'; readonly outcome: TxnOutcome; readonly keys: readonly Bytes[] }
   /**
-   * The pessimistic lock has expired or names an outdated primary. It can be removed, though its transaction may still
-   * be running.
+   * The pessimistic lock has expired or points to an outdated primary. It can be removed, though its transaction may
+   * still be running.
    */
   | { readonly type: 'unlocked' }
   /** The transaction is still running, but it can only commit after the caller's snapshot. */
@@ -40,8 +40,8 @@ type Status =
 interface Caller {
   readonly startTs: number;
   /**
-   * If a lock's transaction is still running, the store tries to make it commit after this timestamp. A statement that
-   * takes pessimistic locks passes 0, which has no such effect.
+   * If a lock's transaction is still running, the store tries to push its commit past this timestamp. A statement that
+   * takes pessimistic locks passes 0, which pushes nothing.
    */
   readonly callerStartTs: PlainTs;
 }
@@ -49,7 +49,7 @@ interface Caller {
 type Resolver = Caller & { readonly forRead: boolean };
 
 interface Resolution {
-  /** The milliseconds until the first lock that still blocks the caller expires, or null if it can retry at once. */
+  /** Milliseconds until the first remaining lock expires, or null if the caller can retry immediately. */
   readonly waitMs: number | null;
   /**
    * These two lists identify transactions by their start timestamps. A read may ignore a lock whose transaction is in
@@ -130,7 +130,7 @@ const isVisible = ({ commitTs }: TxnOutcome, readTs: PlainTs): boolean =>
 interface StatusQuery {
   readonly by: Caller;
   readonly now: Ts;
-  /** If true, the primary alone decides, because the async commit has fallen back to two phases on some key. */
+  /** If true, only the primary decides the outcome, because the async commit fell back to two-phase commit on some key. */
   readonly forceSyncCommit?: boolean;
 }
 
@@ -138,12 +138,12 @@ interface StatusQuery {
 function* statusOf(calls: Calls, lock: EncounteredLock, query: StatusQuery): Part<Status> {
   const status = yield* lookUpStatus(calls, lock, query);
   if (status !== null) return status;
-  // The transaction began an async commit but fell back to two phases, so its primary alone decides after all.
+  // The transaction began an async commit but fell back to two-phase commit, so only its primary decides the outcome.
   const twoPhaseStatus = yield* lookUpStatus(calls, lock, { ...query, forceSyncCommit: true });
   return must(twoPhaseStatus, 'the status of a two-phase commit');
 }
 
-/** Makes one attempt to find the status. Returns null if an async commit has fallen back to two phases. */
+/** Makes one attempt to find the status. Returns null if an async commit has fallen back to two-phase commit. */
 function* lookUpStatus(
   calls: Calls,
   lock: EncounteredLock,
@@ -157,8 +157,8 @@ function* lookUpStatus(
 }
 
 /**
- * Asks the primary for the transaction's status. If the primary's prewrite has not arrived, the client retries until
- * the lock that it met expires, and then has the primary rolled back.
+ * Asks the primary for the transaction's status. If the primary's prewrite has not arrived, the client retries until the
+ * lock that blocked it expires, and then asks the store to roll back the primary.
  */
 function* checkTxnStatus(
   calls: Calls,
@@ -205,8 +205,8 @@ function* checkTxnStatus(
 }
 
 /**
- * A locked primary normally means that the transaction is still running. The exception is an expired async commit,
- * whose outcome depends on its secondary keys. Returns null if those keys show that it fell back to two phases.
+ * A locked primary normally means that the transaction is still running. The exception is an expired async commit, whose
+ * outcome depends on its secondary keys. Returns null if those keys show that it fell back to two-phase commit.
  */
 function* statusOfLockedPrimary(
   calls: Calls,
@@ -224,8 +224,8 @@ function* statusOfLockedPrimary(
 }
 
 /**
- * A primary without a lock normally means that the transaction has committed or rolled back. If the client met only a
- * pessimistic lock, however, the store may have left the outcome open.
+ * A primary without a lock normally means that the transaction has committed or rolled back. But if the client ran into
+ * only a pessimistic lock, the store may have left the outcome undecided.
  */
 function* statusOfUnlockedPrimary(lock: EncounteredLock, checked: Checked): Part<Status> {
   const { action } = checked;

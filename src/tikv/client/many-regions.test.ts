@@ -17,7 +17,7 @@ import type { TxnRequest } from '../txn/request.ts';
 
 type Call = Extract<Wait, { type: 'call' }>;
 
-/** Fake stores that simply keep what they are sent, and a PD that knows every Region. */
+/** Fake stores that simply save whatever they receive, and a PD that knows every Region. */
 class FakeCluster {
   readonly data = new Map<string, string>();
   readonly locks = new Set<string>();

@@ -18,7 +18,7 @@ import { unanswered } from './selector.ts';
 import { singleChoice } from './single-choice-selector.ts';
 import { recall, together, type Part } from './wait.ts';
 
-/** The newest timestamp at which the nearest replicas can answer for all keys, or 0 if that is unknown. */
+/** Returns the newest timestamp at which the nearest replicas can serve all the keys, or 0 if that is unknown. */
 export function* nearbySafeTs(calls: Calls, keys: readonly Bytes[], path: StalePath): Part<Ts> {
   const known: Ts[] = [];
   const find = isOn(tryEveryReplica, calls.broken) ? askInTurn : askOnce;
@@ -50,9 +50,9 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
       } else if (answer > 0) return answer;
       else answered.push(peer.id);
     }
-    // None of the replicas that answered has a safe-ts yet, which happens after a split. If the leader is among them,
-    // it can serve an ordinary read instead, so the client uses the latest timestamp that it has from PD.
-    // Otherwise it reads at the oldest moment that the request allows.
+    // None of the replicas that answered has a safe-ts yet, which happens after a split. If the leader is among them, it
+    // can serve an ordinary read instead, so the client uses its latest timestamp from PD. Otherwise it reads at the
+    // oldest timestamp that the request allows.
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
     if (yield* endPass(read, located.region, failure)) located = yield* calls.locate(key);

@@ -1,5 +1,5 @@
-// A client's operations, written as sequential code: generators that yield what they wait for and are resumed with the
-// answer. (client-go: txnkv/transaction/txn.go, tikv/kv.go)
+// A client's operations, written as sequential code. Each is a generator that yields what it needs and is resumed with
+// the result. (client-go: txnkv/transaction/txn.go, tikv/kv.go)
 
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -171,7 +171,7 @@ function* insert(calls: Calls, txn: OpenTxn, key: Bytes): Part<void> {
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined && own.value !== null) throw exists(key);
   if (txn.mode.pessimistic !== true) return;
-  // If the transaction has deleted the key itself, it does not matter whether the store still has it.
+  // If the transaction itself deleted the key, it does not matter whether the store still has it.
   const statement = { keys: [key], waitMs: null, onlyIfExists: false, isInsert: own === undefined };
   yield* lockKeys(calls, txn, statement);
 }

@@ -37,16 +37,16 @@ export interface OutsideRequest {
 }
 
 export type OutsideEvent =
-  /** A client passed on a request from an outside program. */
+  /** A client relayed a request from an external program. */
   | ({ readonly type: 'client/outside-sent'; readonly op: number } & OutsideRequest)
-  /** The answer to an outside program’s request arrived. */
+  /** The response to an external program’s request arrived. */
   | {
       readonly type: 'client/outside-answered';
       readonly op: number;
       readonly from: NodeId;
       readonly answer: OutsideAnswer;
     }
-  /** An outside program’s request got no answer. If it was `unreachable`, it certainly had no effect. */
+  /** An external program’s request got no response. If the node was `unreachable`, the request definitely had no effect. */
   | {
       readonly type: 'client/outside-unanswered';
       readonly op: number;

@@ -73,7 +73,7 @@ export class PdCache {
     this.#sink.timer(REFRESH_TIMER, now + microsOf(REFRESH_EVERY));
   }
 
-  /** Updates the cache from a PD response. Called for every response, regardless of what sent the request. */
+  /** Updates the cache from a PD response. Called for every response, not just those to background requests. */
   learn({ id, answer }: PdResponse): void {
     const { heard } = this;
     if (answer.type === 'tso' && answer.timestamp > heard.timestamp)

@@ -20,8 +20,8 @@ import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts'
 import { clock, Ended, failed, inBackground, quietly, together, type Part } from './wait.ts';
 
 /**
- * If a statement's own locks were part of a deadlock, it releases them and pauses for this many milliseconds, so that
- * the waiting transactions get them first.
+ * If a statement's own locks were part of a deadlock, it releases them and pauses for this many milliseconds, so that the
+ * waiting transactions can take them before it retries.
  */
 const AFTER_DEADLOCK = 5;
 
@@ -80,7 +80,7 @@ export function* lockKeys(
   }
 }
 
-/** Releases any locks that unanswered requests of failed statements left behind. Called when the transaction ends. */
+/** Releases any locks left behind by failed statements whose lock requests went unanswered. Called when the transaction ends. */
 export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   const { startTs, strays, locks, writes } = txn;
   if (strays === undefined) return;
@@ -91,7 +91,7 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   yield* writes.some(({ key }) => keys.includes(key)) ? quietly(release) : inBackground(release);
 }
 
-/** Builds the error for inserting a key that the client already knows to exist. */
+/** Builds the error for inserting a key that the client already knows exists. */
 export const exists = (key: Bytes): Ended =>
   failed({ type: 'txn-refused', error: { kind: 'AlreadyExist', key, existingStartTs: 0 } });
 
@@ -116,7 +116,7 @@ class Attempt {
     this.#primary = txn.primary ?? (statement.keys[0] as Bytes);
   }
 
-  /** Returns the locks, or the error after which the statement has to run again. */
+  /** Returns the locks, or an error if the statement has to run again. */
   *run(calls: Calls): Part<readonly HeldLock[] | CallError> {
     const { keys } = this.#statement;
     const { startTs } = this.#txn;

@@ -1,5 +1,5 @@
-// The first phase of a commit: every key is locked, in all Regions in parallel. With one-phase or async commit, the
-// answers to these prewrites already commit the transaction. (client-go: txnkv/transaction/prewrite.go)
+// The first phase of a commit: every key is locked, in all Regions in parallel. With one-phase or async commit,
+// successful prewrites are enough to commit the transaction. (client-go: txnkv/transaction/prewrite.go)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -44,8 +44,8 @@ export interface Committing {
   onePcCommitTs: number;
   readonly unanswered: Unanswered;
   /**
-   * True while the second phase looks up the Regions of its keys, and after that lookup has failed. Without the
-   * Regions, the client cannot send rollbacks, so it leaves its locks for other clients to resolve.
+   * True while the second phase is looking up its keys' Regions, and stays true if the lookup fails. Without the Regions,
+   * the client cannot send rollbacks, so it leaves its locks for other clients to resolve.
    */
   lacksRegions: boolean;
   /** True if the prewrite needs more than one request. */
@@ -101,7 +101,7 @@ function* prewriteBatch(
   }
 }
 
-/** Sends one batch, and retries after resolving other transactions' locks, until its keys are locked or it fails. */
+/** Sends one batch until its keys are locked or it fails, resolving other transactions' locks between attempts. */
 function* prewriteUntilLocked(
   calls: Calls,
   txn: Committing,
@@ -191,8 +191,8 @@ function* noteLocked(
 }
 
 /**
- * Prepares a retry by resolving or waiting for the locks in the way. Throws if a retry cannot help, as after a write
- * conflict.
+ * Prepares for a retry by resolving or waiting for the blocking locks. Throws if a retry cannot help, such as after a
+ * write conflict.
  */
 function* handleErrors(
   calls: Calls,
@@ -249,7 +249,7 @@ function goesFirst(calls: Calls, txn: Committing, batch: Batch<KeyMutation>): bo
 
 /**
  * Called when keys are regrouped after a split. An earlier, unanswered prewrite of these keys may have committed the
- * transaction, so the client keeps its record of that prewrite unless `certainOutcome` is switched off.
+ * transaction, so the client must keep tracking it. It is forgotten only if `certainOutcome` is switched off.
  */
 function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
   const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);

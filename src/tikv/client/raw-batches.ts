@@ -43,7 +43,7 @@ function* sendAll(calls: Calls, items: readonly Item[], make: Make, so: Progress
   );
 }
 
-/** If a key is given twice, its last value counts. */
+/** If a key appears twice, the last value wins. */
 function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progress> {
   const values = new Map(pairs);
   const items = [...values.keys()].toSorted().map((key) => ({ key, value: values.get(key) ?? '' }));

@@ -58,7 +58,10 @@ export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientRes
 
 type Scan = Extract<RawClientRequest, { type: 'scan' }>;
 
-/** Asks the Region at `place` for its part of a scan, and adds the answer to `pairs`. Returns that Region. */
+/**
+ * Scans the part of the range that lies in the Region containing `place`, and adds the results to `pairs`. Returns that
+ * Region.
+ */
 function* scanPart(
   calls: Calls,
   { limit, reverse, keyOnly }: Scan,

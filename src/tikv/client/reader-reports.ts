@@ -12,14 +12,14 @@ export interface ReaderStart {
   readonly startTs: number;
   /**
    * The timestamp that PD issued when the reader began. It serves as the reader's id, because `startTs` is not unique:
-   * two readers can ask for the same moment in the past.
+   * two readers can read at the same past timestamp.
    */
   readonly reader: number;
   /** True if `startTs` is already old, in which case the first report must be sent immediately. */
   readonly isOld: boolean;
 }
 
-/** Chooses a reader's start timestamp. It is a fresh one from PD, unless `at` names a moment in the past. */
+/** Chooses a reader's start timestamp: `at` if it is given, or else a fresh one from PD. */
 export function* startReader(calls: Calls, at: number | null): Part<ReaderStart> {
   const askedAt = yield* clock();
   const now = yield* calls.timestamp();

@@ -30,8 +30,8 @@ export class RegionCache {
   }
 
   /**
-   * Adds a Region and evicts the cached Regions that overlap it. If any of those has a newer epoch, the cache stays
-   * unchanged and the result is false.
+   * Adds a Region and evicts the cached Regions that overlap it. If any of those has a newer epoch, it changes nothing
+   * and returns false.
    */
   insert(cached: CachedRegion): boolean {
     const { region } = cached;

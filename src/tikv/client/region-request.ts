@@ -1,4 +1,4 @@
-// Sends an operation's requests to PD, and to the replicas that a selector chooses, until they are answered.
+// Sends an operation's requests to PD or to the replicas that a selector chooses, and retries until they are answered.
 // (client-go: internal/locate/region_request.go)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -85,7 +85,7 @@ export class Calls {
     }
   }
 
-  /** Finds the Region of an encoded key. */
+  /** Finds the Region that contains an encoded key. */
   *locate(key: Bytes): Part<Located> {
     for (;;) {
       const answer = yield { type: 'locate', key };
@@ -170,7 +170,7 @@ export class Calls {
     }
   }
 
-  /** Asks PD about garbage collection. */
+  /** Sends PD a garbage collection request, and retries until it is answered. */
   *gcState(call: Extract<Wait, { type: 'ask-pd' }>['call']): Part<GcAnswer> {
     for (;;) {
       const answer = yield { type: 'ask-pd', call };
@@ -215,7 +215,7 @@ export class Calls {
   }
 }
 
-/** Returns why it is unknown whether a failed request was executed, or null if it certainly was not. */
+/** Returns why a failed request may still have been executed, or null if it definitely was not. */
 function doubtOf(answer: WaitResult, { storeId }: Peer): Doubt | null {
   const node = storeNode(storeId);
   if (answer.type === 'timed-out') return { type: 'timed-out', node };

@@ -1,6 +1,6 @@
-// Chooses the replicas for a stale read or follower read. It works in passes, each of which offers the read to every
-// replica that the client can reach until one serves it. Between passes, it backs off and reloads the Region.
-// (client-go: internal/locate/replica_selector.go nextForReplicaReadMixed, ReplicaSelectMixedStrategy)
+// Chooses the replicas for a stale read or follower read. It works in passes, each of which tries every reachable replica
+// until one serves the read. Between passes, it backs off and reloads the Region. (client-go:
+// internal/locate/replica_selector.go nextForReplicaReadMixed, ReplicaSelectMixedStrategy)
 
 import { must } from '../../base/assert.ts';
 import type { RegionId, StoreId } from '../ids.ts';
@@ -21,7 +21,7 @@ export type ReplicaPath = Extract<ReadPath | StalePath, { store: StoreId | null 
 export interface ReplicaRead {
   readonly path: ReplicaPath;
   readonly backoffer: Backoffer;
-  /** The stores that have left one of the operation's reads unanswered. */
+  /** The stores that have failed to answer one of the operation's reads. */
   readonly silent: Set<StoreId>;
   /** The Regions whose next read should go to the leader first. */
   readonly atLeader: Set<RegionId>;
@@ -52,9 +52,9 @@ export function* loadLabels({ store }: ReplicaPath): Part<void> {
 }
 
 /**
- * Ranks the replicas that the client can reach, or all of them if it can reach none. Among equally near replicas, a
- * client with labels prefers the leader, which has the freshest data. A client without labels prefers a follower, to
- * take load off the leader. (client-go: isCandidate, calculateScore)
+ * Ranks the replicas that the client can reach, or all of them if it can reach none. Among equally close replicas, a
+ * client with labels prefers the leader, which has the freshest data. A client without labels prefers a follower, to take
+ * load off the leader. (client-go: isCandidate, calculateScore)
  */
 export function* rankReplicas(
   { path, silent, backoffer }: ReplicaRead,
@@ -148,8 +148,8 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * Picks the next attempt: the best replica first, then the leader, then the others. A stale read finally falls back
-   * to follower reads.
+   * Picks the next attempt: the best replica first, then the leader, then the others. As a last resort, a stale read
+   * falls back to follower reads.
    */
   *#choose(): Part<Attempt | undefined> {
     const { path, silent, atLeader } = this.#read;
@@ -161,8 +161,8 @@ export class ReplicaSelector implements Selector {
     const startsAtBest = this.#made.length === 0 && !lacksNamed && !atLeader.has(region.id);
     const open = [
       ...(startsAtBest ? each(path.type).slice(0, 1) : []),
-      // A leader that did not answer may have lost its majority, so it is not asked as the leader again. It may still
-      // serve a stale read.
+      // A leader that did not answer may have lost its majority, so it gets no more leader reads. It may still serve a
+      // stale read.
       ...each('leader').filter((one) => one.peer.id === this.#leader?.id && answers(one)),
       ...each(path.type),
       ...each('replica'),
@@ -193,9 +193,9 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * Asks PD for a timestamp, and fails the read if its own timestamp is in the future. Returns false if PD is
-   * unavailable. PD is then not asked again in this pass, because another replica may be able to serve the read without
-   * the check. (client-go: oracle ValidateReadTS)
+   * Gets a timestamp from PD, and fails the read if the read's timestamp is later. Returns false if PD is unavailable. In
+   * that case PD is not asked again in this pass, because another replica may be able to serve the read without the
+   * check. (client-go: oracle ValidateReadTS)
    */
   *#check(): Part<boolean> {
     if (this.#pdFailure !== null) return false;
@@ -220,8 +220,8 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * After a stale read or a read at the leader, the operation's next read of this Region starts at the leader. A stale
-   * read is repeated only if it met a lock, and the leader is the first replica to see that lock resolved.
+   * After a stale read or a leader read, the operation's next read of this Region tries the leader first. A stale read is
+   * repeated only if it ran into a lock, and the leader is the first replica to see that lock resolved.
    */
   // oxlint-disable-next-line require-yield
   *onResponse(): Part<void> {

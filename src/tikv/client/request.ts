@@ -48,9 +48,9 @@ export interface TxnMode {
   readonly pessimistic?: true;
   /** Each statement reads at a fresh timestamp. Only a pessimistic transaction can ask for this. */
   readonly readCommitted?: true;
-  /** The transaction commits as soon as every key is locked, if it is small enough. */
+  /** Async commit: if the transaction is small enough, it commits as soon as every key is locked. */
   readonly asyncCommit?: true;
-  /** The transaction commits with a single request, if one is enough. */
+  /** One-phase commit: the transaction commits with a single request if it fits in one. */
   readonly onePc?: true;
   /** Makes the transaction read-only, reading at this timestamp. */
   readonly at?: number;
@@ -60,9 +60,9 @@ export interface TxnMode {
 export type CommitPath = '2pc' | 'async' | '1pc';
 
 /**
- * A client is a session with at most one open transaction. While one is open, `put`, `get`, `delete` and `scan` belong
- * to it and are reported as `txn-…`. They can also be requested under those names, and are then refused if no
- * transaction is open.
+ * A client is a session with at most one open transaction. While one is open, `put`, `get`, `delete` and `scan` belong to
+ * it and are reported as `txn-…`. The `txn-…` forms can also be requested directly, but are refused if no transaction is
+ * open.
  */
 export type TxnClientRequest =
   /** If `name` is null, the client chooses one. */
@@ -101,14 +101,14 @@ export type SnapshotRequest =
       readonly read?: ReadPath | StalePath;
     }
   /**
-   * Runs garbage collection. A null `safePoint` collects versions older than both the GC life time and every open
-   * transaction.
+   * Runs garbage collection. With a null `safePoint`, it collects versions that are older than the GC life time and
+   * predate every open transaction.
    */
   | { readonly type: 'gc'; readonly safePoint: number | null };
 
 /**
- * How a read is served: from the leader's lease if that is valid, by asking a majority, or by the replica on a given
- * store, which asks its leader for a read index. A null store means the nearest one.
+ * How a read is served: by the leader under a valid lease, by the leader after asking a majority, or by the replica on a
+ * given store after getting a read index from the leader. A null store means the nearest one.
  */
 export type ReadPath =
   | { readonly type: 'lease' | 'read-index' }
@@ -122,7 +122,7 @@ export interface StalePath {
   readonly type: 'stale';
   /** Null means the nearest replica. */
   readonly store: StoreId | null;
-  /** How far in the past to read, unless the request names a timestamp. */
+  /** How far in the past to read, unless the request specifies a timestamp. */
   readonly agoMs: number;
   /** If true, the read is as fresh as the replica allows, and at most `agoMs` in the past. */
   readonly isBound: boolean;
@@ -152,7 +152,7 @@ export function isRawOnly(request: ClientRequest): boolean {
 }
 
 /**
- * The outcome of an operation. `ok` means committed and applied, `failed` means that it certainly did not happen, and
+ * The outcome of an operation. `ok` means committed and applied, `failed` means that it definitely did not happen, and
  * `undetermined` means that the response was lost, so the client cannot know.
  */
 export type ClientOutcome =

@@ -89,7 +89,7 @@ test.each<[string, ClientRequest[], ClientHarness['meddle']]>([
 test('a client forgets a commit that the primary’s lock contradicts', () => {
   const after = (requests: ClientRequest[], broken: string[]) => {
     const bench = withLocks('a', broken);
-    // Client 2 learns of the commit, as if from a replica that is then lost with all its entries.
+    // Client 2 is told that the transaction committed, as if by a replica that is then lost with all its entries.
     const { commitTs } = bench.calls.at(-1)!.request as { commitTs: number };
     const answer = { type: 'check-txn-status', lockTtl: 0, commitTs } as TxnAnswer;
     bench.meddle = intercept('check-txn-status', null, { answer });

@@ -39,8 +39,8 @@ export const outcomeUnknown: Rule<{
 };
 
 /**
- * An operation backs off if it keeps running into an obstacle that it believes it has removed. Only backoffs count
- * toward its time limit, so without this rule it could retry forever.
+ * An operation backs off if it keeps hitting an obstacle, such as a lock, that it believes it has already removed. Only
+ * backoffs count toward its time limit, so without this rule it could retry forever.
  */
 export const boundRetries: Rule<{
   /** How many times the operation has run into this obstacle. */
@@ -72,7 +72,7 @@ export const leaveSilentLeader: Rule<{
 
 /**
  * A stale read or follower read tries every replica that the client itself can reach. Otherwise the read could fail
- * during a partition, although a replica on the client's side could have served it.
+ * during a partition, even though a replica on the client's side could have served it.
  */
 export const tryEveryReplica: Procedure = {
   id: 'client/try-every-replica',
@@ -101,8 +101,8 @@ export const optionsInTransactions: Procedure = {
 };
 
 /**
- * The timeout of a lock request is longer than the time for which the store may queue it behind another lock. Otherwise
- * the client would mistake an ordinary lock wait for a store that has failed.
+ * A lock request's timeout is longer than the time that it may spend queued behind another lock. Otherwise the client
+ * would mistake an ordinary lock wait for a store failure.
  */
 export const outwaitLockWait: Procedure = {
   id: 'client/outwait-lock-wait',
@@ -121,8 +121,8 @@ export const commitRecordDecides: Procedure = {
 };
 
 /**
- * A client asks the primary again if a lock contradicts a commit that the client remembers. An unsafe recovery may have
- * lost that commit, in which case the client could never resolve the lock from memory.
+ * A client asks the primary again if a lock contradicts a commit that the client has cached. An unsafe recovery may have
+ * lost that commit, in which case the cached outcome could never resolve the lock.
  */
 export const recheckOutcome: Procedure = { id: 'client/recheck-outcome', source: null, edition: 5 };
 
@@ -133,8 +133,8 @@ export const recheckOutcome: Procedure = { id: 'client/recheck-outcome', source:
 export const keepReporting: Procedure = { id: 'client/keep-reporting', source: null, edition: 4 };
 
 /**
- * Each report to PD names the reader that it comes from. Otherwise a late message from a finished transaction could
- * replace or withdraw the report of the client's next transaction.
+ * Each read timestamp that a client reports to PD identifies its reader. Otherwise a late message from a finished
+ * transaction could replace or withdraw the report for the client's next transaction.
  */
 export const withdrawOwnReport: Procedure = {
   id: 'client/withdraw-own-report',
@@ -143,8 +143,8 @@ export const withdrawOwnReport: Procedure = {
 };
 
 /**
- * A transaction's heartbeats keep a fixed interval. If each one waited that long after the previous answer, a slow link
- * or a long queue would stretch the interval until the lock of a running client expired.
+ * A transaction sends heartbeats at a fixed rate. If the interval were measured from the previous response, a slow link
+ * or a long queue could delay them until a live client's lock expired.
  */
 export const steadyHeartbeats: Procedure = {
   id: 'client/steady-heartbeats',

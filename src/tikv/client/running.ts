@@ -41,13 +41,13 @@ export class RunningOperation {
   /** Maps each sleeping part to the length of its sleep in milliseconds. */
   readonly sleeps: Map<number, number>;
   /**
-   * The parts that are paused at a step of the commit. They wait for `continue`, or for the rest of the commit to arrive
-   * at the step where the client is to be killed.
+   * The fibers that are paused at a commit step. They are waiting for the `continue` console command, or for the other
+   * fibers to reach the step at which the client will be killed.
    */
   readonly held: Map<number, Reach>;
   /** The steps that a step-by-step commit has not passed yet. Other operations have none. */
   stops: readonly CommitStep[];
-  /** The step at which the commit is waiting for `continue`, or null if it is not paused. */
+  /** The step at which the commit is waiting for the `continue` console command, or null if it is not paused. */
   heldAt: Reach | null;
   /** True once the caller has been given the outcome. Any remaining work is cleanup in the background. */
   isReported = false;
@@ -84,9 +84,9 @@ export class RunningOperation {
     return this.#parts.isOver;
   }
 
-  /** Returns whether a part that reaches this step has to wait for `continue`. */
+  /** Returns whether a fiber that reaches this step has to wait for the `continue` console command. */
   stopsAt({ step, isCheck = false }: Reach): boolean {
-    // With `primaryFirst` switched off, the secondaries go before the primary. Holding them would hide that mistake.
+    // With `primaryFirst` switched off, the secondaries commit before the primary. Pausing them would hide that bug.
     const isAhead = step === 'before-secondary-commit' && this.stops.includes('before-answer');
     return this.stops.includes(step) && !isCheck && !isAhead;
   }

@@ -138,7 +138,8 @@ export class ClientSession {
       if (outcome.status !== 'ok' || outcome.result.type !== 'begin') return null;
       const { startTs, name } = outcome.result;
       const mode = modeOf(request);
-      // Leave `visibleAt` unset for a read in the past, whose versions may already have been garbage collected.
+      // Leave `visibleAt` unset for a transaction at a past timestamp, whose versions may already have been garbage
+      // collected.
       const visibleAt = mode.at === undefined ? (this.#running?.since ?? null) : null;
       this.#txn = newTxn({ name, startTs, begunAt: now, visibleAt }, mode);
       return { type: 'client/txn-begun', op, name, startTs, mode };

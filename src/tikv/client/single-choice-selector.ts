@@ -1,5 +1,5 @@
-// Chooses replicas for stale and follower reads when the rule `client/try-every-replica` is off. A read asks one replica,
-// on a store that PD believes to be alive, and every later attempt needs a leader.
+// Chooses replicas for stale and follower reads when the rule `client/try-every-replica` is off. A read tries one
+// replica, on a store that PD believes is alive. Every later attempt requires a leader.
 
 import type { Ts } from '../mvcc/timestamp.ts';
 import { peerOn, type Peer } from '../raftstore/region.ts';
@@ -79,7 +79,8 @@ export function* singleChoiceSelector(
     onSendFailure: (error) => search.onSendFailure(error),
     *onRegionError(error) {
       if (yield* search.onRegionError(error)) return true;
-      // The replica refused only because the cached Region was outdated, so the retry need not start at the leader.
+      // The replica refused only because the cached Region was outdated, so the retry does not need to go to the leader
+      // first.
       if (isStale && search.wasFirst && error.type === 'EpochNotMatch') atLeader.delete(regionId);
       return false;
     },

@@ -97,8 +97,8 @@ export class Reader {
       if (lock === undefined) continue;
       const lockTs = lock.lockVersion as number;
       first ??= lockTs;
-      // A read of the latest value only waits for the first lock that it meets. Any other lock was taken after the read
-      // began, so the read may ignore it.
+      // A read of the latest value waits only for the first lock that it runs into. Any other lock was taken after the
+      // read began, so the read may ignore it.
       if (this.#version === 'max' && first !== lockTs) this.#passed.add(lockTs);
       else yield* this.#resolve(this.#calls, [lock, ...others]);
     }
@@ -243,15 +243,15 @@ export function* txnScan(
   const { from, to, limit } = range;
   const own = txn.writes.filter(({ key }) => key >= from && (to === '' || key < to));
   const reader = yield* readerOf(calls, txn);
-  // Each buffered write could delete one of the pairs, so the scan asks for that many more.
+  // Each buffered write could delete one of the results, so the scan asks for one extra result per write.
   const found = yield* reader.scan({ from, to, limit: limit + own.length });
   yield* remember(txn, reader);
   return overlaid(found, own).slice(0, limit);
 }
 
 /**
- * Returns the reader for one statement. Under read committed it has a fresh snapshot, and so it knows none of the values
- * and locks that earlier statements found. (TiDB: pkg/sessiontxn/isolation/readcommitted.go getStmtTS)
+ * Returns the reader for one statement. Under read committed it gets a fresh snapshot, without the values and lock
+ * outcomes that earlier statements cached. (TiDB: pkg/sessiontxn/isolation/readcommitted.go getStmtTS)
  */
 function* readerOf(calls: Calls, { mode, snapshot, startTs, visibleAt }: OpenTxn): Part<Reader> {
   if (mode.readCommitted !== true) return new Reader(calls, snapshot, visibleAt);

@@ -1,4 +1,4 @@
-// A stale read chooses a timestamp in the past without asking PD, so that a nearby replica can answer alone.
+// A stale read chooses a timestamp in the past without asking PD, so that a nearby replica can serve it on its own.
 // (client-go: oracle/oracles/pd.go GetStaleTimestamp; TiDB: expression/builtin_time.go, tidb_bounded_staleness)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -51,7 +51,7 @@ function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId):
   }
 }
 
-/** Nothing was committed before the cluster started, so a read at any earlier time gives the same result. */
+/** Clamp to timestamp 1. Nothing was committed before the cluster started, so any earlier time gives the same result. */
 const timestampAt = (physicalMs: number): number => Math.max(1, composeTs(physicalMs, 0));
 
 /** Estimates PD's clock in milliseconds, from the last timestamp received and the local time elapsed since. */

@@ -1,6 +1,6 @@
-// Tracks the stores that a client cannot reach, based on its own requests, because PD uses different network links. After
-// a failure, the client sends health checks until the store answers. (client-go: internal/locate/store_cache.go
-// startHealthCheckLoop)
+// Tracks the stores that a client cannot reach. It relies on the client's own requests rather than on PD, which reaches
+// the stores over different links. After a failure, the client sends health checks until the store answers. (client-go:
+// internal/locate/store_cache.go startHealthCheckLoop)
 
 import { microsOf } from '../config.ts';
 import { storeNode, type StoreId } from '../ids.ts';

@@ -22,9 +22,9 @@ export function timeoutOf(request: StoreRequest, settings: Settings, broken: Bro
 }
 
 /**
- * How long after its arrival a request is still worth serving. The rest of the timeout is reserved for the way there
- * and back, a read index and replication. Without that reserve, an overloaded store would serve each request just
- * before its deadline, and every answer would come too late. (kvrpcpb: Context.max_execution_duration_ms)
+ * How long after its arrival a request is still worth serving. The rest of the timeout is reserved for the network round
+ * trip, a read index and replication. Without that margin, an overloaded store would serve each request just before its
+ * deadline, and every response would arrive too late. (kvrpcpb: Context.max_execution_duration_ms)
  */
 export function maxExecutionDuration(
   { id, request }: KvRequest | TxnKvRequest,

@@ -13,9 +13,9 @@ import type { RawClientRequest } from './request.ts';
 const ONE_KEY = 'ann';
 /** The prefix of the load's sequential keys, chosen so that they sort after the keys that are people's names. */
 const GROWING_PREFIX = 'zz';
-/** When the load writes sequential keys, each read picks one of this many most recent keys. */
+/** How many of the newest keys a read picks from, when the load writes sequential keys. */
 const NEWEST = 20;
-/** The lowest per-Region limit on requests in flight, however few of the load's keys the Region holds. */
+/** The minimum per-Region limit on requests in flight, no matter how few of the load's keys the Region holds. */
 const UNANSWERED_MIN = 8;
 
 const NAMES = PEOPLE.map((name) => encodeRawKey(name));
@@ -26,7 +26,7 @@ export const trafficOptions = (load: Load): Required<TrafficOptions> => ({
   path: load.path ?? 'leader',
 });
 
-/** Counters that carry over from one of a client's loads to the next. */
+/** Counters that carry over from one load to the next on the same client. */
 export interface TrafficCounters {
   /** The number of the next sequential key. */
   key: number;
@@ -43,7 +43,7 @@ export function firstCounters(now: Micros): TrafficCounters {
 }
 
 export interface TrafficClient {
-  /** The cached Region of an encoded key. */
+  /** Returns the cached Region that contains an encoded key. */
   readonly regionOf: (key: Bytes) => Region | null;
   /** The encoded keys of the unanswered requests. */
   readonly unanswered: readonly Bytes[];

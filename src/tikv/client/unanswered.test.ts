@@ -16,7 +16,7 @@ import type { TxnMode } from './request.ts';
 
 const CERTAIN = 'client/certain-outcome';
 
-/** Loses the single prewrite of `a` and `x`, or its response, and splits their Region before the retry. */
+/** Drops the single prewrite of `a` and `x`, or its response, and splits their Region before the retry. */
 function splitAfter(how: 'mute' | 'lose', mode: TxnMode, broken: readonly string[] = []) {
   const bench = new ClientHarness();
   bench.broken.rules = broken;

@@ -61,9 +61,8 @@ export class Unanswered {
   }
 
   /**
-   * The reason why the transaction may have committed, or null if it certainly has not. An async commit needs a lock on
-   * every key, including the keys that the client gave up on. Those can be locked only if one of their prewrites went
-   * unanswered.
+   * Why the transaction may have committed, or null if it definitely has not. An async commit needs a lock on every key,
+   * including those that the client gave up on, which can be locked only if one of their prewrites went unanswered.
    */
   get doubt(): Doubt | null {
     const key = this.#abandoned?.find((each) => this.#async.has(each));

@@ -78,25 +78,31 @@ export type Wait =
   /** Changes the open transaction. It has no effect if the transaction has ended. */
   | { readonly type: 'note'; readonly startTs: number; readonly change: TxnChange }
   /**
-   * Reports that a commit has reached a step where it can be paused or its client killed. With `follows`, another part of
-   * the commit reaches the step first, and this part waits for it if the commit is due to stop.
+   * Reports that a commit has reached a step at which it can be paused or its client killed. With `follows`, another
+   * fiber is meant to reach the step first, so this one just waits if the commit will stop there.
    */
   | {
       readonly type: 'reach';
       readonly step: CommitStep;
       readonly startTs: number;
       readonly follows?: true;
-      /** This part locks nothing, and the primary's prewrite may be waiting for it, so it is never held. */
+      /**
+       * Set if this fiber only checks that keys do not exist. The primary's prewrite may be waiting for it, so it is
+       * never paused.
+       */
       readonly isCheck?: boolean;
     }
-  /** Reports a finished step of an operation that runs a whole transaction. The session treats it as a separate request. */
+  /**
+   * Reports that one statement of a compound operation, such as `move`, has finished. The session treats it as a separate
+   * request.
+   */
   | { readonly type: 'did'; readonly request: ClientRequest; readonly outcome: ClientOutcome }
   /** Asks whether the client has cached a transaction's outcome. */
   | { readonly type: 'recall-outcome'; readonly startTs: number }
   | { readonly type: 'learn-outcome'; readonly outcome: TxnOutcome }
   | { readonly type: 'forget-outcome'; readonly startTs: number }
   | { readonly type: 'avoid-store'; readonly store: StoreId }
-  /** Asks for what the client has heard from PD, its location labels, and the stores that it considers unreachable. */
+  /** Asks for the client's cached data from PD, its location labels, and the stores that it considers unreachable. */
   | { readonly type: 'recall' }
   | { readonly type: 'learn-safe-point'; readonly safePoint: number; readonly heardAt: Micros };
 
@@ -151,9 +157,9 @@ export interface Fork {
   readonly type: 'fork';
   readonly parts: readonly Part<unknown>[];
   /**
-   * `all`: the parent continues when every part has ended, and gets the first failure. `first-failure`: that failure
-   * also ends the other parts. `first-end`: so does the first part that ends in any way. `none`: the parent does not
-   * wait, and failures are ignored.
+   * `all`: the parent continues when every part has ended, and gets the first failure. `first-failure`: the first failure
+   * also cancels the other parts. `first-end`: the first part to end, in any way, cancels the others. `none`: the parent
+   * does not wait, and failures are ignored.
    */
   readonly until: 'all' | 'first-failure' | 'first-end' | 'none';
 }

@@ -1,4 +1,4 @@
-// The events of a store's simulated CPU. They occur only while requests are configured to cost time.
+// The events of a store's simulated CPU. They occur only while requests are configured to take CPU time.
 
 import type { Micros, NodeId, RegionId } from '../ids.ts';
 
@@ -29,7 +29,10 @@ export type CpuEvent =
       readonly client: NodeId;
       readonly request: number;
       readonly waited: Micros;
-      /** True if the store could not have served it before its deadline. Otherwise its leader or epoch was out of date. */
+      /**
+       * True if the store could not have served the request before its deadline. Otherwise its leader or epoch was out of
+       * date.
+       */
       readonly isExpired?: true;
     }
   /** A follower or learner appended entries with data, which delays its store’s next request by `cost` microseconds. */

@@ -1,6 +1,6 @@
-// Simulates a store's single CPU and its request queue. Serving a request costs `cpu.request-time`, copying an entry
-// costs half of that, and everything else is free. TiKV has several thread pools instead, and batches its work. (TiKV:
-// src/read_pool.rs; src/storage/txn/sched_pool.rs)
+// Simulates a store's single CPU and its request queue. Serving a request costs `cpu.request-time`, appending a
+// replicated entry costs half of that, and everything else is free. TiKV has several thread pools instead, and batches
+// its work. (TiKV: src/read_pool.rs; src/storage/txn/sched_pool.rs)
 
 import { must } from '../../base/assert.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -39,7 +39,7 @@ export interface SavedProcessor {
   readonly queue: Queued[];
   /** The CPU time of the request being served. It is stored because the setting may change in the meantime. */
   cost: Micros;
-  /** When the processor will have finished the first request and all copying. */
+  /** When the CPU will have finished the first request and all pending replication work. */
   freeAt: Micros;
 }
 
@@ -92,7 +92,10 @@ export class Processor {
     if (queue.length === 1) this.#startFirst();
   }
 
-  /** Hands on the first request once its CPU time is up. Leases, locks and timestamps are checked only at this point. */
+  /**
+   * Passes the first request to its handler once its CPU time has elapsed. Only then are leases, locks and timestamps
+   * checked.
+   */
   onTimer(): void {
     const { sink, handle } = this.#options;
     const { queue, cost } = this.#state;
@@ -109,8 +112,8 @@ export class Processor {
   }
 
   /**
-   * Refuses the requests at the front of the queue that are outdated, or would be served too late. A split or an
-   * overload affects much of the queue at once, so paying for each refusal would stall the store.
+   * Refuses the requests at the front of the queue that are outdated, or would be served too late. A split or an overload
+   * affects much of the queue at once, so charging CPU time for each refusal would stall the store.
    */
   #dropUseless(): void {
     const { sink, handle, broken } = this.#options;
@@ -128,8 +131,8 @@ export class Processor {
   }
 
   /**
-   * Charges for the entries that a follower or learner has appended. Raft's messages never wait, so load alone
-   * starts no election. Their cost delays the next request instead.
+   * Charges CPU time for the entries that a follower or learner has appended. The cost delays the next request rather
+   * than Raft messages, so load alone never triggers an election.
    */
   onEntries(region: RegionId, appended: readonly DescribedEntry[]): void {
     const { sink, store } = this.#options;

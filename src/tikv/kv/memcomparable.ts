@@ -1,5 +1,6 @@
-// An encoding of byte strings that preserves their order, and in which none is a prefix of another: groups of eight
-// bytes, the last one padded with zeros, each followed by 255 minus the padding. (TiKV: components/codec/src/byte.rs)
+// An order-preserving encoding of byte strings, in which no encoded string is a prefix of another. The bytes are split
+// into groups of eight, the last one padded with zeros, and each group is followed by 255 minus its padding length.
+// (TiKV: components/codec/src/byte.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 

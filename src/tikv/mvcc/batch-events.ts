@@ -1,5 +1,5 @@
-// Turns a write batch into events. The batch contains all the facts, so every replica can report them. Invariant: one
-// event for each operation on a transactional key, in the batch's order. Raw keys are skipped.
+// Turns a write batch into events. Only the batch is needed, so every replica can emit them. Invariant: one event for
+// each operation on a transactional key, in the batch's order. Raw keys are skipped.
 
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -18,7 +18,10 @@ const isOfTxn = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
 export const eventsOfBatch = (batch: WriteBatch): readonly MvccEvent[] =>
   batch.some(isOfTxn) ? batch.filter(isOfTxn).map(eventOf) : NONE;
 
-/** Returns the events that would have written a disk's contents. Unreadable records are skipped, and fail when they are read. */
+/**
+ * Returns the events that would have produced a disk's contents. Unreadable records are skipped here; they fail later,
+ * when a request reads them.
+ */
 export function eventsOfDisk(disk: DiskImage): MvccEvent[] {
   return CFS.flatMap((cf) =>
     bytesOn(disk, `cf_${cf}`).flatMap(([key, value]) => {

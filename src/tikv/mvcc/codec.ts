@@ -8,8 +8,8 @@ import type { Cf } from '../kv/engine.ts';
 import { TS_MAX } from './timestamp.ts';
 
 /**
- * A record that Loom cannot have written, so the disk is damaged. It is thrown when the record is read, and caught only
- * in `executeCommand`, which turns it into the error `BadFormat`.
+ * Thrown on reading a record that Loom could not have written, which means that the disk is damaged. It is caught only in
+ * `executeCommand`, which turns it into a `BadFormat` error.
  */
 export class DamagedRecord extends Error {
   override readonly name = 'DamagedRecord';
@@ -48,7 +48,7 @@ export function encodeVarU64(value: number): Bytes {
   return out + char(rest);
 }
 
-/** Prefixes the bytes with their length. TiKV writes the length as a zigzag varint, which doubles it. */
+/** Prefixes the bytes with their length. TiKV writes the length as a zigzag varint, which doubles a positive number. */
 export function encodeCompactBytes(bytes: Bytes): Bytes {
   return encodeVarU64(bytes.length * 2) + bytes;
 }
@@ -68,7 +68,7 @@ export class RecordReader {
     return this.#offset >= this.#record.length;
   }
 
-  /** Builds the error for the last byte read. */
+  /** Builds an error that points at the last byte read. */
   refuse(what: string): DamagedRecord {
     return new DamagedRecord(this.#at, Math.max(0, this.#offset - 1), what);
   }

@@ -47,7 +47,7 @@ export type MvccEvent =
     }
   /** A replica removed a long value from the default column family. */
   | { readonly type: 'mvcc/value-removed'; readonly key: Bytes; readonly startTs: PlainTs }
-  /** A read returned the version of `commitTs`, which is null if it read through a lock or found no version. */
+  /** A read returned the version at `commitTs`, which is null if it took the value from a lock or found no version. */
   | {
       readonly type: 'mvcc/key-read';
       readonly key: Bytes;
@@ -68,8 +68,5 @@ export type MvccEvent =
     };
 
 export type RangeEvent =
-  /**
-   * A replica removed all versions and locks of the keys from `from` up to `to`. An empty `to` means that the range has
-   * no end.
-   */
+  /** A replica removed all versions and locks of the keys from `from` up to `to`. An empty `to` means no upper bound. */
   { readonly type: 'mvcc/range-deleted'; readonly from: Bytes; readonly to: Bytes };

@@ -4,7 +4,7 @@ import type { ExerciseLink } from '../rules/rule.ts';
 import { whyHarmless, type LockCheckFacts } from './recorded-facts.ts';
 import { physicalOf, TS_MAX } from './timestamp.ts';
 
-/** The student's rule is asked only about other transactions' locks, and never for a read at `TS_MAX`. */
+/** The student's rule is evaluated only for other transactions' locks, and never for a read at `TS_MAX`. */
 export const LOCK: ExerciseLink<LockCheckFacts> = {
   name: 'lock',
   question(facts) {

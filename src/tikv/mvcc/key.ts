@@ -20,8 +20,8 @@ const MARKERS = Array.from({ length: GROUP + 1 }, (_, pads) => String.fromCharCo
 const OLDEST = '\xff'.repeat(8);
 
 /**
- * Encodes groups of eight bytes, the last one padded, each followed by 255 − padding. This preserves order, and no result
- * is a prefix of another.
+ * Encodes the bytes in groups of eight, the last one padded, each followed by 255 minus its padding length. This
+ * preserves order, and no result is a prefix of another.
  */
 export function encodeBytes(bytes: Bytes): Bytes {
   let out = '';
@@ -100,7 +100,7 @@ export function tsOfKey(engineKey: Bytes, family: Cf): Ts {
   return ts;
 }
 
-/** The engine key after every version of this encoded key. */
+/** Returns an engine key that sorts just after all versions of this encoded key. */
 export function afterVersions(encoded: Bytes): Bytes {
   return `${encoded}${OLDEST}\0`;
 }

@@ -12,7 +12,7 @@ export type LockType = 'Put' | 'Delete' | 'Lock' | 'Pessimistic';
 /** Values up to this many bytes stay inside the record; longer ones go to the `default` column family. */
 export const SHORT_VALUE_MAX_LEN = 255;
 
-/** The position of the last Put or Delete below a run of Lock records. `ts` is 0 if there is none. */
+/** The position of the newest Put or Delete beneath a series of Lock records. `ts` is 0 if there is none. */
 export interface LastChange {
   readonly ts: Ts;
   readonly versions: number;
@@ -23,7 +23,10 @@ export interface Lock {
   /** The user key whose record decides the outcome of the whole transaction. */
   readonly primary: Bytes;
   readonly startTs: Ts;
-  /** The lock's TTL in milliseconds, counted from the physical part of `startTs`. Once it expires, others may clean up. */
+  /**
+   * The lock's TTL in milliseconds, counted from the physical part of `startTs`. Once it expires, others may resolve the
+   * lock.
+   */
   readonly ttl: number;
   readonly shortValue: Bytes | null;
   /** Nonzero for a pessimistic transaction. */
@@ -36,7 +39,10 @@ export interface Lock {
   readonly useOnePc: boolean;
   /** On the primary lock of an async commit, all the other keys of the transaction. */
   readonly secondaries: readonly Bytes[];
-  /** Transactions that were rolled back on this key while it was locked. A commit may land on exactly such a timestamp. */
+  /**
+   * The start_ts of each transaction that was rolled back on this key while it was locked. This lock's commit_ts may turn
+   * out to equal one of them.
+   */
   readonly rollbackTs: readonly Ts[];
   /** Decoded and preserved for compatibility with TiKV's records, or null if unknown. Loom itself never sets it. */
   readonly lastChange: LastChange | null;
@@ -169,7 +175,7 @@ export function decodeLock(record: Bytes, key: Bytes): Lock {
   return lock;
 }
 
-/** Reads one optional field. TiKV stops at an unknown letter, but Loom never sees records in a newer format. */
+/** Reads one optional field. TiKV stops at an unknown tag, but Loom never sees records in a newer format. */
 function readField(reader: RecordReader, lock: Mutable<Lock>): void {
   switch (reader.byte('a field')) {
     case 'v':

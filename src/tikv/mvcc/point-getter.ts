@@ -83,7 +83,7 @@ function readVersions(
   return { type: 'none', verdicts };
 }
 
-/** Gathers the facts that `lockBlocksRead` needs about a lock and the read that meets it. */
+/** Gathers the facts that `lockBlocksRead` needs about a lock and the read that runs into it. */
 export function lockCheckFacts(
   key: Bytes,
   lock: Lock,

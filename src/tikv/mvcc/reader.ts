@@ -118,7 +118,7 @@ export class MvccReader {
 
   /**
    * Finds the commit or rollback of the transaction that began at `startTs`. The search cannot stop at a record with an
-   * earlier start, because a pessimistic transaction that began earlier may have committed later.
+   * earlier start_ts, because a pessimistic transaction that began earlier may have committed later.
    */
   getTxnCommitRecord(key: Bytes, startTs: Ts): TxnCommitRecord {
     let gcFence: Ts = 0;

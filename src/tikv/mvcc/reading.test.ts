@@ -28,7 +28,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 60 },
 );
 
-/** A store with a history, and the expected value of every key at every timestamp. */
+/** A store with a version history, and the expected value of every key at every timestamp. */
 class StoreWithPast {
   readonly store = new MustStore();
   readonly commits: { key: string; commitTs: number; value: string | null }[] = [];
@@ -42,7 +42,7 @@ class StoreWithPast {
     const value = `${startTs}${isLong ? LONG : ''}`;
     if (op === 'overlap') {
       const last = this.commits.findLast((commit) => commit.key === key);
-      // A protected rollback at exactly the timestamp of a commit of this key.
+      // Write a protected rollback at exactly the timestamp of this key's last commit.
       if (last !== undefined) store.mustCleanup(key, last.commitTs);
       return;
     }
@@ -148,7 +148,8 @@ test('many versions, locks and rollbacks between two keys are jumped over', () =
   for (const key of ['a', 'b']) {
     for (let ts = 10; ts < 400; ts += 10) store.mustPut(key, `${ts}`, [ts, ts + 5]);
   }
-  // A read steps over a few newer versions, but seeks past many. Both paths must find the same version.
+  // A read steps over newer versions if there are only a few, and seeks past them if there are many. Both paths must find
+  // the same version.
   for (let ts = 20; ts < 400; ts += 10) {
     expect(store.mustGet('a', ts + 4)).toBe(`${ts - 10}`);
     expect(store.mustGet('a', ts + 5)).toBe(`${ts}`);

@@ -38,8 +38,8 @@ export const lockBlocksRead: Rule<{
   /** The earliest timestamp at which the lock may be committed, or 0 if the lock sets no such limit. */
   minCommitTs: Ts;
   /**
-   * True if the reader already knows that it may skip this lock, or reads the latest value of a two-phase commit's
-   * primary key.
+   * True if the reader already knows that it may skip this lock, or if it wants the latest value and this is a two-phase
+   * commit's primary lock.
    */
   isBypassed: boolean;
   /** True if the client has learned that the lock's transaction cannot commit at or before the read's timestamp. */
@@ -64,8 +64,8 @@ export const lockBlocksRead: Rule<{
 };
 
 /**
- * A record with a GC fence is valid only for reads before the fence. A rollback can rewrite an old record just as
- * garbage collection removes it along with the newer Delete. Without the fence, the deleted value would reappear.
+ * A record with a GC fence is valid only for reads before the fence. A rollback can rewrite an old record just as garbage
+ * collection removes that record and the Delete that followed it. Without the fence, the deleted value would reappear.
  */
 export const gcFencePassed: Rule<{
   /** The commit timestamp of the next newer version. It is 0 if there was none, and null if the record has no fence. */

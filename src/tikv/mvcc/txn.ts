@@ -97,8 +97,8 @@ export class MvccTxn {
   }
 
   /**
-   * Holds back a lock of a one-phase commit, which writes a commit record in its place once all keys have passed their
-   * checks. `wasLocked` is true if the key has a pessimistic lock that must then be released.
+   * Sets aside a one-phase commit's lock. Once all keys have passed their checks, a commit record is written instead of
+   * the lock. `wasLocked` is true if the key has a pessimistic lock that must then be released.
    */
   putLockForOnePc(key: Bytes, lock: Lock, wasLocked: boolean): void {
     this.#locksForOnePc.push({ key, lock, wasLocked });

@@ -16,7 +16,7 @@ export interface Write {
   readonly shortValue: Bytes | null;
   /** True if this record also represents a protected rollback of another transaction, whose start_ts is this commit_ts. */
   readonly hasOverlappedRollback: boolean;
-  /** If the record was rewritten, the commit_ts of the next version, or 0 if there is none. Otherwise null. */
+  /** Null unless the record was rewritten. In that case, the next version's commit_ts, or 0 if there is none. */
   readonly gcFence: Ts | null;
   readonly lastChange: LastChange | null;
   readonly txnSource: number;
@@ -81,7 +81,7 @@ export function decodeWrite(record: Bytes, key: Bytes): Write {
   return write;
 }
 
-/** Reads one optional field. TiKV stops at an unknown letter, but Loom never sees records in a newer format. */
+/** Reads one optional field. TiKV stops at an unknown tag, but Loom never sees records in a newer format. */
 function readField(reader: RecordReader, write: Mutable<Write>): void {
   switch (reader.byte('a field')) {
     case 'v':

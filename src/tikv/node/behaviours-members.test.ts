@@ -181,7 +181,7 @@ test('store:T1 store:T2 a removed peer leaves a tombstone, and a later one takes
 test('store:T6 what stands in the log behind its own removal a peer does not apply', async () => {
   const w = await led();
   await w.do(put('a'));
-  // S3 receives nothing, and then everything at once.
+  // S3 receives nothing for a while, and then gets everything at once.
   w.lose = (_from, to, message) => to === 's3' && message.type === 'raft';
   await change(w, { do: 'remove-peer', store: 3 });
   const removal = w.eventsOf('s1', 'raftstore/region-changed').at(-1)?.index ?? 0;
@@ -251,7 +251,7 @@ describe('an election that waits for a slow disk does not bring back who was rem
     await w.run(500);
     const { index: known, term } = w.eventsOf('s2', 'raft/committed').at(-1) ?? {};
     if (known === undefined || term === undefined) return expect.fail('nothing is committed');
-    // S2 has the removal of S3 on its disk, but does not learn that it is committed.
+    // S2 has the entry that removes S3 on its disk, but does not learn that it is committed.
     w.lose = (_from, to, message) =>
       to === 's2' && message.type === 'raft' && message.message.commit > known;
     await change(w, { do: 'remove-peer', store: 3 });

@@ -14,13 +14,13 @@ import { regionStatesOn } from '../raftstore/engines.ts';
 
 const STORES = ['s1', 's2', 's3'];
 
-/** The Regions that the store's disk holds. */
+/** The Regions that have a live replica on the store's disk. */
 const living = ({ w }: MergeCluster, store: NodeId): number[] =>
   regionStatesOn(w.disk(store)).flatMap(({ state, region }) =>
     state === 'Tombstone' ? [] : [region.id],
   );
 
-/** Compacts the target's log past what an absent store has. */
+/** Compacts the target Region's log, so that a store that is down can no longer catch up from it. */
 async function shiftLog({ w }: MergeCluster): Promise<void> {
   for (const value of ['1', '2']) await w.do(put('z', value));
   const applied = w.eventsOf('s1', 'raftstore/applied').findLast(({ region }) => region === TARGET);
@@ -216,7 +216,8 @@ test.each([true, false])(
     await c.hand(SOURCE, 2);
     w.lose = (_from, to, message) => to === 's2' && isOf(TARGET, message);
     await c.order(SOURCE, TARGET, 's2');
-    // S3 is slow to apply PrepareMerge. Meanwhile it holds CommitMerge back, and acknowledges entries of both Regions.
+    // S3 is slow to apply PrepareMerge. Meanwhile it postpones applying CommitMerge, but still acknowledges entries for
+    // both Regions.
     await untilNext('raftstore/persisted');
     await w.fault('s3', { type: 'slow', by: 4_000_000 });
     await untilNext('raftstore/applied');
@@ -226,7 +227,8 @@ test.each([true, false])(
     await c.merged(['s1']);
     await w.admin('s1', removal(2));
     await w.run(200);
-    // S2 leads the source. It learns that the target has removed it, but not that the merge came first.
+    // S2 leads the source Region. It learns that it was removed from the target Region, but not that the merge happened
+    // first.
     w.lose = (from, to, message) => from === 's1' && to === 's2' && isOf(SOURCE, message);
     await w.until(() => w.eventsOf('s2', 'raftstore/merge-doubted').length > 0);
     await w.run(300);

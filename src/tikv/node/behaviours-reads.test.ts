@@ -143,7 +143,7 @@ test('store:L6 reads before and behind a write do not share a round', async () =
 });
 
 test('a leader answers its own read while it confirms the first read of a follower', async () => {
-  // Disable lease renewal, so that the lease expires and each read is its peer's first ReadIndex request.
+  // Disable lease renewal, so that the lease expires and each read is the first ReadIndex request at its peer.
   const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
   await w.run(1500);
   w.lose = (_from, _to, message) => is(message, 'MsgHeartbeat');

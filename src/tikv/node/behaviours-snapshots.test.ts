@@ -44,7 +44,7 @@ test('store:N6 nobody makes a snapshot for a store that has no room for it', asy
 });
 
 test('store:N7 a peer that is told that it is gone while it installs a snapshot goes afterwards', async () => {
-  // Disable the removal lease, with which such a peer would stay until it is told again to remove itself.
+  // Disable the removal lease, which would keep this peer alive until it is told a second time to remove itself.
   const w = await led({ stores: 4, broken: ['raftstore/removal-lease'] });
   await w.do(put('a'));
   const members = w.eventsOf('s1', 'raftstore/peer-started')[0]?.region.peers ?? [];

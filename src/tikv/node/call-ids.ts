@@ -1,7 +1,7 @@
-// Call ids that stay unique across restarts, so that an answer to an earlier incarnation is never mistaken for a new
-// one.
+// Generates call ids that stay unique across restarts, so that a response to a call from before a restart is never
+// mistaken for a response to a new one.
 
-/** The maximum number of calls in one incarnation of a node. */
+/** The maximum number of calls that a node may make between restarts. */
 const CALLS_MAX = 100_000_000;
 
 export const firstCall = (incarnation: number): number => incarnation * CALLS_MAX + 1;

@@ -1,4 +1,4 @@
-// Wraps a client as a node of the simulation, and routes each input to the method that handles it.
+// Wraps a client as a simulation node, and routes each input to the method that handles it.
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';

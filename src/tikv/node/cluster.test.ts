@@ -1,4 +1,4 @@
-// Tests one Region on a few stores end to end through `createNode`: user actions, and what must hold afterward.
+// End-to-end tests of one Region on a few stores, through `createNode`. Each performs user actions and checks the result.
 import { describe, expect, test } from 'vitest';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';

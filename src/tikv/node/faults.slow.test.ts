@@ -1,5 +1,5 @@
-// Tests power, link and disk failures. No acknowledged write is lost, nothing is promised before it is durable, and no
-// uncertain operation is reported as done.
+// Tests power, link and disk failures. No acknowledged write may be lost, nothing may be acknowledged before it is
+// durable, and no operation with an unknown outcome may be reported as successful.
 // @ci
 import { describe, expect, test } from 'vitest';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';

@@ -132,7 +132,7 @@ test('nobody hears of a membership change before the disk of the teller has it',
   const w = await world();
   const leader = w.leader() as NodeId;
   const behind = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
-  // This store learns that the change is committed only with the next entry, so its disk gets both at once.
+  // This store learns that the change is committed only when the next entry arrives, so both are persisted together.
   w.lose = (_from, to, message) =>
     to === behind && message.type === 'raft' && message.message.entries.length === 0;
   await change(w, { do: 'add-learner', store: 4 });
@@ -159,7 +159,7 @@ test('a transfer is answered only when the disk has the term', async () => {
   const before = acknowledged();
   await change(w, { do: 'add-learner', store: 4 });
   await w.until(() => acknowledged() > before, 5000);
-  // From here on, no term that this follower learns becomes durable.
+  // From here on, this follower cannot persist any new term.
   await w.hold(follower);
   await w.run(200);
   const terms = new Set<number>();
@@ -200,7 +200,7 @@ test('nobody hears of the Region that a snapshot brings before the disk has it',
   w.watch = (from, _to, message) => {
     if (from === away && message.type === 'raft') told.add(message.regionEpoch.confVer);
   };
-  // A removed peer sends a message with an old epoch, and a peer with a newer epoch tells it of its removal.
+  // A removed peer sends a message with an old epoch, and a peer with a newer epoch tells it that it was removed.
   const [region] = w.eventsOf(away, 'raftstore/peer-started').map((event) => event.region);
   const toPeer = region?.peers.find(({ storeId }) => `s${storeId}` === away) as Peer;
   const fromPeer: Peer = { id: 99, storeId: 5, role: 'Voter' };
@@ -270,8 +270,8 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await change(w, { do: 'demote', store });
   await w.until(() => applied() > before, 5000);
   await w.hold(slow);
-  // While the slow store is cut off, the changing peer becomes a voter again, and the log from its time as a learner is
-  // compacted.
+  // While the slow store is cut off, the changing peer becomes a voter again, and the log entries from when it was a
+  // learner are compacted.
   w.lose = (_from, to) => to === slow;
   await w.until(() => roles(w)?.includes(`${changing} Learner`) === true, 5000);
   await change(w, { do: 'promote', store });

@@ -1,6 +1,6 @@
-// The contract of a node: a synchronous, total state machine. It takes one input and returns events, messages, writes
-// and timers. Its only clock is `now`, and its only randomness is its own stream. It never waits, because results
-// arrive as later inputs, and it never changes what it has returned.
+// The interface of a node: a synchronous state machine that accepts any input in any state. It takes one input and
+// returns events, messages, writes and timers. Its only clock is `now`, and its only source of randomness is its own
+// stream. It never waits, because results arrive as later inputs, and it never mutates what it has returned.
 
 import type { Plain } from '../../base/plain.ts';
 import type { DiskImage, DiskQueue, DiskWrite } from '../disk.ts';
@@ -54,7 +54,7 @@ export interface NodeOutput {
   readonly timers: readonly TimerRequest[];
   /** True if a command makes the node lose power in this step. */
   readonly isLast?: true;
-  /** Set along with `isLast` if the node stops because it cannot continue. Gives the reason. */
+  /** The reason the node cannot continue, if it panicked. `isLast` is then set too. */
   readonly panic?: string;
 }
 

@@ -1,4 +1,4 @@
-// Wraps a member of a PD group as a node of the simulation, and routes each input to the method that handles it. (PD:
+// Wraps one member of a multi-member PD as a simulation node, and routes each input to the method that handles it. (PD:
 // server/server.go)
 
 import { must } from '../../base/assert.ts';

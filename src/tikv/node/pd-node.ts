@@ -1,5 +1,4 @@
-// Wraps a single PD as a node of the simulation, and routes each input to the method that handles it. (PD:
-// server/server.go)
+// Wraps a standalone PD as a simulation node, and routes each input to the method that handles it. (PD: server/server.go)
 
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';

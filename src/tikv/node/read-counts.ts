@@ -1,5 +1,5 @@
-// Computes how many keys and bytes a read adds to the reports to PD. (TiKV: src/storage/mod.rs tls_collect_read_flow;
-// src/storage/raw/store.rs)
+// Computes how many keys and bytes a read adds to the statistics reported to PD. (TiKV: src/storage/mod.rs
+// tls_collect_read_flow; src/storage/raw/store.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreRequest, StoreResponse } from '../client/wait.ts';

@@ -6,7 +6,7 @@ import type { RegionEpoch } from '../raftstore/region.ts';
 import type { Counted } from './region-watch.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 
-/** The last report of a Region to PD. */
+/** What was last reported to PD about a Region. */
 export interface Report {
   readonly term: number;
   readonly epoch: RegionEpoch;
@@ -20,7 +20,7 @@ export const reportOf = ({ term, region: { epoch }, behind }: PeerFsm): Report =
 });
 
 /**
- * Returns whether there is a new leader, a new epoch or a peer that has caught up, since PD may be waiting for that.
+ * Returns whether there is a new leader, a new epoch or a peer that has caught up, any of which PD may be waiting for.
  * (any_new_peer_catch_up)
  */
 export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>

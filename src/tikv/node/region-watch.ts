@@ -1,5 +1,6 @@
-// Counts a store's reads, and the writes of the Regions that it leads, for PD. They are counted as they enter and leave the
-// node, so no inner layer needs to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat; worker/pd.rs)
+// Collects statistics for PD: a store's reads, and the writes to the Regions that it leads. They are counted as they
+// enter and leave the node, so no inner layer needs to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat;
+// worker/pd.rs)
 
 import type { StoreCall } from '../cpu/processor.ts';
 import type { DiskOp } from '../disk.ts';

@@ -1,6 +1,6 @@
 // Computes a store's slow score, from 1 to 100, by inspecting its disk at regular intervals. An inspection is late if the
-// synced writes in progress at its start are still not durable at the next inspection. A round of inspections doubles the
-// score if any was late, and otherwise lowers it. (TiKV: components/health_controller/src/slow_score.rs)
+// synced writes in progress at its start are still not durable at the next inspection. After each round of inspections,
+// the score doubles if any was late, and otherwise drops. (TiKV: components/health_controller/src/slow_score.rs)
 
 import type { DiskQueue, DiskWrite } from '../disk.ts';
 import type { Micros } from '../ids.ts';

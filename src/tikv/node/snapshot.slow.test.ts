@@ -1,4 +1,4 @@
-// Tests that a store that was away too long gets a snapshot, whichever node loses power along the way.
+// Tests that a store that was down too long gets a snapshot, no matter which node loses power along the way.
 import { describe, expect, test } from 'vitest';
 import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';

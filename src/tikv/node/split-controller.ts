@@ -1,7 +1,7 @@
 // Splits Regions by load. A leader counts and samples each second's reads. After ten seconds in a row at or above
 // `split.qps-threshold`, it splits at the sampled key that divides them best. Each side must get more than three eighths
-// of the sampled reads. Writes and reads served by followers do not count, and a new leader starts from zero. The first
-// read of a second closes the previous second, so no timer is needed. (TiKV:
+// of the sampled reads. Writes and follower reads do not count, and a new leader starts from zero. Each second is
+// evaluated when the next second's first read arrives, so no timer is needed. (TiKV:
 // components/raftstore/src/store/worker/split_controller.rs, split_config.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -69,7 +69,7 @@ export function recordRead(
     current = { second, reads: 0, sample: [] };
     seconds.push(current);
   }
-  // Reservoir sampling gives every read of the second the same chance.
+  // Use reservoir sampling, so that every read in this second is equally likely to be kept.
   for (const range of ranges) {
     const place = current.reads < SAMPLE_NUM ? current.reads : below(rng, current.reads + 1);
     if (place < SAMPLE_NUM) current.sample[place] = range;

@@ -1,4 +1,5 @@
-// Tests splitting a Region on command, by size and by keys. Every store creates the same parts, and clients find them.
+// Tests splitting a Region on command, by size and by key count. Every store must create the same Regions, and clients
+// must find them.
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster, type ClusterOptions } from '../../testing/harness/drivers/test-cluster.ts';

@@ -93,12 +93,12 @@ interface Saved {
 interface Progress {
   stage: Stage;
   bootedAt: Micros;
-  /** The id of the PD call that the startup is waiting for, or 0 if there is none. */
+  /** The id of the PD call that startup is waiting for, or 0 if there is none. */
   call: number;
-  /** The disk write that the startup is waiting for, or 0 if there is none. */
+  /** The disk write that startup is waiting for, or 0 if there is none. */
   write: number;
   nextCall: number;
-  /** The election timeouts, in ticks, that commands set during the startup. They take effect when the peers start. */
+  /** Election timeouts, in ticks, that were set by commands during startup. They take effect when the peers start. */
   timeouts: readonly (readonly [RegionId, number])[];
 }
 
@@ -429,7 +429,7 @@ export class StoreNode implements Node {
     this.#askAgain();
   }
 
-  /** Returns the call that this stage of the startup makes to PD, or null if it makes none. */
+  /** Returns the call to PD for this startup stage, or null if there is none. */
   #callOf(stage: Stage): PdCall | null {
     const store = this.#storeId;
     if (stage === 'asking') return { type: 'get-all-stores' };
@@ -470,8 +470,8 @@ export class StoreNode implements Node {
   }
 
   /**
-   * Aborts the startup. A store that has lost its disk must not rejoin under its old id, because it has forgotten its
-   * votes and the entries that it acknowledged.
+   * Aborts startup. A store that has lost its disk must not rejoin under its old id, because it has forgotten its votes
+   * and the entries that it acknowledged.
    */
   #refuse(reason: string): void {
     this.#enter('refused');

@@ -46,7 +46,7 @@ export class StorePd {
   readonly #wanting: Map<number, PendingChange>;
   /** The Regions whose membership is being checked with PD, keyed by the pending call. */
   readonly #memberChecks: Map<number, RegionId>;
-  /** The splits that are waiting for ids, keyed by the pending call. Only the newest is kept for each Region. */
+  /** The splits that are waiting for ids, keyed by the pending call. Only each Region's newest split is kept. */
   readonly #splits: Map<number, SplitAsk>;
   /** The store's recent heartbeats that PD has not answered, oldest first. */
   #beats: readonly { readonly call: number; readonly at: Micros }[];
@@ -164,9 +164,9 @@ export class StorePd {
   }
 
   /**
-   * Reacts to PD's assessment of whether this store is slow. PD normally moves leaders off a slow store by answering
-   * their Region heartbeats. But a leader sends none while it writes a split, merge or membership change, and a slow
-   * disk may never finish that write. So once PD has evicted the store, the store transfers those leaders itself.
+   * Reacts when PD reports whether it considers this store slow. PD normally moves leaders off a slow store by answering
+   * their Region heartbeats. But a leader sends no heartbeats while it writes a split, merge or membership change, and a
+   * slow disk may never finish that write. So once PD has evicted the store, the store transfers those leaders itself.
    */
   #onSlowness(standing: 'watched' | 'evicted' | undefined): void {
     const { out, store, storeId, slowness } = this.#options;
@@ -215,7 +215,7 @@ export class StorePd {
 
   // ---- reports to PD --------------------------------------------------------------------------------------
 
-  /** Sends all heartbeats right away, after the store has started or has found PD's new leader. */
+  /** Sends all heartbeats immediately. Called when the store starts or finds a new PD leader. */
   begin(): void {
     this.#heartbeatOfStore();
     this.#heartbeatsOfRegions();

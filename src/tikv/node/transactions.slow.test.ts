@@ -72,7 +72,7 @@ test('client:X11 a circle of waiting is found though Regions split and their lea
   await cluster.moveLeader('');
   await cluster.split('c');
   const closing = await cluster.start(2, keys('a'));
-  // Exactly one transaction gets the deadlock error, whichever retries first after the leader moves.
+  // Exactly one transaction gets the deadlock error. Which one depends on which retries first after the leader moves.
   const isTold = () => [waiting, closing].map((op) => cluster.outcome(op)?.error);
   for (let n = 0; n < 40 && isTold().every((error) => error === undefined); n++)
     await cluster.pass('moment');

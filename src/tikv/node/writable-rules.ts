@@ -12,7 +12,7 @@ import { ALL_RULES } from './all-rules.ts';
 const numbers = (...names: string[]): FactTypes =>
   Object.fromEntries(names.map((name) => [name, 'number']));
 
-/** The facts that a student may use in each exercise. They are a simplified form of the facts of the engine's rule. */
+/** The facts that a student may use in each exercise. They are simplified from those that the engine's rule uses. */
 export const EXERCISE_RULES = {
   vote: numbers('index', 'term', 'myIndex', 'myTerm'),
   'vote-again': { candidate: 'number', votedFor: NUMBER_OR_NULL, longerLog: 'boolean' },
@@ -35,6 +35,6 @@ export const WRITABLE_RULES: ReadonlyMap<string, FactTypes> = new Map([
   ),
 ]);
 
-/** Checks an expression against the facts of the exercise or rule that it replaces. */
+/** Compiles an expression, checking that it uses only the facts available to the named exercise or rule. */
 export const compileWritten = (name: string, text: string): CompileResult =>
   compileRule(text, must(WRITABLE_RULES.get(name), `the facts of ${name}`));

@@ -1,6 +1,6 @@
-// Property tests of PD's scheduling on random clusters, with Regions of all sizes and stores that join, leave and die.
-// Eventually PD is idle, every Region has its replicas on different serving stores, and the stores are as balanced as the
-// schedulers promise.
+// Property tests for PD's scheduling on random clusters, with Regions of all sizes and stores that join, leave and die.
+// Eventually PD must be idle, with each Region's replicas on different serving stores, and the stores as balanced as the
+// schedulers guarantee.
 // @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
@@ -48,7 +48,7 @@ function expectEven(pd: PdHarness, serving: readonly number[]): void {
   expect(evennessProblems(regions, serving)).toEqual([]);
 }
 
-/** Waits until no operator has ended for ten seconds. */
+/** Waits until ten seconds pass without any operator ending. */
 function rest(pd: PdHarness): void {
   for (let round = 0; round < 60; round++) {
     const before = pd.ended.length;

@@ -224,8 +224,8 @@ function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
 }
 
 /**
- * Moves leaders, one at a time, off stores that must not lead any Region. The leader may choose any healthy follower.
- * (PD: schedulers/evict_leader.go)
+ * Moves leaders, one at a time, off stores that must not lead any Region. Each leader may hand over to any healthy
+ * follower. (PD: schedulers/evict_leader.go)
  */
 export function evictLeader(
   view: ClusterView,
@@ -262,9 +262,9 @@ export function barToGranting(view: ClusterView, known: KnownRegion, id: StoreId
 }
 
 /**
- * Makes the given stores lead each Region that they have a replica of, one at a time. If two of them have a replica, the
- * first to lead keeps the Region, and placement rules take precedence. The real PD moves such a Region back and forth.
- * (PD: schedulers/grant_leader.go)
+ * Moves each Region's leadership to one of the given stores, one Region at a time. If two of them have a replica, the
+ * first to lead keeps the leadership, and placement rules take precedence. The real PD moves such a leader back and
+ * forth. (PD: schedulers/grant_leader.go)
  */
 export function grantLeader(view: ClusterView, stores: readonly StoreId[]): Proposal | null {
   for (const store of stores)

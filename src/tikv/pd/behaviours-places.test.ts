@@ -1,4 +1,4 @@
-// Tests where PD places replicas and leaders, and how it treats stores, with one test per listed behavior of TiKV and PD.
+// Tests where PD places replicas and leaders, and how it treats stores. Each test covers one listed TiKV or PD behavior.
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {

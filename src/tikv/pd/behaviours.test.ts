@@ -1,4 +1,4 @@
-// Tests the PD behaviors that other files do not cover, with one test per listed behavior of TiKV and PD.
+// Tests the PD behaviors that other files do not cover. Each test covers one listed TiKV or PD behavior.
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {

@@ -141,10 +141,7 @@ export class RaftCluster {
     };
   }
 
-  /**
-   * Registers the first Region. PD then keeps as many replicas of every Region as this one has, up to
-   * `replication.max-replicas`.
-   */
+  /** Registers the first Region. Its replica count, capped at `replication.max-replicas`, becomes the target for every Region. */
   bootstrap(region: Region): DiskOp[] {
     this.regions.learn({ region, leader: null, term: 0 });
     const { settings } = this.#parts;
@@ -462,7 +459,6 @@ export class RaftCluster {
 const tombstone = (id: StoreId): string =>
   `store ${id} is a tombstone, and its number cannot be used again`;
 
-/** Turns a reason into a sentence, with a capital letter and a period. */
 const sentence = (reason: string): string => {
   const text = reason.slice(0, 1).toUpperCase() + reason.slice(1);
   return /[.?]$/.test(text) ? text : `${text}.`;

@@ -34,10 +34,7 @@ export type ConfigCommand =
   | { readonly type: 'remove-rules'; readonly group: string }
   | PinRegions
   | { readonly type: 'unpin-regions'; readonly id: string }
-  /**
-   * `rate` is in replicas per minute. A null `store` means every store, a null `limit` both types, and a null `rate` no
-   * limit.
-   */
+  /** `rate` is in replicas per minute. Null means all stores for `store`, both types for `limit`, and unlimited for `rate`. */
   | {
       readonly type: 'store-limit';
       readonly store: StoreId | null;
@@ -92,8 +89,8 @@ export type PdCommand =
       readonly peers: readonly RegionTarget[];
     }
   /**
-   * Splits a Region at these user keys, or where the store chooses if none are given. A null `region` means the Region
-   * that holds the first key.
+   * Splits a Region at these user keys. If there are none, the store picks the key. A null `region` means the Region that
+   * holds the first key.
    */
   | {
       readonly type: 'split-region';

@@ -99,7 +99,7 @@ export class Coordinator {
     this.#parts.sink.emit({ type: 'pd/schedulers-changed', schedulers });
   }
 
-  /** Sets the schedulers' timer to when the next one is due. */
+  /** Sets the timer for the next scheduler that is due. */
   watch(): void {
     const { sink } = this.#parts;
     const at = this.#schedulers.nextAt();
@@ -184,8 +184,8 @@ export class Coordinator {
   }
 
   /**
-   * Whether most Regions have reported, both overall and among those that each store says it has.
-   * (PD: prepare_checker.go)
+   * Whether most Regions have reported, both cluster-wide and relative to each store's own Region count. (PD:
+   * prepare_checker.go)
    */
   #prepared(): boolean {
     if (this.#parts.isHalted()) return false;

@@ -1,6 +1,5 @@
-// The storage of one member of a PD group: its Raft log, and the rows that the applied entries have produced. The rows
-// have the same names as on a standalone PD's disk. Each change returns the disk operations that persist it. (etcd:
-// server/storage)
+// A PD member's storage: its Raft log, and the rows produced by the applied entries. The rows have the same names as on a
+// standalone PD's disk. Each change returns the disk operations that persist it. (etcd: server/storage)
 
 import { assert } from '../../base/assert.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -14,7 +13,7 @@ import {
 } from '../raft/message.ts';
 import { newMemStorage, type MemStorage, type RaftState, type Storage } from '../raft/storage.ts';
 
-/** The disk key of the group's own state. A store uses a Region id in this position. */
+/** The disk key for the PD group's Raft state. It takes the place of the Region id in a store's keys. */
 const GROUP = 0;
 /** A log with more applied entries than this is compacted to half as many. A member that is further behind gets a snapshot. */
 const APPLIED_KEPT_MAX = 64;

@@ -94,7 +94,7 @@ export class Etcd {
       skipBcastCommit: false,
       // In etcd, the longest election timeout is always twice the shortest.
       maxElectionTick: 2 * settings['raftstore.raft-election-timeout-ticks'],
-      // Renewing the lease already sends heartbeats, so Raft's own can be as rare as possible.
+      // Lease renewals already send heartbeats, so Raft's own heartbeats can be as infrequent as possible.
       heartbeatTick: settings['raftstore.raft-election-timeout-ticks'] - 1,
     };
     this.#node =
@@ -145,7 +145,7 @@ export class Etcd {
     this.#node.campaign();
   }
 
-  /** Sends heartbeats to the followers. If this member is in charge, answers from a majority renew its lease. */
+  /** Sends heartbeats to the followers. If `isInCharge` is true, answers from a majority renew this member's lease. */
   keepAlive(): void {
     if (this.isInCharge) this.#node.readIndex(`${this.term}/${this.#sink.now}`);
     else this.#node.ping();

@@ -56,11 +56,11 @@ export type PdEvent =
     }
   /** A member of a PD group changed its Raft role or term. */
   | { readonly type: 'pd/member-changed'; readonly role: StateRole; readonly term: number }
-  /** A member won the Raft election, and waits for `wait` to be sure that the old leader’s lease has expired. */
+  /** A member won the Raft election. It waits for the duration `wait`, to be sure that the old leader’s lease has expired. */
   | { readonly type: 'pd/lease-awaited'; readonly holder: NodeId; readonly wait: Micros }
   /** A member wrote the leader key and is now PD’s leader. */
   | { readonly type: 'pd/became-leader'; readonly term: number; readonly revision: number }
-  /** A new leader of PD read the stores, Regions and configuration that the group had committed. */
+  /** A new PD leader loaded the stores, Regions and configuration that the group had committed. */
   | {
       readonly type: 'pd/state-loaded';
       readonly stores: readonly StoreInfo[];
@@ -82,7 +82,7 @@ export type PdEvent =
       readonly leader: Peer;
       readonly term: number;
     }
-  /** PD refused a heartbeat that is older than what it knows. */
+  /** PD rejected a heartbeat because it already has newer information. */
   | {
       readonly type: 'pd/heartbeat-refused';
       readonly regionId: RegionId;
@@ -151,7 +151,10 @@ export type PdEvent =
       readonly plans: readonly StorePlan[];
       readonly error: FixedText | null;
     }
-  /** During an unsafe recovery, PD forgot these Regions, because only failed stores knew them in that state. */
+  /**
+   * During an unsafe recovery, PD forgot these Regions, because only failed stores had reached the state that PD had on
+   * record.
+   */
   | { readonly type: 'pd/regions-forgotten'; readonly regions: readonly RegionId[] }
   /** PD refused a command. */
   | {
@@ -166,7 +169,7 @@ export type PdEvent =
       readonly region: Region | null;
       readonly leader: Peer | null;
     }
-  /** The safe points moved. No client reads below the first, and versions below the second may be collected. */
+  /** The safe points moved. No client reads below `txnSafePoint`, and versions below `gcSafePoint` may be collected. */
   | {
       readonly type: 'pd/safe-point-moved';
       readonly txnSafePoint: number;

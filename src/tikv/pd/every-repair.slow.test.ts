@@ -35,7 +35,7 @@ test('a dead learner does not keep a healthy one from its vote, and gets none it
   expect(await outcomes(EVERY, 4, [...steps, ...more])).toEqual(['1V 2L 3V 4V', '1V 2L 3V 4L']);
 });
 
-/** S3 gets no entries, so it misses the split and has no data of Region 1002. */
+/** S3 receives no entries, so it misses the split and has no data for Region 1002. */
 const S3_LAGS = ['disk s3 full', 1, 'split m', 3];
 
 test('a spare learner takes the place of a lagging replica on a deleted store', async () => {

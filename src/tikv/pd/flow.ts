@@ -1,6 +1,6 @@
-// Computes a Region's read and write rates. Its leader's heartbeats count the writes and the reads that need a leader,
-// and each store's heartbeats count its follower reads and stale reads. An interval lasts at least a second, so that a
-// burst of heartbeats does not make a rate jump. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
+// Computes a Region's read and write rates. The leader's heartbeats count writes and leader reads, and each store's
+// heartbeats count follower reads and stale reads. Rates are measured over at least a second, so that a burst of
+// heartbeats does not cause a spike. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
 
 import type { Settings } from '../config.ts';
 import { SECOND, type Micros, type StoreId } from '../ids.ts';
@@ -68,7 +68,7 @@ export interface Flow {
   /** When the current interval began, or 0 before the first heartbeat. */
   readonly since: Micros;
   readonly current: Reported;
-  /** The last intervals in which the Region had its present range, oldest first. */
+  /** The most recent intervals since the Region's range last changed, oldest first. */
   readonly recent: readonly Interval[];
   /** The leader's term and the Region's version in the last heartbeat. */
   readonly term: number;
@@ -140,7 +140,7 @@ const readsOf = ({ readBytes, readKeys, readQueries }: Counts): Omit<PeerStat, '
   readQueries,
 });
 
-/** Updates a Region's flow from its leader's heartbeat. Rates and hotness change only when that completes an interval. */
+/** Updates a Region's flow from its leader's heartbeat. Rates and hotness change only at the end of a measuring interval. */
 export function nextFlow(flow: Flow, beat: RegionHeartbeat, at: Place): Flow {
   const { term } = beat;
   const { version } = beat.region.epoch;
@@ -297,8 +297,8 @@ export function flowFrom(shown: RegionFlow): Flow {
 }
 
 /**
- * Checks whether a Region is hot for reads or for writes. Journals before engine version 6 do not record which, so any
- * kind with a nonzero rate counts.
+ * Checks whether a Region is hot for reads or for writes. Journals before engine version 6 do not record which, so there
+ * a hot Region counts as hot for any kind with a nonzero rate.
  */
 export const isHotFor = (flow: RegionFlow, kind: FlowKind): boolean =>
   flow.hotFor?.includes(kind) ??

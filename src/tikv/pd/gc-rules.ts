@@ -1,8 +1,8 @@
-// The rule that limits how far PD advances the safe point of garbage collection.
+// The rule that limits how far PD advances the garbage collection safe point.
 
 import type { Rule } from '../rules/rule.ts';
 
-/** A rule's inputs that have this type are displayed as timestamps rather than as plain numbers. */
+/** Rule inputs of this type are displayed as timestamps rather than as plain numbers. */
 type Ts = number;
 
 /**

@@ -21,7 +21,7 @@ export class GcState {
    * that have not reported yet.
    */
   #startedAt: Micros;
-  /** When PD last received a call. The first value is from PD's clock, and the second from the timestamp oracle. */
+  /** When PD last received a call, first by PD's clock and then by the timestamp oracle. */
   #calledAt: readonly Micros[];
   /** Each reader's start timestamp, and the time of its last report. */
   readonly #readers: Map<string, readonly [startTs: number, at: Micros]>;

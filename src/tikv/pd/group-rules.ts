@@ -1,5 +1,5 @@
-// The rules that keep timestamps increasing when the leadership of PD passes from one member to another. Switching
-// them off has no effect on a PD with a single member.
+// The rules that keep timestamps increasing when PD's leadership passes from one member to another. Switching them off
+// has no effect on a single-member PD.
 
 import type { Micros } from '../ids.ts';
 import type { Rule } from '../rules/rule.ts';
@@ -21,8 +21,8 @@ export const leaderLease: Rule<{
 };
 
 /**
- * A member that wins the Raft election takes over only after the old leader's lease must have ended. The old leader may
- * keep serving until then, and two leaders would hand out timestamps out of order.
+ * A member that wins the Raft election takes over only once the old leader's lease is sure to have expired. The old
+ * leader may keep serving until then, and two leaders would hand out timestamps out of order.
  */
 export const waitOutLease: Rule<{
   /** The time on this member's monotonic clock, in microseconds. */

@@ -7,7 +7,7 @@ export type FlowKind = 'write' | 'read';
 
 export const FLOW_KINDS: readonly FlowKind[] = ['write', 'read'];
 
-/** The write or read load per second. Writes report no queries, since each has at least one key. */
+/** The write or read load per second. For writes, `queries` is 0, because the key rate is always at least as high. */
 export interface FlowLoad {
   readonly bytes: number;
   readonly keys: number;
@@ -44,8 +44,8 @@ export const isHot = ({ degree }: Heat, settings: Settings): boolean =>
   degree >= settings['schedule.hot-region-cache-hits-threshold'];
 
 /**
- * Returns the rates that make an interval hot, given the loads in the store's cache. They do not depend on the average,
- * so equally busy Regions are all hot. (calcHotThresholds)
+ * Returns the rates at which an interval counts as hot, given the loads in the store's cache. The thresholds do not
+ * depend on the average load, so equally busy Regions can all be hot. (calcHotThresholds)
  */
 export function hotThresholds(
   kind: FlowKind,
@@ -75,8 +75,8 @@ export function nextHeat({ degree, antiCount }: Heat, load: FlowLoad, thresholds
 const BYTES_MIN_BY_AVERAGE: Readonly<Record<FlowKind, number>> = { write: 48, read: 128 };
 
 /**
- * Updates a Region's heat when `pd/hot-peer-cache` is off. To stay hot, it needs twice the average Region's bytes in
- * every interval.
+ * Updates a Region's heat when `pd/hot-peer-cache` is off. To stay hot, its byte rate must be twice the average in every
+ * interval.
  */
 export function nextHeatByAverage(
   { degree }: Heat,

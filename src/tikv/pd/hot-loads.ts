@@ -38,7 +38,10 @@ export interface Move {
 
 export class HotLoads {
   readonly #view: ClusterView;
-  /** False before engine version 6. Those versions consider only bytes, and ignore running operators and random variation. */
+  /**
+   * False before engine version 6, when the scheduler considered only bytes, and ignored running operators and random
+   * variation.
+   */
   readonly isWeighed: boolean;
   readonly #shares = new Map<Resource, readonly ReadonlyMap<StoreId, number>[]>();
   readonly #totals = new Map<string, number>();
@@ -63,7 +66,7 @@ export class HotLoads {
     return total;
   }
 
-  /** The load that leaves the source with this move. */
+  /** The load that this move takes off the source store. */
   moved(resource: Resource, { known, from, movesLeader, movesReplica }: Move): number {
     const { rates, replicaReads } = known.flow;
     if (resource === 'write-peer') return movesReplica ? rates.writtenBytes : 0;
@@ -83,7 +86,7 @@ export class HotLoads {
     return this.#isClearlyMore(resource, move, to, [stays, this.of(resource, to)]);
   }
 
-  /** Whether the source would keep at least the target's present load, in each resource for which the Region is hot. */
+  /** Whether the source would stay at least as loaded as the target is now, for each resource in which the Region is hot. */
   evensOut(move: Move, to: StoreId): boolean {
     return RESOURCES.every((resource) => {
       const rate = this.moved(resource, move);
@@ -101,7 +104,7 @@ export class HotLoads {
     return this.#isClearlyMore(resource, move, to, [this.of(resource, to), stays]);
   }
 
-  /** Compares the two stores' loads, excluding the load that moves. */
+  /** Whether `more` exceeds `less` by more than the tolerance and random noise. Both exclude the load being moved. */
   #isClearlyMore(
     resource: Resource,
     move: Move,

@@ -1,5 +1,5 @@
-// Spreads read and write load over the stores. A hot Region's leader or replica leaves a busy store if another store
-// would still be less busy with it. (PD: pkg/schedule/schedulers/hot_region.go)
+// Spreads read and write load across the stores. A hot Region's leader or replica moves off a busy store if the target
+// would still be less busy after the move. (PD: pkg/schedule/schedulers/hot_region.go)
 
 import type { StoreId } from '../ids.ts';
 import { leaderTargets, targetOf } from './balance.ts';
@@ -47,8 +47,8 @@ export function balanceHotRegion(view: ClusterView): Proposal | null {
 }
 
 /**
- * Returns the source stores, busiest first. The busiest may hold a single Region that no move helps, so the others are
- * tried too.
+ * Returns the source stores, busiest first. The others are tried too, because the busiest may owe its load to a single
+ * Region that would overload any store.
  */
 function sourcesOf(view: ClusterView, loads: HotLoads, resource: Resource): KnownStore[] {
   const load = ({ id }: KnownStore): number => loads.of(resource, id);

@@ -1,6 +1,5 @@
-// The period during which one member leads a PD group. The member boots a placement driver from the replicated state,
-// turns the driver's writes into Raft proposals, and discards the driver when it steps down. (PD: server/server.go
-// campaignLeader)
+// One member's time as the leader of a PD group. The member boots a placement driver from the replicated state, turns the
+// driver's writes into Raft proposals, and discards the driver when it steps down. (PD: server/server.go campaignLeader)
 
 import type { DiskImage, DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
@@ -16,7 +15,7 @@ import { syncOps } from './region-syncer.ts';
  * which tries 10 times at intervals of 50 ms.
  */
 const EARLY_WAIT: Micros = 500_000;
-/** At most this many requests wait for the first bound. Any more are rejected. */
+/** At most this many requests may wait for the first timestamp bound. Further requests are rejected. */
 const EARLY_MAX = 1024;
 
 export interface EarlyCall {

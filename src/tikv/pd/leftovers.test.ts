@@ -17,7 +17,7 @@ const regionOf = (id: number, [startKey, endKey]: readonly [string, string], ver
 const SOURCE = regionOf(5, ['c', 'm'], 2);
 const MERGED = regionOf(1, ['c', ''], 4);
 
-/** Returns PD's answer when S3 asks about the source. */
+/** Returns PD's answer when S3 asks whether it may delete its replica of the source Region. */
 function answer(known: readonly Region[], { others = [] as Region[], connected = [1, 2, 3] } = {}) {
   const regions = new RegionTree(
     known.map((region) => ({

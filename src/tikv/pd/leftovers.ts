@@ -16,7 +16,7 @@ type Place = StepPlace & { readonly regions: RegionTree };
 export function successorsOf({ store, region, others }: Question, place: Place): RegionId[] {
   const { regions } = place;
   if (regions.byId(region.id) !== null) return [];
-  // A lagging replica may still reach a CommitMerge in its log, and then needs the source on the same store.
+  // A lagging replica may still have a CommitMerge to apply, which needs the source Region's replica on the same store.
   const lags = (local: Region): boolean => {
     const known = regions.byId(local.id)?.region;
     if (known === undefined || known.epoch.version <= local.epoch.version) return false;
@@ -32,7 +32,7 @@ export function successorsOf({ store, region, others }: Question, place: Place):
     : [];
 }
 
-/** If a successor has lost its majority, the old replica may be the only copy that a recovery can use. */
+/** Whether a Region has a live leader and majority. If not, a recovery may need the old replica of its keys. */
 function isAlive(known: KnownRegion, place: Place): boolean {
   const { region, leader } = known;
   const silent = region.peers

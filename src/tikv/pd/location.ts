@@ -21,7 +21,7 @@ function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): numb
   return level < 0 ? 0 : LEVEL ** (labels.length - level - 1);
 }
 
-/** How far a store is from others: the sum of its distances, in which wider levels count the most. */
+/** How far a store is from the others: the sum of its distances to them. Wider label levels weigh the most. */
 export function distinctScore(
   labels: readonly string[],
   others: readonly KnownStore[],

@@ -55,7 +55,7 @@ interface MemberState {
   /** Identifies the member's latest proposal, so that it is not repeated before an election timeout has passed. */
   asked: string;
   askedAt: Micros;
-  /** The times at which this member has won the leader key since another member last held it. */
+  /** The times at which this member has acquired the leader key since another member last held it. */
   wins: readonly Micros[];
   /**
    * The timestamp that stays in the member's memory after it steps down. This is 0 unless the rule
@@ -222,7 +222,7 @@ export class Member {
     const { id, sink, settings, broken } = this.#options;
     const etcd = this.#etcd;
     const { leader, revision } = etcd.key;
-    // The key is this member's own, and the member has stopped serving, so there is no lease to wait for.
+    // This member holds the key but has stopped serving, so there is no lease to wait for.
     if (leader === id) return this.#deleteKey(revision);
     if (leader !== null) this.#state.wins = [];
     if (!etcd.isInCharge) return;

@@ -19,7 +19,7 @@ const MERGING = {
   'schedule.split-merge-interval': 5000,
 };
 
-/** Regions of these sizes in key order. The last is Region 1. */
+/** Creates Regions with these sizes, in key order. The last is Region 1. */
 function withSizes(sizes: readonly number[], changes: SettingChanges = {}): PdHarness {
   const pd = startPd(4, { ...MERGING, ...changes });
   splitRegions(pd, sizes.length - 1);

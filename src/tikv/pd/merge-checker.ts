@@ -13,7 +13,7 @@ import type { KnownRegion } from './regions.ts';
 import { isMember } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** A target may be this many times as large as a Region that is due for a split. (maxTargetRegionFactor) */
+/** A merge target may be at most this many times the size at which a Region is split. (maxTargetRegionFactor) */
 const TARGET_FACTOR = 4;
 
 /** Proposes a merge for a small Region, or returns null if none is due. */
@@ -22,7 +22,7 @@ export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | nu
   const maxKeys = settings['schedule.max-merge-region-keys'];
   if (maxKeys === 0 || !view.hasSlot('merge')) return null;
   const { size, keys } = known.flow;
-  // A size of 0 means that it has not been reported yet.
+  // A size of 0 means that the leader has not reported one yet.
   if (size === 0 || size > settings['schedule.max-merge-region-size'] || keys > maxKeys)
     return null;
   if (!mayMerge(view, known)) return null;
@@ -35,7 +35,7 @@ export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | nu
   return isProposal(made) ? made : null;
 }
 
-/** Returns the adjacent Regions. The following one comes first, so it wins a tie. */
+/** Returns the adjacent Regions. The right neighbor comes first, so it wins a tie. */
 export function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): KnownRegion[] {
   const next = region.endKey === '' ? null : regions.byKey(region.endKey);
   return [next, regions.before(region.startKey)].filter(

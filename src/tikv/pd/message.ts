@@ -46,7 +46,7 @@ export interface DownPeer {
   readonly downSeconds: number;
 }
 
-/** A leader's report on its Region. Flow is counted since this leader's last heartbeat. (pdpb.RegionHeartbeatRequest) */
+/** A leader's report on its Region. Reads and writes are counted since its last heartbeat. (pdpb.RegionHeartbeatRequest) */
 export interface RegionHeartbeat {
   readonly region: Region;
   readonly leader: Peer;
@@ -92,7 +92,7 @@ export interface KnownLeader {
 }
 
 export type PdCall =
-  /** The first store offers the first Region. PD only ever accepts one such offer. */
+  /** A store proposes the cluster's first Region. PD accepts only the first such request. */
   | { readonly type: 'bootstrap'; readonly store: StoreId; readonly region: Region }
   | { readonly type: 'is-bootstrapped' }
   /** Asks who leads PD. Any member can answer. */
@@ -105,7 +105,10 @@ export type PdCall =
   | { readonly type: 'get-all-stores' }
   | { readonly type: 'get-region'; readonly key: Bytes }
   | { readonly type: 'get-region-by-id'; readonly regionId: RegionId }
-  /** Asks whether the store may delete its replica of a Region unknown to PD. `others` are its other replicas with data. */
+  /**
+   * Asks whether the store may delete its replica of a Region unknown to PD. `others` are the store's other initialized
+   * Regions.
+   */
   | {
       readonly type: 'check-leftover';
       readonly store: StoreId;
@@ -190,7 +193,7 @@ export type PdAnswer =
   | { readonly type: 'scan-regions'; readonly regions: readonly RegionAndLeader[] }
   | { readonly type: 'gc-state'; readonly txnSafePoint: number; readonly gcSafePoint: number }
   | ({ readonly type: 'get-members' } & KnownLeader)
-  /** This member is not PD's leader, so the caller should retry at the leader. */
+  /** This member is not PD's leader, so the caller should resend the call to the leader. */
   | ({ readonly type: 'not-leader' } & KnownLeader)
   /** A definite refusal. */
   /** `isBuried` is set in response to a heartbeat from a store that is not part of the cluster. (STORE_TOMBSTONE) */
@@ -200,8 +203,8 @@ export type PdAnswer =
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';
 
 /**
- * An offset that marks the ids of routine calls. Nodes make these every second for stale reads, and no operation waits
- * for them.
+ * An offset added to the ids of routine calls, which nodes make every second to support stale reads. No operation waits
+ * for these calls.
  */
 export const ROUTINE_CALL = 2 ** 47;
 
@@ -225,7 +228,7 @@ export interface PdRaftMessage {
   readonly message: RaftCoreMessage;
 }
 
-/** One membership change in an order from PD. Several at once enter a joint configuration. (pdpb.ChangePeer) */
+/** One membership change in an order from PD. An order with several uses a joint configuration. (pdpb.ChangePeer) */
 export interface OrderedChange {
   readonly type: ConfChangeType;
   readonly peer: Peer;
@@ -233,7 +236,7 @@ export interface OrderedChange {
 
 /** An order from PD to a Region's leader. (pdpb.RegionHeartbeatResponse) */
 export type RegionOrder =
-  /** An empty list of changes leaves the joint configuration. */
+  /** An empty list of changes means "leave the joint configuration". */
   | { readonly type: 'ChangePeerV2'; readonly changes: readonly OrderedChange[] }
   /** `peers` lists all acceptable targets. The leader picks the one with the most complete log. */
   | { readonly type: 'TransferLeader'; readonly peer: Peer; readonly peers?: readonly Peer[] }
@@ -246,7 +249,7 @@ export type RegionOrder =
       readonly keys: readonly Bytes[];
     };
 
-/** An order that PD sends on the heartbeat stream of a Region's leader store. A leader in another epoch does not carry it out. */
+/** An order that PD sends to a Region's leader on its store's heartbeat stream. The leader rejects it if the epoch differs. */
 export interface PdOrder {
   readonly type: 'pd-order';
   readonly regionId: RegionId;

@@ -31,7 +31,7 @@ export interface BuildPlace {
   readonly mayLead: (store: StoreId) => boolean;
   /** Returns true unless the store is being emptied. */
   readonly stays: (store: StoreId) => boolean;
-  /** Returns a penalty for a store on which an operator of this Region got stuck. The more recently, the higher; otherwise 0. */
+  /** Returns a penalty if one of this Region's operators got stuck on the store, or else 0. Recent failures score higher. */
   readonly distrust: (store: StoreId) => number;
   readonly leaderScore: (store: StoreId) => number;
 }

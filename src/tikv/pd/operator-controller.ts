@@ -66,7 +66,7 @@ type Ending = Extract<PdEvent, { type: 'pd/operator-ended' }>['status'];
  */
 export interface StepWait {
   readonly length: Micros;
-  /** The value of `length` when the Region's last heartbeat arrived. */
+  /** How long the step had been waiting when the Region's last heartbeat arrived. */
   readonly heardAt: Micros;
 }
 

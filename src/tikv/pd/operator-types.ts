@@ -1,5 +1,5 @@
 // Defines operators. An operator is a list of steps that PD plans for one Region, and the leader's heartbeats show when
-// each step is finished. Operators are plain data and exist only in memory, so a restarted PD plans them again. (PD:
+// each step is finished. Operators are plain data and exist only in memory, so PD plans them again after a restart. (PD:
 // pkg/schedule/operator/{operator,step,status,kind}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -119,7 +119,7 @@ export type OperatorReason =
       readonly store: StoreId;
       readonly role: 'leader' | 'follower' | 'learner';
     }
-  /** Placement rules of these groups begin or end inside the Region. */
+  /** These groups have placement rules that begin or end inside the Region. */
   | { readonly type: 'rule-bounds'; readonly groups: readonly string[] };
 
 /** The immutable part of an operator. */

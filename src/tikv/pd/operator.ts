@@ -26,7 +26,7 @@ export function mergeStepOf({ steps }: Pick<Operator, 'steps'>): MergeStep | nul
 
 type Joint = Extract<OperatorStep, { type: 'ChangePeerV2Enter' | 'ChangePeerV2Leave' }>;
 
-/** An operator may take as long as all of its steps together. (PD: OpStep Timeout) */
+/** An operator's timeout is the sum of its steps' timeouts. (PD: OpStep Timeout) */
 export const timeoutOf = ({ steps }: Pick<Operator, 'steps'>): Micros =>
   steps.reduce((sum, step) => sum + stepTimeout(step), 0);
 
@@ -74,7 +74,7 @@ export function stepFinished(step: OperatorStep, operator: Operator, known: Know
 const isVoting = (peer: Peer | undefined): boolean =>
   peer?.role === 'Voter' || peer?.role === 'IncomingVoter';
 
-/** True if none of the peers to be demoted is a plain voter any more. */
+/** True once none of the peers to be demoted has the role `Voter` or `IncomingVoter`. */
 const demoted = (region: Region, { demote }: Joint): boolean =>
   demote.every((at) => {
     const role = peerAt(region, at)?.role;
@@ -149,7 +149,7 @@ export function stepProblem(
   }
 }
 
-/** PrepareMerge raises the source's version by one, and RollbackMerge by another. */
+/** PrepareMerge and RollbackMerge each raise the source's version by one, so an increase of two means a rollback. */
 function mergeProblem({ from, to, isPassive }: MergeStep, region: Region): string | null {
   const planned = isPassive ? to : from;
   const changes = region.epoch.version - planned.epoch.version;
@@ -175,7 +175,7 @@ export function deadEnd(
 ): string | null {
   if (step.type === 'SplitRegion') {
     const holders = step.keys.map((key) => regions.byKey(key)?.region.id);
-    // PD may not know yet about the Region that now holds the key, which may start exactly at that key.
+    // If PD does not know the key's new Region yet, it cannot rule out that the Region starts at that key, as requested.
     if (holders.includes(undefined) || step.keys.some((key) => regionHolds(region, key)))
       return null;
     return holders.length === 0 ? null : `another split moved the key to Region ${holders[0]}`;
@@ -235,9 +235,10 @@ const newPeer = (storeId: StoreId, id: number, role: Peer['role']): Peer => ({ i
 const change = (...changes: OrderedChange[]): RegionOrder => ({ type: 'ChangePeerV2', changes });
 
 /**
- * The changes that running operators have yet to make to each store's leaders and bytes. A replica that PD already sees
- * is counted on its store, although its step ends only when it has the data. Counting it twice would push other replicas
- * away. (PD: operator/influence.go, which does count it twice, and requires twice the difference before it moves)
+ * The changes that running operators have yet to make to each store's leader count and size. A new replica that PD
+ * already knows of is left out even while it waits for data, because its store's size includes it. Counting it twice
+ * would push other replicas off that store. (PD: operator/influence.go, which does count it twice, but requires twice the
+ * imbalance for a move)
  */
 export class Influence {
   readonly #leaders = new Map<StoreId, number>();

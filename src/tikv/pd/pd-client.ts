@@ -1,6 +1,6 @@
-// Sends a store's or client's calls to PD, addressing the member that it believes is the leader. If that member refuses,
-// is unreachable or stays silent, it asks all members for the leader and resends its open calls there. With a standalone
-// PD, it just sends. (PD: client/servicediscovery; TiKV: components/pd_client/src/util.rs)
+// Sends a store's or client's calls to the PD member that it believes is the leader. If that member refuses, is
+// unreachable or stays silent, it asks all members who the leader is, and resends its open calls there. A standalone PD
+// needs none of this. (PD: client/servicediscovery; TiKV: components/pd_client/src/util.rs)
 
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
@@ -16,7 +16,10 @@ const OPEN_MAX = 1024;
 interface OpenCall {
   readonly call: PdCall;
   readonly at: Micros;
-  /** A `refused` call has to be resent. `checked` means that the leader has since confirmed that it still leads. */
+  /**
+   * A `refused` call must be resent. `checked` means that the member it went to has since confirmed that it is still the
+   * leader.
+   */
   readonly state: 'sent' | 'refused' | 'checked';
 }
 

@@ -1,5 +1,5 @@
-// Tests PD from its callers' side. Its promises survive a power loss, and it never responds with anything that it has not
-// persisted.
+// Tests PD from a caller's point of view. Its guarantees survive a power loss, and it never responds with anything that
+// it has not persisted.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
 import { settingsFrom } from '../config.ts';

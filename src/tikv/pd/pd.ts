@@ -33,7 +33,7 @@ import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
 
 const TSO_TIMER = 'tso-update';
-/** At most this many calls may wait for the disk, and the same number for a timestamp. PD refuses any more. */
+/** At most this many calls may wait for the disk, and as many again for a timestamp. PD refuses further calls. */
 const WAITING_MAX = 4096;
 const CROWDED = 'too many calls wait';
 /** The maximum number of new Regions in one split. */
@@ -89,9 +89,9 @@ export class PlacementDriver {
   readonly #gc: GcState;
   readonly #resolved: MinResolvedTs;
   #bootstrapped: boolean;
-  /** The number of the write that is saving a timestamp bound, or 0 if none is in progress. */
+  /** The sequence number of the write that is saving a timestamp bound, or 0 if none is in progress. */
   #tsoWrite: number;
-  /** The number of the latest write, or 0 if all writes are durable. */
+  /** The sequence number of the latest write, or 0 if all writes are durable. */
   #lastWrite: number;
   #waiting: Waiting[];
   #waitingTso: WaitingTso[];
@@ -274,7 +274,7 @@ export class PlacementDriver {
       this.#ids.prepare();
       this.#sink.emit({ type: 'pd/bootstrapped', region, by: store });
     }
-    // A second caller also waits for the write, because a power loss could still undo the bootstrap.
+    // Even an "already bootstrapped" answer waits for the write, because a power loss could still undo the bootstrap.
     return { answer: { type: 'bootstrap', alreadyBootstrapped }, write: this.#lastWrite };
   }
 
@@ -386,7 +386,7 @@ export class PlacementDriver {
   // ---- startup and administration -------------------------------------------------------------------------
 
   /**
-   * Loads PD's state from disk. `brokenInGroup` lists the rules that are switched off, and only a PD group passes it. A
+   * Loads PD's state from disk. Only a PD group passes `brokenInGroup`, the list of rules that are switched off. A
    * standalone PD always resumes its timestamps above the saved bound.
    */
   boot(disk: DiskImage, brokenInGroup: Broken = []): void {
@@ -415,7 +415,7 @@ export class PlacementDriver {
     return this.#cluster.loaded();
   }
 
-  /** Whether PD has saved its first bound, and so can hand out timestamps. */
+  /** Whether PD has saved its first timestamp bound, and so can hand out timestamps. */
   get isReady(): boolean {
     return this.#tsoState.bound > 0;
   }

@@ -31,7 +31,7 @@ export interface RuleGroup extends KeyRange {
   readonly rules: readonly PlacementRule[];
 }
 
-/** PD repairs the Regions in this range, but does not otherwise move them. (PD: the label schedule=deny of a range) */
+/** PD repairs the Regions in this range, but does not otherwise move them. (PD: a range labeled schedule=deny) */
 export interface PinnedRange extends KeyRange {
   readonly id: string;
 }

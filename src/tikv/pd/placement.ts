@@ -38,7 +38,10 @@ export function barToGivingPeers(view: ClusterView, store: KnownStore): Bar | nu
   return copiesMuch(view, store) ? 'copying' : null;
 }
 
-/** Returns why a balancer cannot move a leader off the store, or null if it can. Being emptied is no obstacle. */
+/**
+ * Returns why a balancer cannot move a leader off the store, or null if it can. A store that is being emptied still
+ * qualifies.
+ */
 export function barToGivingLeaders(view: ClusterView, store: KnownStore): Bar | null {
   if (store.membership === 'Removed' || view.isSilent(store.id)) return 'absent';
   return view.isGranted(store.id) ? 'granted' : null;
@@ -53,7 +56,7 @@ export function barToLeaders(view: ClusterView, id: StoreId): Bar | null {
 export const takesLeaders = (view: ClusterView, id: StoreId): boolean =>
   barToLeaders(view, id) === null;
 
-/** Whether the rules of the Region let this store lead it. (allowLeader) */
+/** Whether the Region's placement rules let this store lead it. (allowLeader) */
 export function rulesLetLead(view: ClusterView, known: KnownRegion, id: StoreId): boolean {
   const labels = view.stores.get(id)?.labels ?? [];
   const rules = view.rulesOf(known).filter(({ role }) => role === 'leader' || role === 'voter');
@@ -67,7 +70,7 @@ interface Wanted {
 }
 
 /**
- * Lists every store with the reason, if any, why it cannot host a new replica alongside `others`. If the best isolated
+ * Lists every store, along with any reason why it cannot host a new replica alongside `others`. If the best-isolated
  * stores are only briefly busy or silent, PD waits for them, because a worse location would require a second move.
  */
 export function barsToAdding(

@@ -1,5 +1,5 @@
-// Tracks the highest version that each Region may have reached. PD is involved in every split and merge beforehand, so it
-// knows this even if the stores die before they report the result. An unsafe recovery raises the version above it.
+// Tracks the highest version that each Region may have reached. Every split and merge goes through PD first, so PD knows
+// this even if the stores die before reporting the result. An unsafe recovery gives the Region an even higher version.
 
 import type { RegionId } from '../ids.ts';
 import { afterCommit, afterPrepare, afterRollback } from '../raftstore/merge.ts';
@@ -8,7 +8,7 @@ import type { MergeStep } from './operator.ts';
 
 export type PossibleVersions = Record<RegionId, number>;
 
-/** Records that the Region has its current version, or may raise it by splitting `splits` times. */
+/** Records the highest version that the Region can have after `splits` more splits. */
 export function noteVersion(versions: PossibleVersions, { id, epoch }: Region, splits = 0): void {
   versions[id] = Math.max(versions[id] ?? 0, epoch.version + splits);
 }
@@ -21,9 +21,9 @@ export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): 
 }
 
 /**
- * Estimates the highest possible versions for a PD that has forgotten the splits and merges that it allowed, or has lost
- * its disk. A merge starts only from versions reported to PD, and every later split used ids. So no version can be ahead
- * by more than the number of ids allocated.
+ * Estimates each Region's highest possible version after PD has lost its disk or forgotten which splits and merges it
+ * approved. A merge starts only from versions reported to PD, and every later split consumed ids. So no version can
+ * exceed the highest known one by more than the number of ids allocated.
  */
 export function beyondMemory(
   versions: PossibleVersions,

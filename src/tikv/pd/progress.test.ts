@@ -1,4 +1,5 @@
-// Tests that PD repairs what it can whichever stores are dead or deleted, and abandons hopeless operators within seconds.
+// Tests that PD repairs what it can, no matter which stores are dead or deleted, and abandons hopeless operators within
+// seconds.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';

@@ -1,5 +1,5 @@
-// Builds proposals. A proposal is an operator from a checker, a scheduler or a user that PD has not assigned an id yet.
-// (PD: pkg/schedule/operator/create_operator.go)
+// Builds proposals. A proposal is an operator that has no id yet. It comes from a checker, a scheduler or a user. (PD:
+// pkg/schedule/operator/create_operator.go)
 
 import type { StoreId } from '../ids.ts';
 import type { Region } from '../raftstore/region.ts';
@@ -44,7 +44,7 @@ export function propose(
   return { regionId: known.region.id, desc, kinds, priority, reason, steps: built.steps };
 }
 
-/** Proposes only a leader transfer, to the first of these stores or any of the others. Returns null if that is not possible. */
+/** Proposes a plain leader transfer to any of these stores, the first by default. Returns null if that is not possible. */
 export function transferLeader(
   view: ClusterView,
   known: KnownRegion,

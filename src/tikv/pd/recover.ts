@@ -1,6 +1,6 @@
-// Rebuilds a lost PD disk from what the stores know. PD must remember that the cluster exists, and must not reuse ids
-// or timestamps, so it continues far above them. Stores and Regions then report themselves again.
-// (PD: tools/pd-recover)
+// Rebuilds a lost PD disk from what the stores know. PD must remember that the cluster exists. It must not reuse ids or
+// timestamps, so it resumes far above the highest known ones. Stores and Regions then register again through their
+// heartbeats. (PD: tools/pd-recover)
 
 import type { DiskImage } from '../disk.ts';
 import { eventsOfDisk } from '../mvcc/batch-events.ts';
@@ -9,7 +9,7 @@ import { physicalOf } from '../mvcc/timestamp.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
 import { regionStatesOn } from '../raftstore/engines.ts';
 
-/** PD may have allocated ids that are not on any store's disk yet, but fewer than this many. */
+/** An upper bound on the number of ids that PD may have allocated but that are not on any store's disk yet. */
 const IDS_AHEAD = 1000;
 /** The safety margin for timestamps, because the lost PD's clock may have been up to an hour ahead. */
 const MS_AHEAD = 3_600_000;

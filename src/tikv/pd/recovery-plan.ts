@@ -99,7 +99,8 @@ export function nextStage(planning: Planning): Planned | string {
   const chosen = lost
     .filter(({ id }) => !forced.some(({ region }) => region.id === id))
     .flatMap((region) => bestSurvivor(region, survivors, broken) ?? []);
-  // Merge targets go first, so that a source cannot roll back a merge that its target is going to commit.
+  // Merge targets get their forced leaders first, so that a source cannot roll back a merge that its target is going to
+  // commit.
   const merging = chosen.filter(({ hasCommitMerge }) => hasCommitMerge);
   if (merging.length > 0) return stage('ForceLeaderForCommitMerge', forcing(merging));
   if (chosen.length > 0) return stage('ForceLeader', forcing(chosen));
@@ -137,8 +138,8 @@ const idsOn = (store: StoreId, survivors: readonly Survivor[]): RegionId[] =>
   survivors.filter((one) => one.store === store).map(({ region }) => region.id);
 
 /**
- * Returns an epoch for the Region that no tombstone makes look stale. If a tombstone of this Region or of an
- * overlapping one has a later epoch, the result is higher than that epoch.
+ * Returns the Region's epoch, raised if necessary so that it does not look stale. The result is above any later epoch
+ * found in a tombstone of this Region or an overlapping one.
  */
 function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpoch {
   let { epoch } = region;
@@ -156,8 +157,8 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
 }
 
 /**
- * The log entries that a recovery loses may already have raised the Region's epoch or destroyed some of its members.
- * Returns the amendment that accounts for those effects, or null if none is needed.
+ * Log entries lost in a recovery may already have raised the Region's epoch or destroyed some of its members. Returns the
+ * amendment that accounts for those effects, or null if none is needed.
  */
 function amendmentOf(region: Region, { tombstones, versions = {} }: Planning): Amendment | null {
   let floor = epochAbove(region, tombstones);

@@ -49,8 +49,8 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Boun
   let holes = partsOutside(ALL_KEYS, newest);
   const remnants: Remnant[] = [];
   if (!isOn(salvageKeys, broken)) return { remnants, holes };
-  // A replica that is chosen as a forced leader may cover a gap because it has not applied a split yet. It will create
-  // the missing Regions when it applies that entry, so its keys do not need to be salvaged.
+  // A replica chosen as a forced leader may still hold the missing keys, because it has not applied a split yet. Applying
+  // the split will create the missing Regions, so those keys do not need to be salvaged.
   const chosen = lostRegions(reports).flatMap(
     (region) => bestSurvivor(region, survivors, broken) ?? [],
   );

@@ -24,7 +24,7 @@ export function newestRegions(survivors: readonly Survivor[]): Region[] {
   return kept.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
 }
 
-/** Checks whether `described`, a view of the Region's membership, still lists the survivor's peer. */
+/** Checks whether the survivor's peer is still a member according to `described`, another version of its Region. */
 export const isListed = ({ region, store }: Survivor, described: Region): boolean =>
   peerOn(described, store)?.id === peerOn(region, store)?.id;
 
@@ -113,8 +113,8 @@ export function lostRegions(reports: Reports): Region[] {
 }
 
 /**
- * Returns the running stores that should have one of these peers but do not, for example because they missed the split
- * that created the Region.
+ * Returns the running stores that should have one of these peers but do not, perhaps because they missed the split that
+ * created the Region.
  */
 export function withoutReplica(
   id: RegionId,

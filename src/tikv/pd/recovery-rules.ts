@@ -1,4 +1,4 @@
-// The rules by which PD saves as much data as it can in an unsafe recovery. Those that stores also follow are in
+// The rules that help PD save as much data as possible in an unsafe recovery. Rules that also apply to stores are in
 // raftstore/recovery-rules.ts.
 
 import type { Procedure, Rule } from '../rules/rule.ts';

@@ -64,7 +64,8 @@ test('a demotion that a dead voter blocks does not keep PD from replacing that v
 });
 
 test('an earlier rule leaves a replica to a later rule that cannot do without it', () => {
-  // S4 and S7 are in z1, and S3 and S6 in z0. For isolation alone, the first rule would take a store in z1.
+  // S4 and S7 are in z1, and S3 and S6 in z0. If only isolation mattered, the first rule would take a z1 store that the
+  // second needs.
   const ids = [3, 4, 5, 6, 7];
   const zone = (id: number) => ({ key: 'zone', value: `z${id % 3}` });
   const peers = ids.map((id) => ({ id, storeId: id, role: 'Voter' }) as const);

@@ -1,6 +1,6 @@
 // The rule checker's last resort, which plans all of a Region's replicas at once. Repairing one rule at a time needs a
-// free store. A small cluster may have none, although its stores could meet all rules if some replicas changed roles.
-// (The real PD has no equivalent, and waits.)
+// free store. A small cluster may have none, even though it could meet all rules if some replicas changed roles. (The
+// real PD has no equivalent, and just waits.)
 
 import type { StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';

@@ -48,9 +48,9 @@ export function fitRegion(
   const peers = region.peers.toSorted((a, b) => health(a) - health(b) || a.id - b.id);
   const at = { leader: known.leader?.id ?? 0, ...place };
   let fits = bestFits(rules, peers, at);
-  // Search again if a rule is short of replicas. An earlier rule may have taken a replica that a later rule needs,
-  // although an orphan (a replica that no rule uses) would have served. PD would then add a replica, only to remove it
-  // again in its next move to a better location.
+  // Search again if a rule is short of replicas. An earlier rule may have taken one that a later rule needs, when it
+  // could have used an orphan (a replica that no rule uses). PD would then add a replica, only to remove it again the
+  // next time it improves isolation.
   if (prefersComplete && !fits.every(isFull)) {
     const complete = bestFits(rules, peers, { ...at, onlyFull: true });
     if (complete.length === rules.length && complete.every(isMet)) fits = complete;
@@ -146,8 +146,8 @@ export function neighborsOf(
 }
 
 /**
- * Returns the reason why the rules would be met less well if `to` took over the replica or leadership on `from`. The real
- * PD considers only one rule's replicas here, so its balancer can undo its checker's work. (RegionFit Replace)
+ * Returns why moving the replica or leadership from `from` to `to` would fit the placement rules less well, or null. The
+ * real PD considers only one rule's replicas here, so its balancer can undo its checker's work. (RegionFit Replace)
  */
 export function barToReplacing(
   fit: RegionFit,

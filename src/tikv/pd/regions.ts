@@ -1,5 +1,5 @@
-// PD's map of Regions, with the newest description, the leader and the load of each. Clients get their routes from this
-// map, and the leaders' heartbeats keep it up to date. (PD: pkg/core/region.go, region_tree.go)
+// PD's Region map, with each Region's latest metadata, leader and load. Clients get their routes from this map, and the
+// leaders' heartbeats keep it up to date. (PD: pkg/core/region.go, region_tree.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';

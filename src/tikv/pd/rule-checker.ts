@@ -35,8 +35,8 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   if (isProposal(refitted)) return refitted;
   const other = otherRepair(view, known);
   if (other !== null) return other;
-  // Unlike the real PD, Loom improves isolation last. Otherwise these moves could keep taking the only store on which
-  // another rule can place its missing replica.
+  // Unlike the real PD, Loom improves isolation last. Otherwise, moves for better isolation could keep taking the only
+  // store on which another rule can place its missing replica.
   for (const rule of fit.rules) {
     const repair = checker.spread(rule);
     if (isProposal(repair)) return repair;
@@ -231,7 +231,7 @@ class RuleChecker {
     return null;
   }
 
-  /** Returns why the replica must be replaced, together with a word for the operator's name, or null if it may stay. */
+  /** Returns a word for the operator's name and the reason why the replica must be replaced, or null if it may stay. */
   #whyReplaced(peer: Peer): readonly [string, OperatorReason] | null {
     const { settings } = this.#view;
     const store = this.#storeOf(peer);
@@ -290,8 +290,8 @@ class RuleChecker {
   }
 
   /**
-   * If a placement rule needs another store and no free store qualifies, this plans the stores and roles of all of the
-   * Region's replicas again.
+   * Replans the stores and roles of all the Region's replicas, if a placement rule needs another store and no free one
+   * qualifies.
    */
   refit(): Repair {
     const view = this.#view;

@@ -124,9 +124,9 @@ export const dropTombstoneReplicas: Procedure = {
 export const awaitReaders: Procedure = { id: 'pd/await-readers', source: null, edition: 4 };
 
 /**
- * A Region is hot once its bytes, keys or queries have stayed above a fixed minimum, whatever other Regions do. If it had
- * to exceed the average, equally busy Regions would never be hot, so PD would merge them or leave them on one overloaded
- * store.
+ * A Region is hot once its byte, key or query rate has stayed above a fixed minimum, regardless of other Regions. If it
+ * had to exceed the average, equally busy Regions would never be hot, so PD would merge them or leave them on one
+ * overloaded store.
  */
 export const hotPeerCache: Procedure = {
   id: 'pd/hot-peer-cache',
@@ -135,8 +135,8 @@ export const hotPeerCache: Procedure = {
 };
 
 /**
- * PD relieves any busy store, but moves a hot Region only for a clear gain, counting the moves that are under way.
- * Otherwise chance differences between the stores would send leaders back and forth.
+ * PD takes load off any busy store, but moves a hot Region only if the gain is clear after counting moves already in
+ * progress. Otherwise random differences between the stores would send leaders back and forth.
  */
 export const weighHotMoves: Procedure = {
   id: 'pd/weigh-hot-moves',
@@ -145,8 +145,9 @@ export const weighHotMoves: Procedure = {
 };
 
 /**
- * If most Regions are hot, the other balancers may move one too, as long as that also evens out the load. Loom's stores
- * are so slow that ordinary traffic makes every Region hot, and those balancers would then have nothing to move.
+ * If most Regions are hot, the leader and Region balancers may move a hot Region, provided that this also evens out the
+ * load. Loom's stores are so slow that ordinary traffic makes every Region hot, so those balancers would otherwise have
+ * nothing to move.
  */
 export const balanceWhenAllHot: Procedure = {
   id: 'pd/balance-when-all-hot',

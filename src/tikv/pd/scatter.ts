@@ -1,5 +1,5 @@
-// Scatters Regions so that every store gets the same number of replicas and leaders. PD balances only what it has
-// recently scattered, and ignores what the stores already hold. (PD: pkg/schedule/scatter/region_scatterer.go)
+// Scatters Regions so that every store gets the same number of replicas and leaders. PD counts only recently scattered
+// Regions, and ignores what the stores already hold. (PD: pkg/schedule/scatter/region_scatterer.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 import type { TargetPeer } from './operator-builder.ts';

@@ -1,4 +1,4 @@
-// Tests PD's settings. Each row has one value with which PD acts, and a nearby one with which it does not.
+// Tests PD's settings. Each row has one value that makes PD act, and a nearby value that does not.
 
 import { expect, test } from 'vitest';
 import {

@@ -18,7 +18,7 @@ const RECOVERY: Micros = 15_000_000;
 export interface Eviction {
   /** The evicted store, if there is one. */
   readonly stores: readonly StoreId[];
-  /** The time since which the store has been healthy. */
+  /** When the store became healthy again. */
   readonly wellSince?: Micros;
 }
 

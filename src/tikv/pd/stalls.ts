@@ -3,9 +3,9 @@
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 
-/** A Region's record is cleared after this many stall timeouts without a stuck operator. */
+/** A Region's record is cleared once no operator has gotten stuck for this many times the stall timeout. */
 export const FORGOTTEN_AFTER = 10;
-/** The longest pause before a retry, in stall timeouts. */
+/** The longest pause before a retry, as a multiple of the stall timeout. */
 const PAUSE_MAX = 3;
 
 export interface StallRecord {
@@ -18,7 +18,7 @@ export interface StallRecord {
   readonly forgottenAt: Micros;
 }
 
-/** Records a stuck operator. After the first one, PD plans again at once. `store` is the stuck step's target, if it had one. */
+/** Records a stuck operator. The first time, PD replans without a pause. `store` is the stuck step's target, if any. */
 export function nextStall(
   before: StallRecord | undefined,
   { desc, store }: { readonly desc: string; readonly store: StoreId | null },

@@ -58,7 +58,7 @@ export class StoreLimits {
     return bucket === undefined || levelOf(bucket, now) >= costOf(isSmall);
   }
 
-  /** Deducts the cost. A user's operator may exceed the limit, so the level stops at zero. */
+  /** Deducts the cost. A user's operator may exceed the limit, so the token count is clamped at zero. */
   take(store: StoreId, type: LimitType, isSmall: boolean, now: Micros): void {
     this.#buckets = this.#buckets.map((each) =>
       each.store === store && each.type === type

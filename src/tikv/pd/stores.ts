@@ -1,5 +1,5 @@
-// PD's list of stores, with their labels, load, membership and liveness. The last two are independent: membership is
-// what an administrator has decided about a store, and liveness is what its heartbeats show. (PD: pkg/core/store.go)
+// PD's list of stores, with their labels, load, membership and liveness. Membership is what an administrator has decided
+// about a store, and liveness is what its heartbeats show. The two are independent. (PD: pkg/core/store.go)
 
 import { newList } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -60,7 +60,7 @@ export const infoOf = (store: KnownStore): StoreInfo => ({
 /** A store is a member until it is deleted, even if it is down. */
 export const isMember = ({ membership }: KnownStore): boolean => membership === 'Serving';
 
-/** A store is up if it is a member and its heartbeats arrive. PD moves replicas and leaders only to such stores. */
+/** A store is up if it is a member and PD is receiving its heartbeats. PD moves replicas and leaders only to such stores. */
 export const isUp = (store: KnownStore | undefined): boolean =>
   store !== undefined && isMember(store) && store.liveness === 'Connected';
 
@@ -143,8 +143,8 @@ export class StoreList {
   }
 
   /**
-   * Returns the next time at which a member's state will change if it stays silent, or null if there is none. Deleted
-   * stores need no timer, because they are checked on every heartbeat of another store.
+   * Returns when a store's state will next change if it stays silent, or null if none will. Deleted stores need no timer,
+   * because they are checked whenever another store sends a heartbeat.
    */
   nextLivenessChange(now: Micros): Micros | null {
     let next: Micros | null = null;

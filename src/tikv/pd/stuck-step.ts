@@ -39,8 +39,8 @@ export function isCopying(step: OperatorStep, known: KnownRegion, place: StepPla
 }
 
 /**
- * Returns the time allowed for generating a snapshot, which heartbeats do not show. It is twice the estimate from the
- * Region's size.
+ * Returns the time allowed for generating a snapshot, because heartbeats show no progress meanwhile. It is twice the time
+ * estimated from the Region's size.
  */
 export function generatingTime(step: OperatorStep, known: KnownRegion, place: StepPlace): Micros {
   if (step.type !== 'AddLearner' || isDownOn(known, step.toStore) || isUnheard(known, place))

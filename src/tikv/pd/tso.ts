@@ -11,11 +11,11 @@ import { tsoAboveSavedBound, tsoStaysCleared } from './group-rules.ts';
 /** The number of timestamps that fit into one millisecond. */
 export const LOGICAL_MAX = 2 ** 18;
 /**
- * A margin with two uses. PD advances the physical part of its timestamps when that part is more than this far behind
- * the clock. It first saves a new bound if the physical part would come this close to the current bound.
+ * A safety margin. PD advances the physical part of its timestamps when it lags the clock by more than this. If the
+ * physical part would come this close to the saved bound, PD saves a new bound first.
  */
 const GUARD_MS = 1;
-/** A request that finds the current millisecond used up is retried this many times before it is refused. */
+/** How many times a request is retried when the current millisecond has no timestamps left. After that, it is refused. */
 const TRIES_MAX = 10;
 
 export interface TsoState {
@@ -83,7 +83,7 @@ export class Tso {
     this.#raise(saving.physical);
   }
 
-  /** Chooses where timestamps resume after a start. Returns the bound that must be saved before any are handed out. */
+  /** Chooses where timestamps resume after startup. Returns the bound that must be saved before any are handed out. */
   begin(savedBoundMs: number, clockMs: number, broken: Broken = []): number {
     const usesClock = holds(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken);
     // The physical part starts at 1 or later, because 0 marks a cleared timestamp.

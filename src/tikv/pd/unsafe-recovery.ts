@@ -26,7 +26,7 @@ import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
 
 export const RECOVERY_TIMER = 'unsafe-recovery';
-/** A plan that gets no report is sent again after this long. (PD: 60 s) */
+/** PD resends a plan if the store has not reported back after this long. (PD: 60 s) */
 const RESEND_PLAN_AFTER: Micros = 5_000_000;
 
 interface RecoveryParts {
@@ -46,7 +46,7 @@ export interface Running extends Planned {
   /** When each store was last sent its plan. */
   readonly sentAt: Record<StoreId, Micros>;
   readonly reports: Record<StoreId, StoreReport>;
-  /** For each store, the other stores that its forced leaders were waiting for at its last heartbeat. */
+  /** For each store, the other stores that its forced leaders were waiting for, as of its last heartbeat. */
   readonly heldUpBy: Record<StoreId, readonly StoreId[]>;
   readonly error: string | null;
 }
@@ -156,7 +156,7 @@ export class UnsafeRecovery {
     return null;
   }
 
-  /** Takes a store's report, if there is one, and returns what the store has to do next. */
+  /** Records a store's report, if there is one, and returns what the store has to do next. */
   onHeartbeat(
     store: StoreId,
     report?: StoreReport,
@@ -275,7 +275,7 @@ export class UnsafeRecovery {
   #enter({ stage, plans }: Planned, failed: readonly StoreId[], error: string | null): void {
     const { sink } = this.#parts;
     sink.emit({ type: 'pd/recovery-stage', stage, failed, plans, error });
-    // Step numbers come from the clock, so that two recoveries do not share one, even if PD restarts in between.
+    // Step numbers come from the clock, so that two recoveries never use the same number, even if PD restarts in between.
     const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
     const isOver = stage === 'Finished' || stage === 'Failed';
     this.#running = isOver

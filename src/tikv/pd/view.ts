@@ -133,7 +133,7 @@ export class ClusterView {
     return Math.max(this.settings['pd.min-region-size'], flow.size);
   }
 
-  /** The size in bytes, averaged across all Regions. */
+  /** The average Region size in bytes. */
   get averageSize(): number {
     const sum = this.all.reduce((total, known) => total + this.sizeOf(known), 0);
     return this.all.length === 0
@@ -161,7 +161,7 @@ export class ClusterView {
   /** Whether a label disables scheduling for the Region, so that PD only repairs it. (PD: ScheduleDisabled) */
   isPinned = ({ region }: KnownRegion): boolean => isPinned(this.placement, region);
 
-  /** Whether the Region is hot for this kind of flow, or for either if none is named. */
+  /** Whether the Region is hot for this kind of flow, or for either kind if `kind` is omitted. */
   isHot({ flow: { heat } }: KnownRegion, kind?: FlowKind): boolean {
     if (kind !== undefined) return isHot(heat[kind], this.settings);
     return isHot(heat.write, this.settings) || isHot(heat.read, this.settings);

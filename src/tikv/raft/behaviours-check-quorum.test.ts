@@ -146,8 +146,8 @@ describe('pre-votes', () => {
   });
 
   /**
-   * Simulates a PreVote rollout. Node 3 campaigns without it while isolated, and enables it only after reaching a higher
-   * term.
+   * Simulates a PreVote rollout. Node 3 campaigns without PreVote while isolated, and enables it only after reaching a
+   * higher term.
    */
   function migrated(): Bench {
     const bench = cluster(3, { preVote: true }, { 3: { preVote: false } });

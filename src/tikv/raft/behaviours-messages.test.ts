@@ -89,7 +89,7 @@ describe('heartbeats', () => {
 });
 
 describe('an answer at the leader', () => {
-  /** A term 1 leader with three entries. It knows nothing about peer 2, and would send it entry 3 next. */
+  /** Creates a leader in term 1 with three entries. It knows nothing about peer 2's log, and would send it entry 3 next. */
   function leader(): BenchNode {
     const node = new BenchNode(1);
     node.win();

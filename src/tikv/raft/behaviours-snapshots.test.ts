@@ -201,7 +201,8 @@ describe('who asks for it', () => {
     expect(bench.node(1).progress(2)).toMatchObject({ state: 'Snapshot', pendingSnapshot: 3 });
     bench.send(sent);
     expect(bench.node(2).store.firstIndex()).toBe(4);
-    // The response says nothing new about the log, so the host's report ends the wait.
+    // The follower's response acknowledges no new entries, so the leader keeps waiting until the host reports the
+    // snapshot as delivered.
     bench.node(1).raw.reportSnapshot(2, 'Finish');
     bench.tick(1);
     bench.propose(1, 'c');

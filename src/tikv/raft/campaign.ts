@@ -40,8 +40,8 @@ function refuse(raft: Raft, verdict: Verdict): void {
 }
 
 /**
- * Returns the index of the first committed membership change that is not applied yet, or 0 if there is none. A
- * snapshot that is not stored yet counts as one, because it may change the members too.
+ * Returns the index of the first committed membership change that is not applied yet, or 0 if there is none. A snapshot
+ * that is not stored yet also counts, because it too may change the members.
  */
 function firstUnappliedConfChange({ log }: Raft): number {
   if (log.applied >= log.committed) return 0;

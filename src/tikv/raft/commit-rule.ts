@@ -28,8 +28,8 @@ export function maybeCommit(raft: Raft): boolean {
 }
 
 /**
- * Returns the highest index that enough voters have on disk, or `floor` if that is higher. Only each peer's last
- * acknowledged index is tried, because the number of copies cannot change anywhere else.
+ * Returns the highest index that enough voters have on disk, or `floor` if that is higher. It tries only each peer's last
+ * acknowledged index, because the number of copies changes only at those indexes.
  */
 function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number {
   const { tracker } = raft;
@@ -100,19 +100,19 @@ export function maybeCommitAt(
 }
 
 /**
- * The quorum rule without its faulty variant, which accepts exactly half of the voters. `quorumVerdict` uses this copy
+ * The quorum rule without its `mut:D5` variant, which accepts exactly half of the voters. `quorumVerdict` uses this copy
  * because the journal flags a commit only if the rule is switched off entirely.
  */
 const WITHOUT_VARIANTS: typeof commitQuorum = { ...commitQuorum, variants: {} };
 
 /**
- * Builds the verdict that the journal shows for a commit. The search for the index may have asked the quorum rule many
- * times, so this summarizes the result. In a joint configuration, the counts refer to the new voters.
+ * Builds the verdict that the journal shows for a commit. Finding the commit index may take many evaluations of the
+ * quorum rule, so this is a summary. In a joint configuration, the counts refer to the new voters.
  */
 function quorumVerdict(raft: Raft, index: number): Verdict {
   const { tracker, broken } = raft;
   const { incoming } = tracker.members;
-  // If a rule is switched off, the leader may have committed past the index that a quorum has, so recompute that index.
+  // With a rule switched off, the leader may have committed entries that no quorum has, so recompute the quorum's index.
   const quorumIndex = broken.length === 0 ? index : replicatedIndex(raft, 0, 0);
   const holders = holdersOf(incoming, tracker, index);
   const facts = { index, quorumIndex, holders, voters: incoming.length };

@@ -84,7 +84,10 @@ describe('memberships', () => {
     fc.record({ how: fc.constant('leave' as const), changes: fc.constant([]) }),
   );
 
-  /** The changer asserts its own invariants, such as voters and learners being disjoint, so this test only has to call it. */
+  /**
+   * The membership change code asserts its own invariants (such as no voter being a learner), so this test only has to
+   * call it.
+   */
   test('whatever is asked, each is sound, and voters stay', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {

@@ -11,9 +11,9 @@ export interface Config {
   readonly heartbeatTick: number;
   /** Entries up to this index are already applied, and are not handed out again. */
   readonly applied?: number;
-  /** The maximum bytes of entries in one append. With 0, each append carries one entry. */
+  /** The maximum total size of the entries in one append, in bytes. With 0, each append carries one entry. */
   readonly maxSizePerMsg?: number;
-  /** The maximum bytes of uncommitted proposals on a leader. Further proposals are dropped. */
+  /** The maximum total size of a leader's uncommitted proposals, in bytes. Further proposals are dropped. */
   readonly maxUncommittedSize?: number;
   readonly maxCommittedSizePerReady?: number;
   readonly maxInflightMsgs?: number;
@@ -27,7 +27,7 @@ export interface Config {
   readonly batchAppend?: boolean;
   readonly priority?: number;
   readonly disableProposalForwarding?: boolean;
-  /** How far the applied index may run ahead of the peer's own disk. */
+  /** How many entries a peer may apply before they reach its own disk. */
   readonly maxApplyUnpersistedLogLimit?: number;
   /** Returns an integer in [0, n). It is the only source of randomness. */
   readonly random: (n: number) => number;

@@ -1,4 +1,4 @@
-// The rules of elections: when a peer campaigns, who gets its vote, and when a leader steps down.
+// The election rules: when a peer campaigns, who gets its vote, and when a leader steps down.
 
 import type { PeerId } from '../ids.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';
@@ -39,9 +39,9 @@ export const voteMajority: Rule<{
 };
 
 /**
- * A peer votes for at most one candidate in a term, because otherwise two candidates could both win a majority. It may
- * vote if it has already chosen the same candidate, or if it has not voted and knows no leader. A pre-vote for a later
- * term promises nothing, so this rule always allows one.
+ * A peer votes for at most one candidate per term, because otherwise two candidates could both win a majority. It may
+ * grant a vote if it has already voted for this candidate, or if it has not voted and knows of no leader. A pre-vote for
+ * a later term promises nothing, so this rule always allows one.
  */
 export const voteOnce: Rule<{
   /** The id of the peer that asks for the vote. */

@@ -1,5 +1,5 @@
-// The errors with which Raft refuses a call. A broken invariant throws AssertionFailed instead.
-// (TiKV: raft-rs errors.rs)
+// The errors that Raft throws when it refuses a call. A broken invariant throws AssertionFailed instead. (TiKV: raft-rs
+// errors.rs)
 
 export type RaftErrorKind =
   | 'StepLocalMsg'

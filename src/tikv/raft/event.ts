@@ -89,7 +89,7 @@ type Happening =
     }
   /** A follower deleted conflicting entries, starting at the index `from`. */
   | { readonly type: 'raft/truncated'; readonly from: number }
-  /** A follower rejected entries that do not follow on from its log. */
+  /** A follower rejected an append because the preceding entry does not match its log. */
   | {
       readonly type: 'raft/append-rejected';
       readonly leader: number;
@@ -127,7 +127,7 @@ type Happening =
       readonly recentActive: boolean;
     }
   // Reads
-  /** The leader got a ReadIndex request, and must confirm that it still leads. */
+  /** The leader got a ReadIndex request, and must confirm that it is still the leader. */
   | {
       readonly type: 'raft/read-index-requested';
       readonly from: number;

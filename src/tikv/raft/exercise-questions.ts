@@ -10,8 +10,8 @@ export const VOTE: ExerciseLink<{ term: number; index: number; myTerm: number; m
   };
 
 /**
- * The student's rule is not asked in two cases. A pre-vote for a later term is always allowed, and a peer that follows
- * a leader without having voted refuses every candidate of that term.
+ * The student's rule is skipped in two cases. A pre-vote for a later term is always allowed, and a peer that follows a
+ * leader without having voted rejects every candidate in that term.
  */
 export const VOTE_AGAIN: ExerciseLink<{
   candidate: number;

@@ -21,7 +21,7 @@ import { cutAfter, writeEntries } from './write-log.ts';
 import { appendOrKeep, assertNoHole, isWritten } from './written.ts';
 
 /**
- * Adds the leader's entries to the log if they continue it, and responds either way. The host sends the response only
+ * Appends the leader's entries if the preceding entry matches, and responds either way. The host sends the response only
  * after the entries are on disk (see ready.ts).
  */
 export function handleAppend(raft: Raft, message: Message): void {
@@ -71,8 +71,8 @@ function mergeEntries(raft: Raft, { index, entries }: Message): void {
   const onlyExtendsLog = firstUnmatched > lastIndex;
   if (onlyExtendsLog) return writeEntries(raft, startingAt(firstUnmatched, entries));
 
-  // Always replace conflicting entries, even if the rule is switched off or user-written, by using its original
-  // predicate.
+  // Use the rule's original predicate here, so that conflicting entries are replaced even if it is switched off or
+  // user-written.
   const lastNew = index + entries.length;
   const facts = { conflict: firstUnmatched, lastNew, lastIndex };
   const hasConflict = appendTruncate.holds(facts);

@@ -8,7 +8,7 @@ import type { RaftSnapshot } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
 
-/** Replaces the log with a snapshot, although no leader has sent it. */
+/** Replaces the log with a snapshot that did not come from a leader. */
 export function restoreByForce(raft: Raft, snapshot: RaftSnapshot): void {
   becomeFollower(raft, raft.term, 0);
   restore(raft, snapshot);
@@ -27,8 +27,8 @@ export function leadByForce(raft: Raft): void {
 }
 
 /**
- * Commits the entries that this peer and all of `others` have on disk, provided that they reach index `least` and end in
- * the current term.
+ * Commits the entries that this peer and all of `others` have on disk, but only if the last such entry is from the
+ * current term and its index is at least `least`.
  */
 export function commitByForce(raft: Raft, others: readonly number[], least: number): void {
   const { log, tracker } = raft;

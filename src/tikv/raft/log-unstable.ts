@@ -59,7 +59,7 @@ export class Unstable {
     this.snapshot = snapshot;
   }
 
-  /** Puts entries at their indexes, and drops everything at or after the first of them. */
+  /** Writes the entries at their indexes, replacing all existing entries from the first of those indexes onward. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const after = (entries[0] as Entry).index;
     const end = this.offset + this.entries.length;

@@ -1,4 +1,4 @@
-// The rules of membership changes. They ensure that the old and the new voters can never decide independently.
+// The membership change rules. They ensure that the old and the new voters can never make decisions independently.
 
 import type { Rule } from '../rules/rule.ts';
 
@@ -40,7 +40,7 @@ export const confChangePending: Rule<{
 };
 
 /**
- * In a joint configuration, the only change allowed is to leave it, and at other times there is nothing to leave. The
+ * In a joint configuration, the only change allowed is to leave it. Outside one, a request to leave is invalid. The
  * leader checks this in advance, because no peer could apply a change that breaks this rule.
  */
 export const confChangeJoint: Rule<{

@@ -1,5 +1,5 @@
-// The messages between Raft peers, under the names of eraftpb.proto. Ids, terms and indexes are safe integers, and 0
-// means none. A message is plain data, and never changes once it is handed out.
+// The messages between Raft peers, named as in eraftpb.proto. Ids, terms and indexes are safe integers, and 0 means none.
+// A message is plain data, and never changes once it is handed out.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NO_ENTRIES, type Entry } from './entry.ts';

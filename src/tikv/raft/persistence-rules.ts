@@ -1,13 +1,13 @@
-// The rules of persistence: what a peer must have on disk before other peers may rely on it.
+// The persistence rules: what a peer must have on disk before other peers may rely on it.
 
 import type { PeerId } from '../ids.ts';
 import type { Rule } from '../rules/rule.ts';
 import type { MessageType } from './message.ts';
 
 /**
- * This rule holds if a message may be sent at once, without waiting for the disk. That is true only for a leader whose
- * term and vote are already on disk, because other peers' votes and acknowledgments must survive a power loss. For a
- * message that has to wait, `raftstore/persisted-before-send` decides when the wait is over.
+ * This rule holds if a message may be sent without waiting for the disk. That is true only for a leader whose term and
+ * vote are already on disk. Other peers must wait, because their votes and acknowledgments have to survive a power loss.
+ * For a message that has to wait, `raftstore/persisted-before-send` decides when the wait is over.
  */
 export const persistBeforeSend: Rule<{
   /** The type of the Raft message. */
@@ -30,8 +30,8 @@ export const persistBeforeSend: Rule<{
 };
 
 /**
- * A leader counts its own copy of an entry only when that copy is on disk. Otherwise, a power cut could leave a
- * committed entry on less than a majority of the voters.
+ * A leader counts its own copy of an entry only when that copy is on disk. Otherwise, after a power loss, fewer than a
+ * majority of the voters might have a committed entry.
  */
 export const leaderCountsPersisted: Rule<{
   /** The index of the entry that the leader would count. */

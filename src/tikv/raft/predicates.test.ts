@@ -19,7 +19,7 @@ import {
 import { readIndexOwnTerm, readIndexQuorum } from './read-rules.ts';
 import { appendTruncate, commitQuorum } from './replication-rules.ts';
 
-/** Prepares a cluster, and returns a step whose result is true under Raft's rules. */
+/** Sets up a cluster, and returns a check that is true as long as Raft's rules are intact. */
 type Scenario = () => () => boolean;
 
 const readsAlone: Scenario = () => {

@@ -38,8 +38,8 @@ test('groups only hold back', () => {
 });
 
 /**
- * Group commit gives the highest index that is on a majority and in two groups. With fewer than two groups and some peers
- * ungrouped, it is the index that all peers have.
+ * Group commit yields the highest index that has reached both a majority and two groups. If there are fewer than two
+ * groups and some peers have no group, it yields the highest index that all peers have.
  */
 test.each([
   ['two groups far ahead: the majority decides', [7, 9, 4], [1, 2, 1], 7],

@@ -124,10 +124,13 @@ export class RaftLog {
     this.applied = index;
   }
 
-  /** Records that the log is on disk up to this entry. Returns false if that was known, or the entry was replaced. */
+  /**
+   * Records that the log is on disk up to this entry. Returns false if that was already known, or if the entry has been
+   * replaced.
+   */
   persistedTo(index: number, term: number): boolean {
-    // From this index on, new entries or a snapshot are waiting to be written. A finished write at such an index was
-    // for an older entry that they replace, so it does not count.
+    // Entries from this index on are about to be overwritten by new entries or a snapshot. A completed write at such an
+    // index stored the old entry, so it does not count.
     const replaced = this.unstable.snapshot?.metadata.index ?? this.unstable.offset;
     if (index <= this.persisted || index >= replaced || this.term(index) !== term) return false;
     this.persisted = index;

@@ -45,7 +45,7 @@ export class Raft {
   heartbeatElapsed = 0;
   randomizedElectionTimeout = 0;
 
-  /** The total size in bytes of this term's proposals that the host has not yet received as committed entries. */
+  /** The total size in bytes of this term's proposals that Raft has not yet handed to the host as committed. */
   uncommittedSize = 0;
   /** The last index in the log when this peer became leader. Entries up to it do not count toward `uncommittedSize`. */
   inheritedIndex = 0;
@@ -53,7 +53,7 @@ export class Raft {
   msgs: readonly Message[] = NONE;
   readStates = newList<ReadState>();
   events: readonly RaftEvent[] = NONE;
-  /** The heartbeat response that is being delayed while `answerHeartbeatAtOnce` is switched off. */
+  /** The heartbeat response that is being held back, if `answerHeartbeatAtOnce` is switched off. */
   heldAnswer: Message | null = null;
 
   // These are copied from the settings, because the host can change most of them while the peer runs.

@@ -228,7 +228,7 @@ export class RawNode {
     };
   }
 
-  /** Notes what the disk will hold once this Ready is persisted. */
+  /** Records what will be on disk once this Ready is persisted. */
   #record(): ReadyRecord {
     const { raft } = this;
     const { hs } = this.#reported;
@@ -257,7 +257,7 @@ export class RawNode {
     return light;
   }
 
-  /** Reports that this Ready and all earlier ones are on disk, and returns the work that results from that. */
+  /** Reports that this Ready and all earlier ones are on disk, and returns any follow-up work. */
   advanceAppend(ready: Ready): LightReady {
     this.#close(ready);
     this.onPersistReady(ready.number);
@@ -292,7 +292,7 @@ export class RawNode {
     if (record.lastIndex !== 0) unstable.stableEntries(record.lastIndex, record.lastTerm);
   }
 
-  /** Reports that every Ready up to this number is on disk. Any entries that this commits appear in the next Ready. */
+  /** Reports that every Ready up to this number is on disk. Any entries committed as a result appear in the next Ready. */
   onPersistReady(number: number): void {
     let index = 0;
     let term = 0;
@@ -402,7 +402,7 @@ const hasTermOrVote = ({ promise }: ReadyRecord): boolean => promise;
 
 type Saved = ReturnType<RawNode['save']>;
 
-/** Starts a peer from what its storage contains. Throws ConfigInvalid if the configuration is invalid. */
+/** Starts a peer from its stored state. Throws ConfigInvalid if the configuration is invalid. */
 export function newRawNode(config: Config, store: Storage): RawNode {
   return new RawNode(newRaft(config, store));
 }

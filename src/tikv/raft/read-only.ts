@@ -1,6 +1,6 @@
-// Queues the reads that wait for a quorum to confirm the leader, in arrival order. Confirming one read confirms all
-// earlier ones. Each round therefore has a token that is unique within the term, so that a response to an earlier round
-// with the same context cannot confirm later reads. (TiKV: raft-rs read_only.rs)
+// Queues reads, in arrival order, until a quorum confirms the leader. Confirming one read confirms all earlier ones, so
+// each heartbeat round has a token that is unique within the term. Otherwise a late response to an earlier round with the
+// same context could confirm later reads. (TiKV: raft-rs read_only.rs)
 
 import { u64Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Message } from './message.ts';

@@ -1,4 +1,4 @@
-// The rules of ReadIndex, which lets a leader serve an up-to-date read without adding an entry to its log.
+// The rules for ReadIndex, which lets a leader serve an up-to-date read without adding an entry to its log.
 
 import type { Procedure, Rule } from '../rules/rule.ts';
 

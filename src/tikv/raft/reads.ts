@@ -93,8 +93,8 @@ export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   if (!confirmed.holds) return;
   for (const read of raft.readOnly.advance(token)) {
     // A student's rule can admit a read before the leader's first commit in its term, when the commit index may be
-    // outdated. The rule has just approved the current commit index, so such a read uses that index instead of the one
-    // recorded when the read arrived.
+    // outdated. Such a read uses the current commit index, which the rule has just approved, instead of the one recorded
+    // when the read arrived.
     const isEarly = isAsked && read.index <= raft.inheritedIndex;
     answer(raft, isEarly ? { ...read, index: raft.log.committed } : read, confirmed);
   }

@@ -27,7 +27,7 @@ export function bcastAppend(raft: Raft): void {
 
 /**
  * Sends one append, or a snapshot if the entries have been compacted, and returns whether it sent anything. An append
- * names the entry before its first one, so that the follower can check that the two logs match.
+ * includes the preceding entry's index and term, so that the follower can check that the two logs match.
  */
 export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean): boolean {
   if (peer.isPaused()) return false;

@@ -1,4 +1,4 @@
-// The rules of replication: which entries a follower accepts, and when an entry is committed.
+// The replication rules: which entries a follower accepts, and when an entry is committed.
 
 import type { Procedure, Rule } from '../rules/rule.ts';
 import { FIT } from './exercise-questions.ts';
@@ -171,8 +171,8 @@ export const snapshotNewer: Rule<{
 };
 
 /**
- * A new leader assumes that each follower has its whole log, and moves back when a follower rejects an append.
- * Starting at an earlier index is just as safe, but resends entries that the follower probably has.
+ * A new leader assumes that each follower has its whole log, and backs up when a follower rejects an append. Starting at
+ * an earlier index is just as safe, but resends entries that the follower probably has.
  */
 export const probeFromLogEnd: Procedure = {
   id: 'mut:D1',
@@ -191,7 +191,7 @@ export const answerHeartbeatAtOnce: Procedure = {
 
 /**
  * A leader sends a snapshot if the next entry that a follower needs is no longer in its log. Logs are compacted so that
- * they do not grow forever, and the data contains the effect of every entry that was deleted.
+ * they do not grow forever, and a snapshot of the data includes the effect of every deleted entry.
  */
 export const needsSnapshot: Rule<{
   /** The index of the next entry to send to the follower. */

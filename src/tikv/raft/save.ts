@@ -1,5 +1,5 @@
-// Saves a Raft peer as plain data, and restores it. Entries and messages are immutable, so they are shared, while lists
-// are copied.
+// Saves a Raft peer as plain data, and restores it. Lists are copied, but entries and messages are immutable and can be
+// shared.
 
 import type { Config } from './config.ts';
 import type { Progress } from './progress.ts';
@@ -7,7 +7,7 @@ import type { RaftLog } from './raft-log.ts';
 import { Raft } from './raft.ts';
 import type { Storage } from './storage.ts';
 
-/** The fields of a peer that are numbers or flags, saved as they are. */
+/** The peer's simple fields, such as numbers and flags, which are saved as is. */
 const SCALARS = [
   'term',
   'vote',

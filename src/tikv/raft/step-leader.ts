@@ -91,8 +91,8 @@ function handleHeartbeatResponse(raft: Raft, message: Message, peer: Progress): 
   peer.sawCommitted(message.commit);
   peer.recentActive = true;
   peer.resume();
-  // The follower is reachable, but the appends in flight may all have been lost. If the leader has reached its limit on
-  // such appends, it stops counting the oldest, so that it can send another.
+  // The follower is reachable, but the appends in flight may all have been lost. If the in-flight window is full, the
+  // leader frees the oldest slot so that it can send another append.
   if (peer.state === 'Replicate' && peer.inflights.full()) peer.inflights.freeFirst();
   if (peer.matched < raft.log.lastIndex() || peer.pendingRequestSnapshot !== 0)
     sendAppend(raft, peer);

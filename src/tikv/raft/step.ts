@@ -102,8 +102,8 @@ function ignoresVoteRequest(raft: Raft, message: Message): boolean {
 }
 
 /**
- * Handles a message from an older term. Returns false to drop it, unless a switched-off or user-written rule accepts an
- * append.
+ * Handles a message from an older term. Returns false to drop it, or true for an append that a switched-off or
+ * user-written rule accepts.
  */
 function handleStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BenchNode, message } from '../../testing/harness/drivers/raft-network.ts';
 
-// Request votes for the voter's current term, because moving to a later term would restart the timer anyway.
+// The requests use the voter's current term, because moving to a later term would restart the timer anyway.
 test.each([
   ['granting a vote restarts', 'MsgRequestVote', { term: 2, index: 1 }, [false, 0]],
   ['refusing a vote does not restart', 'MsgRequestVote', { term: 2, index: 0 }, [true, 3]],

@@ -34,8 +34,8 @@ export function assertNoHole({ log }: Raft, { index }: Message): void {
 }
 
 /**
- * Stores an append as the student's `truncate` rule decides. If the rule says yes, the follower replaces conflicting
- * entries, and deletes any uncommitted ones that follow the message's. Otherwise the follower keeps all its entries,
+ * Stores an append according to the student's `truncate` rule. If the rule says yes, the follower replaces conflicting
+ * entries, and deletes any uncommitted ones after the message's last entry. Otherwise the follower keeps all its entries,
  * even conflicting ones, and appends only those that lie beyond the end of its log.
  */
 export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
@@ -80,8 +80,8 @@ export function entryToCommit(
   const ends = new Set(tracker.peers.map(({ matched }) => matched));
   for (let index = log.lastIndex(); index > log.committed; index--) {
     const entryTerm = log.term(index);
-    // The search runs backward, so the entry at `index + 1` has already been refused. If this entry has the same copies
-    // and the same term, the rule would refuse it too.
+    // The search runs backward, so the rule has already rejected entry `index + 1`. If this entry is on the same peers
+    // and has the same term, the rule would reject it too.
     if (!ends.has(index) && entryTerm === log.term(index + 1)) continue;
     const { holds, facts } = askBothHalves(
       raft,

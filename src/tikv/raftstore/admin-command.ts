@@ -23,17 +23,20 @@ export interface PeerChange {
   readonly peer: Peer;
 }
 
-/** An admin command as a log entry carries it. */
+/** An admin command in the form in which it is stored in a log entry. */
 export type AdminCommand =
   | MergeCommand
   | HashCommand
   /** Discards the log entries up to `compactIndex`. */
   | { readonly type: 'compact-log'; readonly compactIndex: number; readonly compactTerm: number }
-  /** An empty list leaves the joint configuration, one change is a simple change, and more enter a joint configuration. */
+  /**
+   * An empty list means "leave the joint configuration". One change is a simple change, and several enter a joint
+   * configuration.
+   */
   | {
       readonly type: 'change-peer';
       readonly changes: readonly PeerChange[];
-      /** In an unsafe recovery, the minimum epoch that the Region has afterward. */
+      /** In an unsafe recovery, the Region's epoch is raised to at least this value. */
       readonly floor?: RegionEpoch;
     }
   /** Splits the Region at the requested keys. With `rightDerive`, the rightmost part keeps the original id. */
@@ -68,8 +71,8 @@ export type AdminRequest =
   | { readonly type: 'request-snapshot' };
 
 /**
- * Converts peer changes to a Raft conf change. An empty list leaves the joint configuration, and one change is a simple
- * change. Several enter a joint configuration, which a later command must leave.
+ * Converts peer changes to a Raft conf change. An empty list means "leave the joint configuration", and one change is a
+ * simple change. Several enter a joint configuration, which lasts until a later command ends it.
  */
 export function confChangeOf(changes: readonly PeerChange[], context: Bytes): ConfChangeV2 {
   return {

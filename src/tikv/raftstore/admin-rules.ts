@@ -52,8 +52,8 @@ export const changeKeepsLog: Rule<{
 };
 
 /**
- * A leader proposes a membership change only if most voters would still be responding afterward, so that the Region
- * stays available. If most of them are already silent, it allows the change, which may be an attempt at repair.
+ * A leader proposes a membership change only if most voters would still be responding afterward, so that the Region stays
+ * available. If most of them are already silent, it allows the change, which may be meant to repair the Region.
  */
 export const changeKeepsQuorum: Rule<{
   /** True if a majority of the current voters is responding. */

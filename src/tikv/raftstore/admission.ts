@@ -1,4 +1,4 @@
-// Decides whether a request is admitted. The checks and their order are TiKV's, and a refusal carries what the client
+// Decides whether to admit a request. It runs TiKV's checks in TiKV's order, and a rejection includes what the client
 // needs to correct its cache. (TiKV: fsm/peer.rs pre_propose_raft_command, collect_sibling_region)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -84,7 +84,7 @@ function withSiblings(region: Region, version: number, store: AdmittingStore): R
   for (const each of beside.slice(0, SIBLINGS_MAX)) {
     found.push(each);
     missing -= 1;
-    // This neighbor may have been split again since then, which leaves more Regions to find.
+    // This neighbor may itself have been split again, in which case there are more Regions to find.
     if (each.epoch.version > newest) {
       missing += each.epoch.version - newest;
       newest = each.epoch.version;

@@ -1,5 +1,5 @@
-// Applies the commands of a merge. Each is one synced write, together with the apply state.
-// (TiKV: fsm/apply.rs exec_prepare_merge, exec_commit_merge, exec_rollback_merge)
+// Applies merge commands. Each takes one synced write, which includes the apply state. (TiKV: fsm/apply.rs
+// exec_prepare_merge, exec_commit_merge, exec_rollback_merge)
 
 import type { RegionId } from '../ids.ts';
 import type { Engines, KvWrite, RaftApplyState } from './engines.ts';

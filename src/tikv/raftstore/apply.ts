@@ -76,7 +76,7 @@ export type Exec =
       readonly type: 'region-split';
       /** The resulting Regions in key order, including the one that keeps the original id. */
       readonly regions: readonly Region[];
-      /** The new Regions for which the split creates no peer here, because this store already has or once had one. */
+      /** The new Regions for which the split creates no peer on this store, because the store has or once had a peer for them. */
       readonly skipped: readonly RegionId[];
       readonly write: number;
     };
@@ -107,9 +107,7 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
   return stats;
 }
 
-/**
- * Caches the hash of each key. The fingerprint of a key-value pair continues from that hash, so every write needs it.
- */
+/** Caches each key's hash. Every write needs it, because it is the starting point for the key-value pair's fingerprint. */
 const HEADS = CFS.map((cf) => memoizeByText((key) => hashOfHead(3, [cf, key])));
 
 function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
@@ -173,7 +171,7 @@ export class Applier {
     this.measure();
   }
 
-  /** Recomputes the statistics from scratch, as is needed at startup and after a snapshot, split or merge. */
+  /** Recomputes the statistics from scratch. This is needed at startup and after a snapshot, split or merge. */
   measure(): void {
     const kept = this.#engines.regionState(this.#regionId);
     Object.assign(this.#stats, { keys: 0, versions: 0, bytes: 0, digest: 0 });

@@ -6,13 +6,13 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { RaftApplyState, RaftLocalState } from './engines.ts';
 import type { Region } from './region.ts';
 
-/** The first log index of a Region that was not created by a message. */
+/** A new Region's initial log index, unless its peer was created by a Raft message. */
 export const RAFT_INIT_LOG_INDEX = 5;
 export const RAFT_INIT_LOG_TERM = 5;
 
 export const CLUSTER_ID = 1;
 const FIRST_REGION = 1;
-/** The offset of the first peer ids, which keeps them from being mistaken for store ids. */
+/** The first Region's peer ids are offset by this much, so that they are not mistaken for store ids. */
 const FIRST_PEERS = 100;
 
 /** PD allocates ids above this one. */
@@ -50,7 +50,7 @@ export const UNINITIALIZED_RAFT_STATE: RaftLocalState = {
   lastIndex: 0,
 };
 
-/** The placeholder Region of an uninitialized peer, which knows only the id. */
+/** The placeholder Region for an uninitialized peer, which knows only the Region id. */
 export const unknownRegion = (id: RegionId): Region => ({
   id,
   startKey: '',

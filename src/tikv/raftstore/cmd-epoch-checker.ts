@@ -1,6 +1,6 @@
 // Keeps requests out of the log if they are bound to fail. Once a leader has proposed a split, a merge or a membership
-// change, it knows that the epoch is about to change. A write that depends on the old epoch waits for that change, and
-// is then rejected with the new description of the Region. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
+// change, it knows that the epoch is about to change. A write that depends on the old epoch waits for that change, and is
+// then rejected with an error that describes the updated Region. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
 
 import { NONE } from '../../base/lists.ts';
 import type { AdminCommand } from './admin-command.ts';

@@ -72,7 +72,7 @@ export const commandOf = onceForEntry((entry) =>
   ),
 );
 
-/** Describes an entry in terms of the user's keys and values. `describe` handles the batches of transactions. */
+/** Describes an entry in terms of the user's keys and values. `describe` handles transactional write batches. */
 export function contentOf(
   entry: Entry,
   describe: (ops: WriteBatch) => EntryContent | null = () => null,

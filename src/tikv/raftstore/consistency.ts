@@ -1,6 +1,6 @@
-// The consistency check. Every replica hashes its members and data when it applies ComputeHash, so all hash the same
-// state. The leader then logs its own hash in VerifyHash, and each replica compares.
-// (TiKV: fsm/peer.rs on_ready_compute_hash, on_ready_verify_hash; worker/consistency_check.rs)
+// The consistency check. Every replica hashes its members and data when it applies ComputeHash, so all of them hash the
+// same state. The leader then proposes VerifyHash with its own hash, and each replica compares the two. (TiKV:
+// fsm/peer.rs on_ready_compute_hash, on_ready_verify_hash; worker/consistency_check.rs)
 
 import { hashOfHead, hashPlain } from '../../base/hash.ts';
 import type { RegionId } from '../ids.ts';
@@ -14,7 +14,7 @@ export type HashCommand =
 export interface Computed {
   readonly index: number;
   readonly hash: number;
-  /** True from when the hash is computed until the next tick. */
+  /** True until the peer's next tick, when a leader proposes VerifyHash with this hash. */
   readonly isNew: boolean;
 }
 

@@ -1,5 +1,6 @@
-// A request's deadline at a store. The processor's queue and both kinds of latches check it when the request's turn
-// comes. Once a write has been proposed, nothing stops it. (TiKV: components/tikv_util/src/deadline.rs)
+// A request's deadline on a store. It is checked when the request reaches the front of the processor's queue or of either
+// kind of latch. Once a write has been proposed, the deadline no longer applies. (TiKV:
+// components/tikv_util/src/deadline.rs)
 
 import type { Micros } from '../ids.ts';
 import { holds } from '../rules/decide.ts';

@@ -5,7 +5,7 @@ import type { DiskFullness } from './message.ts';
 
 /**
  * When a leader looks for a majority with free disk space, it counts only the replicas that respond. Otherwise it could
- * count a dead store toward that majority, and stop sending entries to an almost full store without which it cannot
+ * count a dead store toward that majority, and stop sending entries to an almost full store that it needs in order to
  * commit.
  */
 export const roomAmongAnswering: Procedure = {
@@ -30,8 +30,8 @@ export const forceFeedsSurvivors: Rule<{
 };
 
 /**
- * A store whose disk is full or almost full reports correspondingly little free space to PD. Otherwise PD would keep
- * placing new replicas on it.
+ * A store whose disk is full or almost full reports little or no free space to PD. Otherwise PD would keep placing new
+ * replicas on it.
  */
 export const reportFullDisk: Rule<{
   /** How full the store's disk is: `Normal`, `AlmostFull` or `AlreadyFull`. */

@@ -112,7 +112,7 @@ export class DiskUsage {
     return isQuorum(group, answering) ? answering : peers;
   }
 
-  /** Returns whether too few peers have free space to form a majority. The leader always counts as having space. */
+  /** Returns whether the peers with free space fall short of a majority. The leader always counts as having space. */
   #isShort(group: Group): boolean {
     if (this.#others.size === 0) return false;
     const roomy = this.#counted(group).filter(({ storeId }) => !this.#others.has(storeId));

@@ -1,7 +1,7 @@
 // A store's two engines: the kv engine (data, apply states, Region states, identity) and the raft engine (logs and Raft
-// states). Memory holds everything as last written, and each write also goes to one of the node's two disk queues.
-// After a power loss, a new `Engines` reads what the disk kept.
-// (TiKV: components/engine_traits/src/engines.rs; the keys: components/keys/src/lib.rs)
+// states). The latest state is kept in memory, and each write also goes to one of the node's two disk queues. After a
+// power loss, a new `Engines` loads whatever survived on disk. (TiKV: components/engine_traits/src/engines.rs; the keys:
+// components/keys/src/lib.rs)
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -52,7 +52,7 @@ export interface RegionLocalState {
   readonly region: Region;
   /** This is present only while the state is `Merging`. */
   readonly mergeState?: MergeState;
-  /** If this is the tombstone of a merge's source, this field describes the target as it was before the merge. */
+  /** In a merged source's tombstone, this is the target Region as it was before the merge. */
   readonly mergedInto?: Region;
   /** The stores that unsafe recoveries had declared failed when this row was written. */
   readonly failedStores?: readonly StoreId[];
@@ -76,9 +76,9 @@ export interface StoreIdent {
 export interface KvWrite {
   readonly applyState?: readonly [RegionId, RaftApplyState | null];
   readonly regionState?: readonly [RegionId, RegionLocalState];
-  /** The tombstones of merged sources. They must be in the same write that gives their keys to the target. */
+  /** Tombstones for the merged source Regions. They must be part of the same write that gives their keys to the target. */
   readonly tombstones?: readonly RegionLocalState[];
-  /** The new Regions of a split, each of which starts with an empty log. */
+  /** The Regions created by a split, each of which starts with an empty log. */
   readonly children?: readonly { readonly region: Region; readonly applyState: RaftApplyState }[];
   /** The snapshot that is being installed. Storing it lets the installation resume after a power loss. */
   readonly snapRaftState?: readonly [RegionId, SnapRaftState | null];
@@ -188,7 +188,7 @@ export class Engines {
     return must(this.regionState(regionId), 'the state of the Region').region;
   }
 
-  /** Returns null if the store has no peer of the Region, or only an uninitialized one. */
+  /** Returns null if the store has no peer for the Region, or only an uninitialized one. */
   applyState(regionId: RegionId): RaftApplyState | null {
     return this.#regions.get(regionId)?.apply_state ?? null;
   }
@@ -338,7 +338,7 @@ export class Engines {
   }
 }
 
-/** Appends entries to the log in memory, and returns `before` extended by the matching disk operations. */
+/** Appends entries to the in-memory log. Returns the operations in `before`, followed by those that persist the entries. */
 function append(
   log: Entry[],
   { regionId, entries }: RaftWrite,

@@ -32,7 +32,7 @@ export type EntryContent =
       readonly from: Bytes;
       readonly to: Bytes;
     }
-  /** A batch of writes from the transaction layer. The highest timestamp appears as "max", and a missing one as 0. */
+  /** A write batch from the transaction layer. The maximum possible timestamp appears as "max", and a missing one as 0. */
   | {
       readonly type: 'txn';
       readonly does: 'prewrite' | 'commit' | 'rollback' | 'push' | 'lock' | 'unlock' | 'collect';
@@ -63,7 +63,7 @@ export type RaftstoreEvent =
    * upper bound.
    */
   | { readonly type: 'raftstore/range-destroyed'; readonly from: Bytes; readonly to: Bytes }
-  /** A store could not start, because PD refused it, or because its disk is empty although PD knows its id. */
+  /** A store could not start, either because PD rejected it or because PD already knows its id but its disk is empty. */
   | {
       readonly type: 'raftstore/start-refused';
       readonly store: StoreId;
@@ -199,7 +199,7 @@ export type RaftstoreEvent =
       readonly region: RegionId;
       readonly keys: readonly Bytes[];
       readonly why: 'size' | 'keys' | 'half' | 'command' | 'load';
-      /** If load caused the split, this is the lowest number of reads in any of the last ten seconds. */
+      /** For a load split, the lowest reads per second over the last ten seconds. */
       readonly qps?: number;
       /** The Region’s size in bytes. `count` is its number of keys. */
       readonly size: number;
@@ -265,8 +265,8 @@ export type RaftstoreEvent =
       readonly to: Region;
     }
   /**
-   * A store that PD has evicted as slow began a leader transfer on its own. It cannot report the Region to PD, because
-   * a change to the Region is still waiting for the disk.
+   * A store that PD has evicted for being slow began a leader transfer on its own. It cannot report the Region to PD,
+   * because a change to the Region is still waiting for the disk.
    */
   | {
       readonly type: 'raftstore/slow-leader-resigning';
@@ -301,7 +301,7 @@ export type RaftstoreEvent =
     }
   /**
    * A peer was destroyed. Its id is never used again, unless the reason is `unused`. An unused peer had no data, and a
-   * later message may create it again.
+   * later message may recreate it.
    */
   | {
       readonly type: 'raftstore/peer-destroyed';
@@ -370,7 +370,7 @@ export type RaftstoreEvent =
       readonly why: FixedText;
     }
   /**
-   * A stage of installing a snapshot began: `kv` writes it to the kv engine, `raft` drops the old log, and
+   * A snapshot installation entered a stage: `kv` writes the snapshot to the kv engine, `raft` drops the old log, and
    * `data` replaces the data.
    */
   | {
@@ -389,7 +389,7 @@ export type RaftstoreEvent =
       readonly term: number;
       readonly state: number;
     }
-  /** The leader’s lease changed. `until` is on the node’s own clock, or null without a lease. */
+  /** The leader’s lease changed. `until` is its end on the node’s own clock, or null if there is no lease. */
   | {
       readonly type: 'raftstore/lease-changed';
       readonly region: RegionId;

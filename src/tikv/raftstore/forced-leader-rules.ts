@@ -23,7 +23,7 @@ export const recoverThroughLog: Rule<{
 /**
  * A forced leader needs every surviving voter, both to be elected and to commit an entry. Raft normally protects
  * committed entries with overlapping majorities, but no majority is left. If the leader ignored a survivor, it could
- * overwrite an entry which that survivor has already applied.
+ * overwrite an entry that the survivor has already applied.
  */
 export const forceNeedsSurvivors: Rule<{
   /** The role of another peer of the Region. */

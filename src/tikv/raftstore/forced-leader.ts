@@ -50,9 +50,7 @@ export interface ForceParts {
 
 type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
 
-/**
- * Advances a forced leader as far as it can go now. The peer first has to win its election, and then commits entries.
- */
+/** Moves forced leadership forward as far as possible. The peer first has to win its election, and then commits entries. */
 export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { raft } = peer.raw;
   if (parts.sink.now - force.orderedAt > FORCE_LIMIT) return endForce(peer, 'timed-out', parts);

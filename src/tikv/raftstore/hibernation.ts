@@ -51,7 +51,7 @@ export class Hibernation {
     return this.#state !== 'Ordered';
   }
 
-  /** Wakes the peer. True if it was hibernating. */
+  /** Wakes the peer. Returns true if it was hibernating. */
   wake(): boolean {
     const slept = this.asleep;
     this.#state = 'Ordered';
@@ -83,8 +83,8 @@ export class Hibernation {
   }
 
   /**
-   * Checks, once per election timeout, that nothing is pending, and that a majority and every peer that is not down have
-   * the whole log.
+   * Checks, once per election timeout, that nothing is pending and that the whole log has reached a majority, including
+   * every peer that is not down.
    */
   #upToDate(): boolean {
     const { raw, applied, asked, calm } = this.#peer;
@@ -96,7 +96,7 @@ export class Hibernation {
     return this.#isQuorum((id) => raft.tracker.mustGet(id).matched === last);
   }
 
-  /** A follower hibernates once it has agreed to and its leader has gone quiet. */
+  /** A follower hibernates once it has agreed to do so and its leader has gone quiet. */
   #followerTicked(): 'sleep' | null {
     const { raw, peerId } = this.#peer;
     const quiet = this.#settings['raftstore.raft-heartbeat-ticks'] + 1;
@@ -126,7 +126,8 @@ export class Hibernation {
 
   /**
    * Handles a Raft message, and returns true if it wakes the peer. A heartbeat does not cancel an agreement to hibernate.
-   * A `plain` heartbeat leaves the peer asleep, and reassures a follower that suspected its leader was gone.
+   * A `plain` heartbeat (one with no read to confirm) leaves the peer asleep, and tells a follower that its leader is
+   * still alive.
    */
   onMessage(type: MessageType, plain: boolean): boolean {
     if (type === 'MsgHeartbeat' && (plain || !this.asleep)) {

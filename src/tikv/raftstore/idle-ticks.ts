@@ -20,8 +20,8 @@ export function idleTicksOf(peer: PeerFsm, settings: Settings): number {
 }
 
 /**
- * Advances a peer's counters by `count` idle ticks. A real tick must follow before any other input, because only that
- * records that a leader's own disk has kept up.
+ * Advances a peer's counters by `count` idle ticks. A real tick must follow before any other input, because skipped ticks
+ * do not mark a leader's own disk as responsive.
  */
 export function skipTicksOf(peer: PeerFsm, count: number): void {
   countTicks(peer.raw.raft, count);

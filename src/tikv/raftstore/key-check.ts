@@ -1,4 +1,4 @@
-// Checks that a request stays within its Region's keys. This happens when the keys are actually read or written.
+// Checks that a request stays within its Region's key range. The check runs when the keys are actually read or written.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { WriteBatch } from '../kv/engine.ts';

@@ -13,7 +13,7 @@ const PREFIXES = { raw: 'r', txn: 'x' } as const;
 /** Encodes a user key as a Region boundary, which sorts before all versions of that key. */
 export const boundOf = (space: KeySpace, key: Bytes): Bytes => encodeBytes(PREFIXES[space] + key);
 
-/** Decodes a Region boundary into a user key. Returns null for the edge of the key space, or between the two spaces. */
+/** Decodes a Region boundary into a user key. Returns null if it lies at the edge of the key space or between the two spaces. */
 export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly key: Bytes } | null {
   const decoded = decodeBytes(bound);
   if (decoded === null) return null;

@@ -1,6 +1,6 @@
-// Latches allow one raw write at a time for each key, in order of arrival. A batch or a range latches the whole span
-// from its first key to its last, including keys that it does not write. Latches exist only in memory, because they
-// only have to order the commands of one leader. (TiKV: src/storage/txn/latch.rs)
+// Latches allow one raw write at a time per key, in arrival order. A batch or a range latches the whole span from its
+// first key to its last, including keys that it does not write. Latches exist only in memory, because they only have to
+// order one leader's commands. (TiKV: src/storage/txn/latch.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -26,14 +26,14 @@ export class Latches {
     this.#line = line.map((latch) => ({ ...latch }));
   }
 
-  /** Queues a command for its keys. Returns true if it gets them immediately. */
+  /** Queues a command for the latches on its keys. Returns true if it acquires them immediately. */
   acquire(span: Span, command: number): boolean {
     const isHeld = !this.#line.some((other) => overlap(other, span));
     this.#line.push({ first: span.first, last: span.last, command, isHeld });
     return isHeld;
   }
 
-  /** Releases a command's keys, and returns the commands that now hold theirs. */
+  /** Releases a command's latches, and returns the waiting commands that acquire theirs as a result. */
   release(command: number): number[] {
     const line = this.#line;
     const place = line.findIndex((latch) => latch.command === command);

@@ -1,7 +1,7 @@
-// A leader's lease, during which it may serve reads without asking a majority. It starts when the leader *sent* a message
-// that a majority then confirmed. It is shorter than any election timeout, so it ends before followers elect another
-// leader on their own. A late MsgTimeoutNow does not wait for that (differences.md#flaws-that-loom-shares-with-tikv).
-// (TiKV: raftstore/src/store/util.rs Lease)
+// A leader's lease, during which it may serve reads without asking a majority. It runs from the time the leader *sent* a
+// message that a majority then confirmed. It is shorter than any election timeout, so it ends before followers elect
+// another leader on their own. A late MsgTimeoutNow can start an election before it ends
+// (differences.md#flaws-that-loom-shares-with-tikv). (TiKV: raftstore/src/store/util.rs Lease)
 
 import type { Micros } from '../ids.ts';
 
@@ -25,8 +25,9 @@ export class Lease {
   }
 
   /**
-   * Renews the lease after a majority has confirmed a message sent at `sentAt`. Returns false if nothing changes: a lease
-   * never gets shorter, and a suspect one becomes valid again only beyond its bound.
+   * Renews the lease after a majority has confirmed a message sent at `sentAt`. Returns false if nothing changes. A lease
+   * never gets shorter, and a suspect one becomes valid again only if the renewal lasts at least as long as the
+   * suspicion.
    */
   renew(sentAt: Micros, length: Micros): boolean {
     const until = sentAt + length;

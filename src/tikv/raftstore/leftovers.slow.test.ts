@@ -18,7 +18,7 @@ const SETTINGS = {
 const regionsOn = ({ world }: ClusterLab, store: string): number[] =>
   Object.values(world.replicas[store] ?? {}).map(({ region }) => region);
 
-/** S3 misses its removal and the merge, and the stores that could tell it are gone. */
+/** S3 misses both its own removal and the merge, and the stores that could inform it are gone. */
 const S3_IS_LEFT = [
   'put ann 1',
   1,

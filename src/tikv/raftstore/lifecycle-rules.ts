@@ -1,4 +1,4 @@
-// The rules for creating a peer, filling it with a snapshot, and destroying it.
+// The rules for creating a peer, initializing it from a snapshot, and destroying it.
 
 import type { MessageType } from '../raft/message.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';

@@ -1,4 +1,4 @@
-// The rules of a merge, in which a source Region hands its keys over to an adjacent target Region.
+// The rules for merges, in which a source Region hands its keys over to an adjacent target Region.
 
 import type { Rule } from '../rules/rule.ts';
 
@@ -38,7 +38,7 @@ export interface PrepareFacts {
 }
 
 /**
- * A merge can go ahead only while the target has not moved past the epoch that PrepareMerge names. After a split or a
+ * A merge can go ahead only while the target has not moved past the epoch recorded in PrepareMerge. After a split or a
  * membership change, the target may no longer be adjacent or on the same stores, so the source asks for a rollback.
  */
 export const mergeTargetUnchanged: Rule<{
@@ -74,9 +74,9 @@ export const mergeCatchesUp: Rule<{
 };
 
 /**
- * The source's leader proposes RollbackMerge only after a majority of its voters has seen the target's epoch change.
- * One report is not enough, because a successful merge changes that epoch too. A store whose target caught up from a
- * snapshot sees the new epoch without ever applying CommitMerge.
+ * The source's leader proposes RollbackMerge only after a majority of its voters has seen the target's epoch change. One
+ * report is not enough, because a successful merge changes that epoch too, and a target replica that caught up from a
+ * snapshot has the new epoch without ever applying CommitMerge.
  */
 export const mergeRollbackQuorum: Rule<{
   /** The number of voters that have asked for a rollback. */
@@ -96,7 +96,7 @@ export const mergeRollbackQuorum: Rule<{
  * timestamp above all of those reads.
  */
 export const mergeSyncsMaxTs: Rule<{
-  /** True if this store is the leader of the merge's target. */
+  /** True if this store leads the target Region. */
   leadsTarget: boolean;
 }> = {
   id: 'raftstore/merge-syncs-max-ts',

@@ -10,7 +10,7 @@ import { decodeRegion, encodeRegion } from './region-codec.ts';
 import { type Bounds, peerOn, type Region } from './region.ts';
 
 export type MergeCommand =
-  /** Every peer of the source has the log below `minIndex`. The merge is valid only for this epoch of `target`. */
+  /** Every source peer has all entries below `minIndex`. The merge is valid only for this epoch of `target`. */
   | { readonly type: 'prepare-merge'; readonly minIndex: number; readonly target: Region }
   /** `commit` is the index of the source's PrepareMerge, and `entries` is the source's log from `minIndex` to `commit`. */
   | {
@@ -67,7 +67,7 @@ export const afterRollback = (region: Region): Region => ({
   epoch: { ...region.epoch, version: region.epoch.version + 1 },
 });
 
-/** Returns a version above those of the merged Regions, so that PD and clients prefer the result to any of them. */
+/** Returns a version higher than any of the merged Regions have, so that PD and clients treat the result as the newest. */
 export const mergedVersion = (regions: readonly Region[]): number =>
   Math.max(...regions.map(({ epoch }) => epoch.version)) + 1;
 

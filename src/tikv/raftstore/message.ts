@@ -61,7 +61,10 @@ export interface SnapshotChunk {
   readonly data: Bytes;
 }
 
-/** The receiver's response at the end of a stream, reporting success or why the stream stopped. (tikvpb: Done, or a status) */
+/**
+ * The receiver's response at the end of a stream. It reports success, or says why the stream stopped. (tikvpb: Done, or a
+ * status)
+ */
 export interface SnapshotAnswer {
   readonly type: 'snapshot-answer';
   readonly regionId: RegionId;
@@ -80,8 +83,8 @@ export interface RequestContext {
   /** The leader's term as the client knows it, or 0 if unknown. */
   readonly term: number;
   /**
-   * How a read may be served. The default is a read index. With `replica`, any peer serves it after asking its leader.
-   * With `stale`, any peer serves it alone, up to its safe-ts.
+   * How a read may be served. The default is a read index. With `replica`, any peer may serve it after asking the leader.
+   * With `stale`, any peer may serve it without asking, at timestamps up to its safe-ts.
    */
   readonly read?: 'lease' | 'read-index' | 'replica' | 'stale';
   /**
@@ -157,7 +160,7 @@ export type RawRead = Extract<
   { type: 'raw-get' | 'raw-scan' | 'raw-batch-get' | 'raw-checksum' }
 >;
 
-/** A write that does not read first. */
+/** A write that does not read the current value first. */
 export type BlindWrite = Exclude<RawRequest, RawRead | { type: 'raw-cas' }>;
 
 interface Typed {
@@ -197,7 +200,7 @@ export type RegionError =
   | { readonly type: 'DataIsNotReady'; readonly regionId: RegionId; readonly safeTs: number }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 
-/** Why the store could not apply a proposed write, and so will never know whether it was committed. */
+/** Why the store can no longer apply a proposed write, and so will never know whether it was committed. */
 export type WriteDoubt = 'peer-removed' | 'snapshot-installed';
 
 /** A call from a client to a store. The client chooses `id`, and the response repeats it. */

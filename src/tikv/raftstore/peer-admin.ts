@@ -260,8 +260,8 @@ export class PeerAdmin {
     if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
     const { maxSize, maxKeys } = limits;
     if (!splitSize.holds({ size, maxSize, count, maxKeys })) return;
-    // A split would make the snapshot that is being built outdated, so the leader postpones the split. It does so only
-    // a few times, because the Region's size may be what makes the snapshot slow.
+    // A split would invalidate the snapshot that is being built, so the leader postpones the split. It does so only a few
+    // times, because the Region's size may be what makes the snapshot slow.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
       this.#skippedSplits += 1;
       return;

@@ -1,4 +1,4 @@
-// The types of a peer's options, results and pending work. (TiKV: raftstore/src/store/peer.rs)
+// Types for a peer's options, results and pending work. (TiKV: raftstore/src/store/peer.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RaftEvent } from '../raft/event.ts';
@@ -86,7 +86,7 @@ export interface PeerOptions {
   readonly merges: MergeCoordinator;
 }
 
-/** The steps of a merge that a peer leaves to its store, because only the store can see both Regions. */
+/** The merge steps that a peer delegates to its store, because only the store can see both Regions. */
 export interface MergeCoordinator {
   /** Asks the store to check this Region's merge before the current step ends. */
   note(regionId: RegionId): void;
@@ -97,9 +97,8 @@ export interface MergeCoordinator {
   /** Cleans up the source once the merge is durable. */
   finish(target: RegionId, source: Region): void;
   /**
-   * A snapshot of the target can cover source Regions that were merged into it, but still have peers on this store.
-   * Returns whether those peers can be destroyed now, which requires that none is writing a snapshot or a change to its
-   * Region.
+   * A target's snapshot can cover source Regions that were merged into it but still have peers on this store. Returns
+   * whether those peers can be destroyed now, which they cannot while one is writing a snapshot or a Region change.
    */
   mayReplaceSources(target: Region, snapshot: Region): boolean;
   /** Destroys the sources that the snapshot replaces. `install` must include their tombstones in its first write. */
@@ -112,7 +111,7 @@ export interface MergeCoordinator {
 
 /** A split that is waiting for PD to allocate ids for the new Regions. */
 export interface SplitAsk {
-  /** The Region when the split was requested. The split is dropped if the epoch changes. */
+  /** The Region as it was when the split was requested. The split is dropped if the epoch changes. */
   readonly region: Region;
   readonly keys: readonly Bytes[];
 }
@@ -140,7 +139,7 @@ export interface Unpersisted {
   /** The messages to send once the write is durable. */
   readonly envelopes: readonly RaftMessage[];
   /**
-   * The messages of later Readies that needed no sync, but must not overtake this write. As in TiKV, they get their
+   * Messages from later Readies that needed no sync. They must not overtake this write. As in TiKV, they are wrapped in
    * envelopes only when they are sent.
    */
   messages: readonly Message[];
@@ -155,7 +154,7 @@ export interface Compacted {
   readonly index: number;
 }
 
-/** A split, merge or membership change that is applied but not durable yet. It stays hidden until it is on disk. */
+/** A split, merge or membership change that is applied but not durable yet. The peer does not report it until it is on disk. */
 export interface PendingRegionChange {
   readonly entry: Entry;
   readonly exec: SlowExec;

@@ -8,9 +8,12 @@ type Saved = ReturnType<PeerHeartbeats['save']>;
 
 export class PeerHeartbeats {
   readonly #heard: Map<PeerId, Micros>;
-  /** The leader's tick count. It stops during hibernation, so that time does not count as silence from the followers. */
+  /** The leader's tick count. It stops during hibernation, so that hibernating followers do not count as silent. */
   #ticks: number;
-  /** The tick of each peer's last response. Other messages do not count, as a peer that receives nothing still asks for votes. */
+  /**
+   * The tick of each peer's last response. Only responses count, because even a peer that receives nothing sends vote
+   * requests.
+   */
   readonly #answered: Map<PeerId, number>;
 
   constructor(saved?: Saved) {
@@ -52,7 +55,10 @@ export class PeerHeartbeats {
     this.#ticks += count;
   }
 
-  /** Records that a follower has answered an append or a heartbeat, or that the leader's own disk has kept up. */
+  /**
+   * Records that a follower has answered an append or a heartbeat. For the leader itself, a completed disk write counts
+   * as an answer.
+   */
   answered(from: PeerId): void {
     if (this.#answered.has(from)) this.#answered.set(from, this.#ticks);
   }

@@ -1,7 +1,7 @@
 // One replica's part in a merge. As the source, it checks and proposes PrepareMerge, counts the peers that want to roll
-// back, and takes the entries that CommitMerge carries. As the target, it holds its entries until the source is ready.
-// store-merges.ts brings the two together.
-// (TiKV: peer.rs pre_propose_prepare_merge, maybe_append_merge_entries; fsm/peer.rs on_check_merge)
+// back, and appends the entries that CommitMerge carries. As the target, it delays applying entries until the source is
+// ready. store-merges.ts coordinates the two. (TiKV: peer.rs pre_propose_prepare_merge, maybe_append_merge_entries;
+// fsm/peer.rs on_check_merge)
 
 import { storeNode, type PeerId } from '../ids.ts';
 import { commitTo } from '../raft/commit-rule.ts';
@@ -54,7 +54,7 @@ export class PeerMerge {
     this.sentSnapshot = saved?.sentSnapshot ?? 0;
   }
 
-  /** The source's merge state. It is set from when PrepareMerge is durable until a rollback is applied. */
+  /** The source's merge state. It is set once PrepareMerge is durable, and cleared when a rollback is applied. */
   get state(): MergeState | null {
     const { storage, region } = this.#peer;
     // The storage has the merge state as soon as PrepareMerge is applied, but the peer reports the old epoch until that
@@ -90,7 +90,7 @@ export class PeerMerge {
 
   // ---- PrepareMerge ------------------------------------------------------------------------------------------
 
-  /** Proposes to merge this Region into `target`. Returns null on success, or the reason for refusing. */
+  /** Proposes merging this Region into `target`. Returns null on success, or the reason for refusing. */
   prepare(target: Region): string | null {
     const { region, appliedOwnTerm, raw, admin } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
@@ -110,8 +110,8 @@ export class PeerMerge {
   }
 
   /**
-   * Returns why a peer is too far behind for a merge to begin, or null if none is. The entries that some peer does not
-   * know to be committed must fit into one CommitMerge, and must not include an admin command.
+   * Returns why some peer is too far behind for a merge to begin, or null if none is. All entries after the lowest commit
+   * index of any peer must fit into one CommitMerge, and must not include an admin command.
    */
   #gapProblem(matched: number, committed: number): string | null {
     const { log } = this.#peer.raw.raft;

@@ -224,7 +224,7 @@ export class PeerReads {
   }
 
   /**
-   * Rejects the reads for which this replica is too far behind, so that clients can try another one. (TiKV:
+   * Rejects reads if this replica is too far behind their read index, so that clients can try another replica. (TiKV:
    * post_pending_read_index_on_replica)
    */
   #refuseIfFarBehind(): void {

@@ -79,11 +79,12 @@ export abstract class PeerState {
   /** Until this entry is applied, the leader announces each commit immediately instead of with its next message. */
   protected urgentIndex: number | null;
   /**
-   * The value of `changeCountOf` when the store last found that this leader had nothing to report to PD. While the
-   * current value differs, `handleReady` asks the store to check again. Setting this to 0 forces that check.
+   * The peer's `changeCountOf` (term plus epoch) when the store last found that this leader had nothing to report to PD.
+   * As long as the current value differs, `handleReady` asks the store to check again. Setting this to 0 forces that
+   * check.
    */
   seenAt: number;
-  /** This is set while an unsafe recovery forces the peer to be the leader. */
+  /** This is set while the peer is a forced leader in an unsafe recovery, or is trying to become one. */
   force: Force | null;
 
   constructor(options: PeerOptions, state?: Saved) {
@@ -132,7 +133,7 @@ export abstract class PeerState {
   /** Sends, persists and applies everything that Raft has ready. */
   abstract handleReady(): void;
 
-  /** Emits a new event, after adding the Region's id to it. */
+  /** Adds the Region's id to an event, and emits it. */
   protected emit(event: OfRegion<RaftstoreEvent>): void {
     this.options.sink.emit(Object.assign(event, { region: this.regionId }));
   }
@@ -163,10 +164,7 @@ export abstract class PeerState {
     return { type: 'EpochNotMatch', currentRegions: [this.region] };
   }
 
-  /**
-   * The Region as the peer reports it. A split, merge, membership change or snapshot shows here only once the new
-   * description is durable.
-   */
+  /** The Region as the peer reports it. A split, merge, membership change or snapshot appears here only once it is durable. */
   get region(): Region {
     if (this.installation?.stage === 'kv')
       return this.installation.before ?? unknownRegion(this.regionId);
@@ -283,10 +281,7 @@ export abstract class PeerState {
     return this.unpersisted.at(-1)?.write;
   }
 
-  /**
-   * The peers that have been silent for at least `max-peer-down-duration`, with the length of each silence. (TiKV:
-   * collect_down_peers)
-   */
+  /** The peers that have been silent for at least `max-peer-down-duration`, and for how long. (TiKV: collect_down_peers) */
   get down(): readonly { readonly peer: Peer; readonly silence: Micros }[] {
     const { sink, settings } = this.options;
     const patience = microsOf(settings['raftstore.max-peer-down-duration']);
@@ -386,7 +381,7 @@ export abstract class PeerState {
   }
 
   /**
-   * Handles the reply from a store whose peer of this Region was destroyed. The reply carries the epoch and members
+   * Handles the reply from a store that has destroyed its peer of this Region. The reply carries the epoch and members
    * from the tombstone, which may prove that the destroyed peer's removal was committed.
    */
   protected learnFromTombstone(answer: RaftMessage): void {
@@ -482,21 +477,21 @@ export abstract class PeerState {
     this.reads.dropAll();
   }
 
-  /** Adds a message to Raft's outgoing queue, so that it is not sent before the term in it is durable. */
+  /** Adds a message to Raft's outgoing queue, so that it is not sent until its term is durable. */
   queueMessage(message: Message): void {
     this.raw.raft.msgs = pushed(this.raw.raft.msgs, message);
     this.handleReady();
   }
 
-  /** Sends each Raft message to the store of its recipient. */
+  /** Sends each Raft message to its recipient's store. */
   send(messages: readonly Message[]): void {
     if (messages.length > 0) this.post(this.address(messages));
   }
 
   /**
    * Wraps each message in an envelope with the sender, the recipient and the current epoch. A Ready's messages are
-   * wrapped before they wait for its disk write. The recipient may be removed during that wait, and a message with the
-   * newer epoch could then create it again. (TiKV: build_raft_messages)
+   * wrapped before its disk write, not after. The recipient may be removed during the write, and a message with the newer
+   * epoch could then recreate it. (TiKV: build_raft_messages)
    */
   protected address(messages: readonly Message[]): readonly RaftMessage[] {
     if (messages.length === 0) return NONE;

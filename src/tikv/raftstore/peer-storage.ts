@@ -54,7 +54,7 @@ export class PeerStorage implements Storage {
       : kept.region;
   }
 
-  /** This is false for a peer that a message created and that has not received a snapshot yet. */
+  /** This is false for a peer that was created by a Raft message and has not received a snapshot yet. */
   get initialized(): boolean {
     return this.region.peers.length > 0;
   }
@@ -150,7 +150,7 @@ export class PeerStorage implements Storage {
     return this.#snapshot.type === 'wanted' ? this.#snapshot.to : null;
   }
 
-  /** Returns whether to ask the receiver for a slot now, which happens at most once per `interval`. */
+  /** Returns whether it is time to ask the receiver to reserve a snapshot slot. The leader asks at most once per `interval`. */
   askForRoom(now: Micros, interval: Micros): boolean {
     const state = this.#snapshot;
     if (state.type !== 'wanted') return false;

@@ -136,7 +136,7 @@ export class PeerFsm extends PeerState {
   persisted(write: number): void {
     if (this.installation?.stage === 'raft' && this.installation.write <= write)
       this.#installStep(exchangeData(this.place(), this.installation));
-    // Return quickly in the common case, because the store notifies every peer and most are not waiting for a write.
+    // Return early in the common case, because the store notifies every peer and most are not waiting for a write.
     if (this.unpersisted.length > 0) this.#sendDurable(write);
   }
 
@@ -162,7 +162,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Passes a message from another peer to Raft, and handles the work that results. */
+  /** Passes a message from another peer to Raft, and handles the resulting work. */
   step(envelope: RaftMessage): void {
     const { message, fromPeer } = envelope;
     this.options.disk.hear(envelope);
@@ -176,7 +176,8 @@ export class PeerFsm extends PeerState {
       this.heartbeats.answered(fromPeer.id);
     if (this.hibernation.onMessage(msgType, message.context === undefined))
       this.emit({ type: 'raftstore/woken', why: 'message' });
-    // A store with a full disk refuses to take over, because a leader must be able to write. (TiKV: on_raft_message)
+    // A store with a full disk refuses to take over leadership, because a leader must be able to write. (TiKV:
+    // on_raft_message)
     if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
     if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
     const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
@@ -293,8 +294,8 @@ export class PeerFsm extends PeerState {
   }
 
   /**
-   * Advances the peer's timers by one tick. If you add work here, update `idle-ticks.ts` too, which predicts the ticks
-   * that do nothing so that they can be skipped.
+   * Advances the peer's timers by one tick. If you add work here, also update `idle-ticks.ts`, which predicts which ticks
+   * do nothing so that they can be skipped.
    */
   tick(): void {
     if (this.hibernation.asleep) return;
@@ -368,8 +369,8 @@ export class PeerFsm extends PeerState {
 
   /**
    * Asks the leader for a full snapshot. Returns null on success, or the reason for refusing. The peer acknowledges no
-   * entries until the snapshot arrives. So it refuses while its log has uncommitted entries, for which the leader may
-   * still need its acknowledgment.
+   * entries until the snapshot arrives, so it refuses while its log has uncommitted entries. The leader may need its
+   * acknowledgment to commit those.
    */
   requestSnapshot(): string | null {
     const { log } = this.raw.raft;
@@ -510,7 +511,7 @@ export class PeerFsm extends PeerState {
   /** Takes a snapshot of the latest applied state, once the simulated build time has passed. */
   generateSnapshot(to: PeerId): void {
     if (!this.storage.generating) return;
-    // A snapshot cannot record that its Region is frozen, so the source of a merge does not send one.
+    // A snapshot cannot record that its Region is frozen for a merge, so a merge source does not send one.
     if (!this.isLeader || this.waits || this.changing !== null || this.merge.state !== null)
       return this.storage.snapshotMade(null);
     const { region } = this;
@@ -553,7 +554,7 @@ export class PeerFsm extends PeerState {
     }
   }
 
-  /** Resumes applying entries once the source of a CommitMerge has caught up. */
+  /** Resumes applying entries once the merge source has caught up enough for CommitMerge. */
   applyHeld(): void {
     const { held } = this.merge;
     this.merge.held = null;

@@ -67,7 +67,7 @@ test('one command has a key, the others stand in line', () => {
   const again = new Latches(latches.save());
   expect([again.release(1), again.release(2), again.release(4)]).toEqual([[2], [4], []]);
   expect(again.acquire(keys('a'), 5)).toBe(true);
-  // A range waits for every earlier key in it, and later keys wait for the range.
+  // A range waits for all earlier commands on its keys, and later commands on those keys wait for the range.
   expect(again.acquire(keys('a', 'd'), 6)).toBe(false);
   expect(['c', 'd', 'e'].map((key, i) => again.acquire(keys(key), 7 + i))).toEqual([
     false,

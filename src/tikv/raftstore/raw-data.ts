@@ -1,4 +1,4 @@
-// Performs the reads of raw commands on a Region's data, and builds their write batches. (TiKV: src/storage/raw/store.rs)
+// Reads a Region's data for raw commands, and builds their write batches. (TiKV: src/storage/raw/store.rs)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes, BytesRange } from '../../base/bytes.ts';
@@ -16,7 +16,7 @@ export const SCAN_MAX = 10_240;
 export const rawValue = (data: KvSnapshot, key: Bytes): Bytes | null =>
   decodeRawValue(data.get('default', encodeRawKey(key)));
 
-/** Returns the keys of a read that must lie within the Region. The far end of a scan is clipped to the Region instead. */
+/** Returns the keys that must lie within the Region for this read. A scan's far end is clipped to the Region instead. */
 export function keysRead(
   request: RawRead | Extract<RawRequest, { type: 'raw-cas' }>,
 ): readonly Bytes[] {

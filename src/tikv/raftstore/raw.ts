@@ -1,6 +1,6 @@
-// Runs raw commands, which read and write keys without a transaction. A write first takes the latches of its keys, so
-// that it cannot slip between the read and the write of a compare-and-swap. TiKV does the same for clients that set
-// `for_cas`. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
+// Runs raw commands, which read and write keys without a transaction. A write first latches its keys, so that it cannot
+// slip between the read and the write of a compare-and-swap. TiKV does the same for clients that set `for_cas`. (TiKV:
+// src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
 
 import { assert, must } from '../../base/assert.ts';
 import type { NodeId } from '../ids.ts';
@@ -62,7 +62,7 @@ export class RawCommands {
     this.#latches = new Latches(state?.latches);
   }
 
-  /** Admits a client's request, and starts it unless an earlier write holds the latch of one of its keys. */
+  /** Admits a client's request, and starts it unless an earlier write has latched one of its keys. */
   onRequest(client: NodeId, call: KvRequest, deadline: Deadline): void {
     const { id, context, request } = call;
     const command: Command = { client, call: id, context, request, deadline };

@@ -22,7 +22,7 @@ export interface ResolvedState {
   readonly ts: number;
 }
 
-/** When this many resolved timestamps are waiting for their entries, every second one is dropped. */
+/** When this many resolved timestamps are waiting for their entries to be applied, every other one is dropped. */
 const PENDING_MAX = 128;
 
 interface Replica {
@@ -118,7 +118,7 @@ export class ReadProgress {
     this.onApplied();
   }
 
-  /** Discards the waiting timestamps, because an unsafe recovery may put different entries at their indexes. */
+  /** Discards the pending resolved timestamps, because an unsafe recovery may put different entries at their indexes. */
   forgetPending(): void {
     const waitingTimestamps = this.#pending.length;
     if (holds(forgetLostIndexes, { waitingTimestamps }, this.#options.broken.rules))

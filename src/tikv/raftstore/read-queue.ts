@@ -1,5 +1,5 @@
 // Queues reads while they wait for a read index, and then for the state machine to reach it. The leader's heartbeats
-// carry the id of the latest read until a majority has answered, so a lost heartbeat needs no special retry. (TiKV:
+// carry the latest read's id until a majority has answered, so a lost heartbeat needs no special retry. (TiKV:
 // raftstore/src/store/read_queue.rs)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,6 +1,6 @@
-// The rules that stores follow in an unsafe recovery. PD takes part in some of them. A recovery discards the log
-// entries that no survivor has, but messages and tombstones may still reflect those entries. Most of these rules
-// protect the surviving replicas from such leftovers.
+// The rules that stores follow in an unsafe recovery. Some also involve PD. A recovery discards the log entries that no
+// survivor has, but messages and tombstones may still reflect those entries. Most of these rules protect the surviving
+// replicas from such leftovers.
 
 import type { Procedure, Rule } from '../rules/rule.ts';
 
@@ -15,8 +15,9 @@ export const cancelOwnRemoval: Procedure = {
 };
 
 /**
- * A survivor that has applied more entries than its log holds replaces the log with a snapshot of its own data before
- * it leads by force. The missing entries would normally come from the leader, but there is no leader left to send them.
+ * A survivor that has applied more entries than its log holds replaces the log with a snapshot of its own data before it
+ * becomes a forced leader. The missing entries would normally come from the leader, but there is no leader left to send
+ * them.
  */
 export const forceFromApplied: Rule<{
   /** The index of the last entry that this peer has applied. */
@@ -43,8 +44,8 @@ export const distrustLostNews: Procedure = {
 
 /**
  * A recovery may lose log entries whose effects other nodes have already seen. So the recovered Region gets a higher
- * epoch than any tombstone or cached route has, and drops the members that were already destroyed. Otherwise those
- * stores and clients would reject the Region as stale.
+ * epoch than any tombstone or cached route has, and drops the members that were already destroyed. Otherwise stores and
+ * clients would reject the Region as stale.
  */
 export const outrankTombstones: Procedure = {
   id: 'raftstore/outrank-tombstones',
@@ -79,7 +80,7 @@ export const countComingVoters: Procedure = {
 export const nameHoldup: Procedure = { id: 'pd/name-holdup', source: null, edition: 3 };
 
 /**
- * A store deletes a replica at another node's request only if PD has recently confirmed that the replica's keys have a
- * majority. Otherwise a delayed message could destroy the last copy just as a recovery begins.
+ * A store deletes a replica at another node's request only if PD has recently confirmed that the Regions covering its
+ * keys have a live majority. Otherwise a delayed message could destroy the last copy just as a recovery begins.
  */
 export const removalLease: Procedure = { id: 'raftstore/removal-lease', source: null, edition: 4 };

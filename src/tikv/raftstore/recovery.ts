@@ -19,7 +19,7 @@ export interface PeerReport {
 }
 
 export interface StoreReport {
-  /** The step of the plan that the store has carried out. */
+  /** The step number of the plan that the store has carried out. */
   readonly step: number;
   readonly peers: readonly PeerReport[];
   readonly tombstones: readonly RegionId[];
@@ -85,7 +85,7 @@ export interface Force {
   readonly above: number;
   /** When PD last gave the store a plan. */
   orderedAt: Micros;
-  /** The term and time of the latest vote request, or null if the replica has not campaigned yet. */
+  /** The term and time of the replica's latest vote request, or null if it has not campaigned yet. */
   asked: { readonly term: number; readonly at: Micros } | null;
   isLeading: boolean;
   /** The last time that the replica had no disk write in progress. */
@@ -104,11 +104,11 @@ export function canElect({ peers }: Region, failed: readonly StoreId[]): boolean
 }
 
 export type RecoveryEvent =
-  /** A surviving replica made itself the leader without a majority. Whatever its log lacks is lost. */
+  /** A surviving replica made itself the leader without a majority. Any entries missing from its log are lost. */
   | {
       readonly type: 'raftstore/leader-forced';
       readonly region: RegionId;
-      /** The Region, including the keys that it will gain from the merges in the replica’s log. */
+      /** The Region, including the keys that it will gain from merges that are still in the replica’s log. */
       readonly described: Region;
       readonly failed: readonly StoreId[];
       readonly applied: number;
@@ -121,7 +121,7 @@ export type RecoveryEvent =
       readonly region: RegionId;
       readonly why: 'done' | 'refused' | 'deposed' | 'timed-out';
     }
-  /** A store created an empty Region for keys of which no replica survived. */
+  /** A store created an empty Region for keys that have no surviving replica. */
   | {
       readonly type: 'raftstore/region-recreated';
       readonly region: RegionId;
@@ -148,8 +148,8 @@ export type RecoveryEvent =
 export interface Stranded extends Bounds {
   /**
    * This is set if PD knows no Region for the range. The store then protects only replicas that lie entirely inside the
-   * range. A replica that extends beyond it has missed a split, and may have to be destroyed before the Region from
-   * that split can elect a leader.
+   * range. A replica that extends beyond it has missed a split, and may have to be destroyed before the split-off Region
+   * can elect a leader.
    */
   readonly isUnknown?: true;
 }

@@ -34,7 +34,7 @@ export interface Region {
 export const sameEpoch = (a: RegionEpoch, b: RegionEpoch): boolean =>
   a.version === b.version && a.confVer === b.confVer;
 
-/** Returns whether either counter of `epoch` is behind that of `than`. (TiKV: util.rs is_epoch_stale) */
+/** Returns whether `epoch` is behind `than` in either counter. (TiKV: util.rs is_epoch_stale) */
 export const epochStale = (epoch: RegionEpoch, than: RegionEpoch): boolean =>
   epoch.version < than.version || epoch.confVer < than.confVer;
 

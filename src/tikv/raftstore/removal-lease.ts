@@ -5,9 +5,10 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
 
 /**
- * Returns the length of the lease, which is half the time after which PD shows a silent store as Disconnected. PD
- * counts a store toward a majority for one lease after its last heartbeat. A store that hears of this majority may then
- * delete replicas for one more lease. So the deletions stop by the time a recovery can declare the silent store failed.
+ * Returns the lease length, which is half the time that PD waits before marking a silent store Disconnected. PD counts a
+ * store toward a majority for one lease length after its last heartbeat. A store that PD tells about this majority may
+ * then delete replicas for another lease length. So the deletions stop by the time a recovery can declare the silent
+ * store failed.
  */
 export const removalLeaseOf = (settings: Settings): Micros =>
   microsOf(settings['pd.max-store-disconnect']) / 2;

@@ -1,6 +1,6 @@
-// Routes a Raft message before any peer sees it. It may go to an existing peer, create a peer, reveal that a peer was
-// removed, or come from a removed peer that must be informed.
-// (TiKV: raftstore/src/store/fsm/store.rs check_msg, maybe_create_peer; fsm/peer.rs check_msg, handle_gc_peer_msg)
+// Routes a Raft message before any peer sees it. The message may go to an existing peer, create a peer, reveal that a
+// peer was removed, or come from a removed peer that needs to be told so. (TiKV: raftstore/src/store/fsm/store.rs
+// check_msg, maybe_create_peer; fsm/peer.rs check_msg, handle_gc_peer_msg)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type RaftSnapshot } from '../raft/message.ts';
@@ -29,12 +29,12 @@ export type MessageRoute =
 
 const TAKE: MessageRoute = { type: 'take' };
 const DROP: MessageRoute = { type: 'drop' };
-/** The store keeps the message for later, because a pending split may create the peer that it is for. */
+/** The store keeps the message for later, because a pending split may create its recipient. */
 const PARK: MessageRoute = { type: 'park' };
 const TELL_GONE: MessageRoute = { type: 'tell-gone' };
 /**
- * The local peer is destroyed, so the store replies with the last members that it knew. The sender can ask them
- * instead.
+ * The local peer was destroyed, so the store replies with the last members it knew. The sender can ask them whether it is
+ * still a member.
  */
 const TELL_MEMBERS: MessageRoute = { type: 'tell-members' };
 
@@ -148,10 +148,7 @@ export function goneMessage(envelope: RaftMessage, region: Region): RaftMessage 
   return { ...answerTo(envelope, region), isTombstone: true };
 }
 
-/**
- * Builds the reply that lists the Region's members at the time when the local peer was destroyed. (TiKV:
- * MsgCheckStalePeerResponse)
- */
+/** Builds the reply that lists the Region's members as of the local peer's destruction. (TiKV: MsgCheckStalePeerResponse) */
 export function membersMessage(envelope: RaftMessage, region: Region): RaftMessage {
   const extra = 'check-stale-peer-response';
   return { ...answerTo(envelope, region), extra, checkPeers: region.peers };

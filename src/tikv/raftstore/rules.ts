@@ -1,4 +1,4 @@
-// The rules that a request passes on its way through a store: admission, the log, and the state machine.
+// The rules that a request must pass on its way through a store: at admission, in the log, and in the state machine.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
@@ -75,8 +75,8 @@ export const keyInRegion: Rule<{
 };
 
 /**
- * A command that reads before it writes must propose its write in the term of its read. Latches only block writers on
- * this store, so after an election another leader may have changed the key.
+ * A command that reads before it writes must do both in the same term. Latches only block writers on this store, so after
+ * an election another leader may have changed the key.
  */
 export const writeInTermOfRead: Rule<{
   /** The term in which the command read its data. */
@@ -90,8 +90,8 @@ export const writeInTermOfRead: Rule<{
 };
 
 /**
- * A vote or an acknowledgment is sent only after the write behind it is durable. Otherwise a power loss could erase a
- * vote or an entry that another peer has already counted toward a majority.
+ * A vote or an acknowledgment is sent only after the write that it depends on is durable. Otherwise a power loss could
+ * erase a vote or an entry that another peer has already counted toward a majority.
  */
 export const persistedBeforeSend: Rule<{
   /** The sequence number of the disk write that the messages depend on. */
@@ -126,8 +126,8 @@ export const proposalAlive: Rule<{
 };
 
 /**
- * A store drops a waiting request that it cannot serve before the request's deadline. Otherwise it would spend its time
- * on answers that come too late, and the clients' retries would keep it overloaded after the load has gone.
+ * A store drops a waiting request that it cannot serve before the request's deadline. Otherwise it would waste time on
+ * answers that come too late, and the clients' retries would keep it overloaded even after the load drops.
  */
 export const deadlineExceeded: Rule<{
   /** The time from the request's arrival until the store could have served it, in microseconds. */
@@ -143,7 +143,7 @@ export const deadlineExceeded: Rule<{
 };
 
 /**
- * A store counts every kind of read for PD, with each key that it names, even one that does not exist. Otherwise a
+ * The read statistics for PD count every kind of read and every requested key, even keys that do not exist. Otherwise a
  * Region could keep its store busy, and still look idle to PD.
  */
 export const countEveryRead: Procedure = {

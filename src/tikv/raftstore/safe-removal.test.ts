@@ -4,7 +4,7 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 test.each([
   { stores: 2, broken: [], leader: 's1' },
   { stores: 2, broken: ['raftstore/safe-removal'], leader: undefined },
-  // The third store holds a learner, which could relay the change.
+  // The third store holds a learner, which could relay the removal.
   { stores: 3, broken: [], leader: 's1' },
 ])(
   'a leader loses power as it removes the only other voter, on $stores stores: $leader leads',

@@ -44,10 +44,10 @@ export function revealsRemovalEarly(
 }
 
 /**
- * Handles a reply from the store of the only other voter, which has been destroyed. If that voter's tombstone has a
- * higher `confVer`, a membership change was committed without this peer learning of it. With two voters, every
- * committed entry is in both logs, so this peer can commit the first unapplied change in its own log. Returns whether
- * there was such a change to commit.
+ * Handles a reply from the store where the only other voter has been destroyed. If that voter's tombstone has a higher
+ * `confVer`, a membership change was committed without this peer learning of it. With two voters, every committed entry
+ * is in both logs, so this peer can commit the first unapplied change in its own log. Returns whether there was such a
+ * change to commit.
  */
 export function learnRemoval(
   { fromPeer, toPeer, regionEpoch }: RaftMessage,

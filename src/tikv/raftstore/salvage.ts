@@ -1,6 +1,6 @@
 // Moves an outdated replica's data into new Regions during unsafe recovery, for keys that no newer Region holds. The
-// writes in its log are included, as they would be under a forced leader, because after a power loss even long-confirmed
-// writes may be unapplied.
+// unapplied writes in its log are included, as they would be under a forced leader, because a power loss can leave even
+// writes that were acknowledged long ago unapplied.
 
 import type { KvOp } from '../kv/engine.ts';
 import type { Entry } from '../raft/entry.ts';
@@ -12,8 +12,8 @@ import type { Salvage } from './recovery.ts';
 import { regionHolds, type Region } from './region.ts';
 
 /**
- * Returns the changes that applying these entries would make. A write is rejected if an earlier split or merge has
- * outdated its version.
+ * Returns the changes that applying these entries would make. A write is skipped if a preceding split or merge has made
+ * its epoch stale.
  */
 function opsIn(entries: readonly Entry[], { epoch: first }: Region): KvOp[] {
   let least = first.version;

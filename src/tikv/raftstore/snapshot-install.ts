@@ -36,7 +36,7 @@ interface Place {
   readonly regionId: RegionId;
 }
 
-/** Makes the first write. From here on, the snapshot has replaced the log in memory. */
+/** Starts the installation with its first write, to the kv engine. From here on, the snapshot replaces the in-memory log. */
 export function beginInstall(
   { engines, storage, regionId }: Place,
   ready: Ready,
@@ -77,7 +77,7 @@ export function resumeInstall({ engines, storage, regionId }: Place, write: numb
   return { stage: 'raft', write, number: 0, index, term, messages: [], before };
 }
 
-/** Makes the second write, which clears the log. */
+/** Performs the installation's second write, which clears the log. */
 export function clearLog({ engines, storage, regionId }: Place, at: Installing): Installing {
   const write = engines.writeRaft(
     { regionId, entries: [...engines.log(regionId)], state: storage.raftState, clear: true },
@@ -86,7 +86,7 @@ export function clearLog({ engines, storage, regionId }: Place, at: Installing):
   return { ...at, stage: 'raft', write };
 }
 
-/** Makes the third write, which replaces the data. */
+/** Performs the installation's third write, which replaces the data. */
 export function exchangeData({ engines, regionId }: Place, at: Installing): Installing {
   const snap = must(engines.snapRaftState(regionId), 'the snapshot that is being installed');
   const { region, pairs } = decodeSnapshotData(snap.data);

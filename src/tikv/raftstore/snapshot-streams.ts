@@ -1,7 +1,7 @@
 // Streams snapshots between stores: first the Raft message without its data, then the data in chunks. A stream is
-// ordered, as in gRPC, so a chunk out of order or a long silence breaks it. The receiver then discards what it has, and
-// Raft learns of the failure and tries again. A stream is not on disk, so a restart of either side ends it.
-// (TiKV: src/server/snap.rs send_snap, recv_snap; raftstore/src/store/snap.rs SnapManager)
+// ordered, as in gRPC, so an out-of-order chunk or a long silence breaks it. The receiver then discards what it has, and
+// Raft learns of the failure and tries again. Streams exist only in memory, so restarting either side ends them. (TiKV:
+// src/server/snap.rs send_snap, recv_snap; raftstore/src/store/snap.rs SnapManager)
 
 import { drain } from '../../base/lists.ts';
 import { must } from '../../base/assert.ts';
@@ -22,7 +22,7 @@ const SEND_TIMER = 'send-snapshot-chunk';
 const TIMEOUT_TIMER = 'snapshot-patience';
 /** A stream that is idle for this long counts as broken. (TiKV: server.grpc-keepalive-time, 10 s, and -timeout, 3 s) */
 const STREAM_TIMEOUT: Micros = 3_000_000;
-/** The maximum number of streams in one incarnation of a store. */
+/** The maximum number of streams that a store can open between restarts. */
 const STREAMS_MAX = 1_000_000;
 
 /** An outgoing stream that still has data to send, or is waiting for the receiver's response. */
@@ -50,7 +50,7 @@ interface Receiving {
   deadline: Micros;
 }
 
-/** The result of a snapshot, for Raft. (SnapshotStatus) */
+/** Tells Raft whether a snapshot was delivered. (SnapshotStatus) */
 export interface SnapshotReport {
   readonly regionId: RegionId;
   readonly to: StoreId;
@@ -153,7 +153,7 @@ export class SnapshotStreams {
     this.#wait();
   }
 
-  /** Schedules the next chunk for when the link has had time to carry it. */
+  /** Schedules the next chunk, after a delay that simulates its transfer time. */
   #sendLater(): void {
     const { sink } = this.#place;
     const sending = this.#sending.find(({ deadline }) => deadline === null);

@@ -1,5 +1,6 @@
-// Chooses split keys: for a Region that is too large or has too many keys, or in the middle on request. The column
-// families are walked together in key order. (TiKV: coprocessor/split_check/{size,keys,half}.rs, worker/split_check.rs)
+// Chooses split keys for a Region that has too many bytes or keys, or finds its midpoint for a requested split. The
+// column families are scanned together in key order. (TiKV: coprocessor/split_check/{size,keys,half}.rs,
+// worker/split_check.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Settings } from '../config.ts';

@@ -1,5 +1,5 @@
-// Validates split keys, and computes the Regions that result from a split. The rightmost part keeps the id with
-// right-derive, and otherwise the leftmost. All parts have the same epoch, whose version grows by the number of new
+// Validates split keys, and computes the Regions that result from a split. With right-derive, the rightmost part keeps
+// the original id; otherwise the leftmost does. All parts have the same epoch, whose version grows by the number of new
 // Regions. (TiKV: fsm/peer.rs validate_split_region, coprocessor/split_observer.rs, fsm/apply.rs exec_batch_split)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// Deletes data that no Region of the store holds anymore, or that a snapshot replaces. Another Region's data is never
-// touched. (TiKV: fsm/store.rs clear_stale_data, peer_storage.rs clear_extra_data)
+// Deletes data that no longer belongs to any Region on the store, or that a snapshot replaces. Another Region's data is
+// never touched. (TiKV: fsm/store.rs clear_stale_data, peer_storage.rs clear_extra_data)
 
 import type { RegionId } from '../ids.ts';
 import { CFS } from '../kv/engine.ts';
@@ -27,7 +27,7 @@ export function clearRange(engines: Engines, range: Bounds & { id: RegionId }): 
   if (!engines.settled) engines.writeKv({}, false);
 }
 
-/** At startup, deletes any data between Regions, which is left over from a split or removal that a power loss interrupted. */
+/** At startup, deletes data that lies outside all Regions. Such data remains if a power loss interrupted a split or removal. */
 export function clearStaleData(engines: Engines): void {
   const everything = { id: 0, startKey: '', endKey: '' };
   const isEmpty = (gap: Bounds) =>

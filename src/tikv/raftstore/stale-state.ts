@@ -1,6 +1,6 @@
-// Tracks how long a peer has been without a leader, and which peers it then asks whether it is still a member: those
-// that it knows, or newer ones that a removed peer has named.
-// (TiKV: peer.rs check_stale_state, bcast_check_stale_peer_message)
+// Tracks how long a peer has been without a leader, and whom it should then ask whether it is still a member. It asks the
+// members that it knows, or newer ones that a removed peer has told it about. (TiKV: peer.rs check_stale_state,
+// bcast_check_stale_peer_message)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
@@ -15,12 +15,12 @@ export type StaleState = 'Valid' | 'MaybeLeaderMissing' | 'LeaderMissing' | 'ToV
 export type SavedStaleState = ReturnType<StaleCheck['save']>;
 
 export class StaleCheck {
-  /** When the silence from the leader began, on the node's own clock. Null if the peer leads or has just heard from a leader. */
+  /** When the leader went silent, on the node's own clock. Null if this peer is the leader or has just heard from one. */
   #silentSince: Micros | null;
-  /** The newest members that the peer has heard of, and their conf_ver. */
+  /** The latest membership that the peer has heard of, and its conf_ver. */
   #confVer: number;
   #peers: readonly Peer[];
-  /** The `conf_ver` of the first message sent to this peer, at which it must have been a member. 0 until one arrives. */
+  /** A `conf_ver` at which this peer was a member, taken from the first message sent to it. It is 0 until one arrives. */
   #memberIn: number;
   /** Whether the peer has asked PD, and has not heard from a leader since. */
   hasAskedPd: boolean;
@@ -41,7 +41,7 @@ export class StaleCheck {
     if (this.#memberIn === 0) this.#memberIn = confVer;
   }
 
-  /** Checks whether a description of the Region may be older than this peer, in which case not being listed proves nothing. */
+  /** Checks whether this description of the Region may predate the peer. If so, the peer's absence from it proves nothing. */
   mayPredate({ epoch }: Region): boolean {
     return epoch.confVer < this.#memberIn;
   }
@@ -57,7 +57,10 @@ export class StaleCheck {
     this.#silentSince ??= now;
   }
 
-  /** Classifies the silence so far. `promotable` is true for an initialized voter. After the peer asks PD, the wait restarts. */
+  /**
+   * Classifies how long the leader has been silent. `promotable` is true for an initialized voter. Asking PD restarts the
+   * wait.
+   */
   check(now: Micros, promotable: boolean, settings: Settings): StaleState {
     if (this.#silentSince === null) return 'Valid';
     const silent = now - this.#silentSince;

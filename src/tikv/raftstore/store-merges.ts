@@ -1,6 +1,6 @@
 // Coordinates a merge between the source and target peers on one store. After the source has applied PrepareMerge, it
 // asks the target to propose CommitMerge, or asks for a rollback if the target has changed. The target applies
-// CommitMerge once the source has caught up. A source that missed the merge is destroyed when the target no longer
+// CommitMerge once the source has caught up. A source peer that missed the merge is destroyed when the target no longer
 // needs it. (TiKV: fsm/peer.rs on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge,
 // on_merge_result)
 
@@ -159,7 +159,7 @@ export class StoreMerges implements MergeCoordinator {
 
   /**
    * Destroys the source peer of a committed merge, unless the target on this store may still need its data to apply
-   * CommitMerge. The source also waits if the target does not exist here yet, but a pending split may create it.
+   * CommitMerge. The source is also kept if the target does not exist here yet and a pending split may create it.
    */
   #awaitTarget(source: PeerFsm, expected: Region): void {
     const { peers } = this.#store;
@@ -246,8 +246,8 @@ export class StoreMerges implements MergeCoordinator {
   // ---- snapshots -------------------------------------------------------------------------------------------
 
   /**
-   * Returns the local peers that the target's snapshot replaces. A Region grows only by merges. So if the snapshot
-   * extends the target's range, any older Region in the added part must have been merged into the target.
+   * Returns the local peers that the target's snapshot replaces. Only a merge can extend a Region's range, so if the
+   * snapshot extends the target's, any older Region in the added part must have been merged into the target.
    */
   sourcesUnder(target: Region, snapshot: Region): PeerFsm[] {
     if (target.peers.length === 0) return [];

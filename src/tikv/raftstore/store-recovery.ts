@@ -57,7 +57,7 @@ export interface RecoveringStore {
   readonly sweep: () => void;
 }
 
-/** A peer that is waiting to be started until `write`, which saves its state to the kv engine, is durable. */
+/** A peer that will be started once `write`, which saves its state to the kv engine, is durable. */
 interface PendingPeer {
   readonly event: Extract<RecoveryEvent, { described: Region }>;
   readonly write: number;
@@ -78,7 +78,7 @@ export interface SavedRecovery {
   failed: readonly StoreId[];
   /** The key ranges that may have lost their majority, according to PD's last answer. */
   stranded: readonly Stranded[];
-  /** The time at which the store sent the last heartbeat that PD answered. */
+  /** When the store sent the most recent heartbeat that PD has answered. */
   vouchedAt: Micros | null;
 }
 
@@ -144,7 +144,7 @@ export class StoreRecovery {
   keeps(peer: PeerFsm | undefined): boolean {
     const { sink, settings, broken } = this.#parts;
     if (peer?.storage.initialized !== true || !isOn(removalLease, broken.rules)) return false;
-    // A peer that is busy with the disk could only be destroyed later, when the removal lease may have expired.
+    // A peer that is waiting for the disk cannot be destroyed yet, and the removal lease may expire before it can be.
     if (peer.installing || !peer.settled) return true;
     const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
     return age < 0 || age >= removalLeaseOf(settings) || this.spares(peer.region);
@@ -187,7 +187,7 @@ export class StoreRecovery {
     }
     for (const peer of this.#store.peers.values()) {
       // Forget any report that this peer's Region was merged, because the recovery may undo the merge. If the merge
-      // survives, either the target on this store or a plan from PD will destroy the peer.
+      // stands, either the target on this store or a plan from PD will destroy the peer.
       if (isOn(distrustLostNews, broken.rules)) peer.merge.mergedInto = null;
       peer.readProgress.forgetPending();
       if (peer.force !== null) peer.force.orderedAt = now;

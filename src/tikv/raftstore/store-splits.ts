@@ -1,6 +1,6 @@
 // Finishes a split once it is on a store's disk. The store creates the new Regions' peers, lets them campaign if it leads
-// the parent Region, and delivers the messages that arrived for them early. (TiKV: fsm/peer.rs on_ready_split_region,
-// maybe_campaign; fsm/store.rs pending_msgs)
+// the parent Region, and delivers any messages that arrived before they existed. (TiKV: fsm/peer.rs
+// on_ready_split_region, maybe_campaign; fsm/store.rs pending_msgs)
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
@@ -31,8 +31,8 @@ export class StoreSplits {
   readonly #store: SplittingStore;
   #parked: readonly RaftMessage[];
   /**
-   * The new Regions of splits that happened while another store led the parent. Their peers campaign if this store
-   * becomes the parent's leader.
+   * The Regions that were split off while another store led their parent. Their peers campaign if this store becomes the
+   * parent's leader.
    */
   readonly #uncampaigned: Map<RegionId, readonly RegionId[]>;
   /** The splits that have not been reported to the upper layers yet. */

@@ -3,7 +3,10 @@
 import type { DiskFullness } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
-/** The maximum percentage of free space at each usage level. TiKV calls a disk almost full at its reserve of 5%. */
+/**
+ * The maximum percentage of free space at each usage level. TiKV considers a disk almost full when only its 5% reserve is
+ * left.
+ */
 const FREE_PERCENT: Readonly<Record<DiskFullness, number>> = {
   Normal: 100,
   AlmostFull: 5,

@@ -196,7 +196,7 @@ export class Store {
     return error;
   }
 
-  /** Returns a new tag, which connects a read or write with its result. */
+  /** Returns a new tag, which is used to match a read or write with its result. */
   nextTag(): number {
     this.#tags += 1;
     return this.#tags;
@@ -425,16 +425,16 @@ export class Store {
     { fromPeer, regionId, startKey, endKey }: RaftMessage,
     answer: RaftMessage | undefined,
   ): void {
-    // The reply could make the sender destroy its replica. If a recovery may need those keys, this store does not
-    // reply, because the sender may not know about the recovery yet. The check uses the range in the message if there
-    // is one, because the sender's replica may cover more keys than this store knows of.
+    // The reply could make the sender destroy its replica, and the sender may not know about a recovery yet. So this
+    // store stays silent if a recovery may need those keys. It checks the range in the message if there is one, because
+    // the sender's replica may cover more keys than this store knows of.
     const isRangeNamed = startKey !== undefined && endKey !== undefined;
     const range = isRangeNamed ? { startKey, endKey } : this.region(regionId);
     if (answer === undefined || this.recovery.spares(range)) return;
     this.#options.sink.send(storeNode(fromPeer.storeId), answer);
   }
 
-  /** Does the work that peers have queued, such as starting the peers of a split or destroying removed ones. */
+  /** Does the work that peers have queued, such as starting new peers after a split or destroying removed ones. */
   #sweep(): void {
     this.merges.sweep();
     const reports = this.#snapshots.takeReports();
@@ -526,8 +526,8 @@ export class Store {
   }
 
   /**
-   * Called when PD does not know a replica's Region. Returns that Region and the store's other Regions, from which PD
-   * decides whether the replica is obsolete. Returns null if the replica must stay in any case.
+   * Called when PD does not know a replica's Region. Returns that Region and the store's other Regions, which PD uses to
+   * decide whether the replica is obsolete. Returns null if the replica must be kept whatever PD says.
    */
   possibleLeftover(regionId: RegionId): { region: Region; others: Region[] } | null {
     const peer = this.#peers.get(regionId);

@@ -1,6 +1,6 @@
-// A destroyed peer leaves a tombstone, so that a late message cannot create it again. The tombstone is synced to the kv
-// engine before the peer's Raft log is deleted. If the power fails in between, the next start finishes the job. (TiKV:
-// peer.rs destroy, peer_storage.rs clear_meta)
+// A destroyed peer leaves a tombstone, so that a late message cannot recreate it. The tombstone is synced to the kv
+// engine before the peer's Raft log is deleted. If the power fails in between, the store finishes the cleanup when it
+// restarts. (TiKV: peer.rs destroy, peer_storage.rs clear_meta)
 
 import type { RegionId } from '../ids.ts';
 import { holds } from '../rules/decide.ts';

@@ -1,4 +1,4 @@
-// Counts voters for the rules that need a majority outside Raft itself.
+// Counts voters for rules outside the Raft core that need a majority.
 
 import type { PeerId } from '../ids.ts';
 import type { Membership } from '../raft/configuration.ts';

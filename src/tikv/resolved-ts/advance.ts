@@ -1,8 +1,7 @@
 // Advances the resolved timestamps of the Regions that a store leads. In each round, the store gets a timestamp from PD
-// and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp.
-// If a lock is older, the promise reaches only to that lock's start timestamp. None of this goes through Raft, so
-// hibernating Regions stay asleep. (TiKV: components/resolved_ts/src/advance.rs,
-// raftstore/src/store/worker/check_leader.rs)
+// and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp,
+// or the oldest lock's start timestamp if that is earlier. None of this goes through Raft, so hibernating Regions stay
+// asleep. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
 
 import { clonePlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -74,8 +73,8 @@ export class AdvanceTsWorker {
     const { store, storeId, settings, concurrency, broken } = this.#options;
     if (!settings['resolved-ts.enable'] || ts === this.#round?.ts) return;
     this.#endRound();
-    // An async commit must not choose a commit timestamp at or below the resolved one. Raising max_ts ensures that for
-    // future prewrites. Those that are already under way hold in-memory locks, which are checked next.
+    // An async commit must not choose a commit timestamp at or below the resolved one. Raising max_ts ensures this for
+    // future prewrites. Prewrites already in progress hold in-memory locks, which are checked next.
     if (holds(raiseMaxTs, { roundTs: ts, maxTs: concurrency.maxTs }, broken.rules))
       concurrency.maxTs = ts;
     const memoryLock = this.#limitingLock(
@@ -119,7 +118,7 @@ export class AdvanceTsWorker {
     this.#settle(round);
   }
 
-  /** Returns this store's replica if it knows the same leader, term and epoch, and null otherwise. */
+  /** Returns this store's replica if it agrees on the leader, term and epoch, and null otherwise. */
   #agreeingPeer({ regionId, peerId, term, epoch }: LeaderInfo): PeerFsm | null {
     const peer = this.#options.store.peer(regionId);
     if (peer?.term !== term || peer.raw.raft.leaderId !== peerId) return null;

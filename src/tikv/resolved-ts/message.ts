@@ -1,4 +1,4 @@
-// Defines the CheckLeader request that a store sends to each other store once per round, and its response. (kvproto:
+// Defines the CheckLeader request that a store sends to every other store once per round, and its response. (kvproto:
 // kvrpcpb.proto CheckLeader)
 
 import type { PeerId, RegionId } from '../ids.ts';
@@ -17,7 +17,7 @@ export interface LeaderInfo {
 
 export interface CheckLeaderRequest {
   readonly type: 'check-leader';
-  /** The timestamp from PD with which the round began. It identifies the round. */
+  /** The PD timestamp that started the round. It also identifies the round. */
   readonly ts: number;
   readonly leaders: readonly LeaderInfo[];
 }
@@ -25,7 +25,7 @@ export interface CheckLeaderRequest {
 export interface CheckLeaderResponse {
   readonly type: 'check-leader-response';
   readonly ts: number;
-  /** The Regions whose replica knows the same leader, term and epoch. */
+  /** The Regions whose replica on the responding store agrees on the leader, term and epoch. */
   readonly confirmed: readonly RegionId[];
 }
 

@@ -28,8 +28,8 @@ export const raiseMaxTs: Rule<{
 };
 
 /**
- * A resolved timestamp stops at the start of the Region's oldest prewrite lock. That transaction is unfinished, and may
- * still commit at any timestamp after its start.
+ * A resolved timestamp cannot pass the start timestamp of the Region's oldest prewrite lock. That transaction is
+ * unfinished, and may still commit at any timestamp after its start.
  */
 export const stopAtLocks: Rule<LockFacts> = {
   id: 'resolved-ts/stop-at-locks',

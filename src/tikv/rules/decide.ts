@@ -1,6 +1,6 @@
-// Evaluates the engine's rules, its named yes-or-no decisions. A rule's own predicate normally decides, but the rule may
-// be switched off, missing from the node's engine version (edition), or replaced by an expression that a user wrote. This
-// file applies those overrides, which are listed in `broken`.
+// Evaluates the engine's rules, which are named yes-or-no decisions. A rule's own predicate normally decides, but the
+// rule may be switched off, missing from the node's engine version (edition), or replaced by an expression that a user
+// wrote. This file applies those overrides, which are listed in `broken`.
 
 import type { FactValue } from '../../base/flat-rule.ts';
 import type { AnyRule, Broken, Rule, Verdict } from './rule.ts';
@@ -19,7 +19,7 @@ export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: 
 export const holds = <Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): boolean =>
   broken.length === 0 ? rule.holds(facts) : decide(rule, facts, broken).holds;
 
-/** Returns true unless the rule is switched off or weakened. It guards steps that have no predicate to ask. */
+/** Returns true unless the rule is switched off or weakened. It guards steps that have no predicate to evaluate. */
 export const isOn = (rule: AnyRule, broken: Broken): boolean =>
   switchOf(rule, broken) === undefined;
 
@@ -30,9 +30,9 @@ export const wasOverruled = ({ facts }: Verdict): boolean => facts['broken'] ===
 export const expressionWins = ({ id }: Pick<AnyRule, 'id'>): boolean => id.startsWith('raft/');
 
 /**
- * Overrides the verdict if the rule is switched off, or if a user wrote an expression under its id. A `txn` or `mvcc`
- * verdict always records the name of the switch, while other verdicts get `broken: true` only if the switch changed the
- * answer. Stored journals depend on these differences.
+ * Overrides the verdict if the rule is switched off, or if a user wrote an expression for it. A `txn` or `mvcc` verdict
+ * always records the name under which the rule was switched off. Other verdicts get `broken: true`, and only if the
+ * answer changed. Stored journals depend on these differences.
  */
 function overridden<Facts>(
   rule: Rule<Facts>,
@@ -57,7 +57,7 @@ const overruled = (verdict: Verdict, answer: boolean): Verdict =>
     ? verdict
     : { ...verdict, holds: answer, facts: { ...verdict.facts, broken: true } };
 
-/** If a user wrote an expression under the rule's id, returns that expression's verdict instead of the given one. */
+/** If a user wrote an expression for this rule, returns that expression's verdict instead of the given one. */
 function rewritten({ id, writable = {} }: Rule<never>, verdict: Verdict, broken: Broken): Verdict {
   const written = writtenIn(broken);
   const expression = written?.get(id);

@@ -1,6 +1,6 @@
-// The types that describe rules. A rule is a named decision of the engine, declared once in a file beside the code that
-// asks it. Declarations are the same in every cluster. A user can switch a rule off or replace it with an expression (a
-// written rule), and decide.ts applies those overrides.
+// The types that describe rules. A rule is a named decision that the engine makes, declared once in a file next to the
+// code that evaluates it. Declarations are the same in every cluster. A user can switch a rule off or replace it with an
+// expression (a written rule), and decide.ts applies those overrides.
 
 import type { Facts as FlatFacts, FactType } from '../../base/flat-rule.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -45,8 +45,8 @@ export interface Rule<Facts> extends Declaration {
   readonly writable?: Readonly<Record<string, FactType>>;
   readonly exercise?: ExerciseLink<Facts>;
   /**
-   * Converts the facts to the form that the journal records. By default, they are recorded unchanged. A fact that has
-   * the same name in both forms must mean the same in both.
+   * Converts the facts to the form that the journal records. By default, they are recorded unchanged. A fact that has the
+   * same name in both forms must have the same meaning.
    */
   readonly recorded?: (facts: Facts) => Verdict['facts'];
 }
@@ -56,7 +56,7 @@ export interface ExerciseLink<Facts> {
   readonly name: string;
   /**
    * Restates a decision in the exercise's terms, or returns null for a special case that the engine's rule decides. An
-   * exercise that replaces a whole step of the protocol has no such function, because that step asks the student's
+   * exercise that replaces a whole step of the protocol has no such function, because that step evaluates the student's
    * expression directly.
    */
   readonly question?: (facts: Facts) => ExerciseQuestion | null;
@@ -78,10 +78,10 @@ export interface Procedure extends Declaration {
 export type AnyRule = Rule<never> | Procedure;
 
 /**
- * A rule's answer, and the facts that it was based on. `holds` is true if the answer was yes. Each rule's declaration
- * says what a yes means, which the name alone does not tell you: `txn/write-conflict` holds if there is a conflict, but
- * `raft/persist-before-send` holds if a message need not wait. A switch can add the fact `broken`, and a written rule
- * adds the fact `written`.
+ * A rule's answer, and the facts that it was based on. `holds` is true if the answer was yes. See the rule's declaration
+ * for what a yes means, since the name alone does not tell you: `txn/write-conflict` holds if there is a conflict, but
+ * `raft/persist-before-send` holds if a message need not wait. Switching a rule off can add the fact `broken`, and a
+ * user-written rule adds the fact `written`.
  */
 export interface Verdict {
   readonly rule: string;

@@ -61,7 +61,7 @@ export function writtenIn(broken: Broken): WrittenRules | null {
  */
 let collected: RuleAnswer[] | null = null;
 
-/** Runs `work`, and appends each evaluation of a user's expression to `answers`. They are kept if `work` throws. */
+/** Runs `work`, and appends each evaluation of a user's expression to `answers`, even if `work` then throws. */
 export function collectAnswers<T>(answers: RuleAnswer[], work: () => T): T {
   collected = answers;
   try {

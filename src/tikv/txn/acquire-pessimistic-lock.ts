@@ -1,5 +1,5 @@
-// AcquirePessimisticLock locks keys before they are written. If the request allows it, it waits for another transaction's
-// lock. Invariant: it locks all keys of the request, or none. (TiKV:
+// AcquirePessimisticLock locks keys before they are written. If another transaction holds a lock, the request may choose
+// to wait for it. Invariant: it locks all of the requested keys, or none. (TiKV:
 // src/storage/txn/commands/acquire_pessimistic_lock.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';

@@ -1,5 +1,5 @@
-// Describes the entries of transactions for the raftstore, which knows nothing about versions: what an entry means, and
-// what it changed once applied. (TiKV: the coprocessor host's observers)
+// Describes transactional log entries for the raftstore, which knows nothing about MVCC. It reports what an entry means,
+// and what it changed once applied. (TiKV: the coprocessor host's observers)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { WriteBatch } from '../kv/engine.ts';
@@ -80,7 +80,7 @@ function commitContent(writes: readonly WriteWritten[]): TxnContent {
   return content('commit', keysOf(writes), startTs, commitTs);
 }
 
-/** Describes a batch that writes locks. A reader's push is recognized by a min_commit_ts higher than a prewrite would set. */
+/** Describes a batch that writes locks. If min_commit_ts is higher than a prewrite would set it, a reader has pushed it. */
 function lockContent(locks: readonly LockWritten[]): TxnContent {
   const [first] = locks as [LockWritten];
   const { startTs, minCommitTs, lockType, forUpdateTs, useAsyncCommit } = first;

@@ -1,4 +1,4 @@
-// Checks that a key does not exist. Its newest record decides, ignoring Lock and Rollback records. (TiKV:
+// Checks that a key does not exist, based on its newest record other than a Lock or Rollback. (TiKV:
 // src/storage/txn/actions/check_data_constraint.rs)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -55,8 +55,8 @@ export function checkSecondaryLocks(
 }
 
 /**
- * Returns the transaction's outcome on a key where it has no prewrite lock. If the key records no outcome yet, the
- * transaction is rolled back there.
+ * Returns the transaction's outcome on a key where it has no prewrite lock. If the key has no record of an outcome yet,
+ * the transaction is rolled back on that key.
  */
 function outcomeOfKey(work: Work, key: Bytes, lock: Lock | null): { status: Status; commitTs: Ts } {
   const { reader, txn } = work;

@@ -130,8 +130,8 @@ function checkSpecialLock(
     if (request.resolvingPessimisticLock || lock.type !== 'Pessimistic') {
       return refused({ kind: 'PrimaryMismatch', lockInfo: lockInfoOf(key, lock) });
     }
-    // The caller met a prewrite lock that names this key as its primary. This pessimistic lock names another key, so it
-    // is left over from before the transaction changed its primary.
+    // The caller ran into a prewrite lock that names this key as its primary. But this key's pessimistic lock names a
+    // different primary, so it is left over from before the transaction switched primaries.
     const missing = checkLockMissing(work, request, null);
     if (missing.ok) txn.unlock(key, lock, 0);
     return missing;

@@ -1,4 +1,4 @@
-// Tests how other clients resolve a transaction, and the properties that every command has.
+// Tests how other clients resolve a transaction, and the properties that all commands share.
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../base/hash.ts';
 import {

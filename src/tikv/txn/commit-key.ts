@@ -46,7 +46,7 @@ function commitRecordOf(lock: Lock, commitTs: Ts): Write {
   };
 }
 
-/** Answers a commit whose lock is gone. It succeeds only if the key was already committed, as happens after a retry. */
+/** Handles a commit whose lock is gone. It succeeds only if the key was already committed, as happens after a retry. */
 function answerMissingLock(work: Work, key: Bytes, commitTs: Ts): Refusable<null> {
   const { startTs } = work.txn;
   const record = work.reader.getTxnCommitRecord(key, startTs);

@@ -1,6 +1,5 @@
-// Commit is the second phase. It commits all keys of the request, or none of them. The whole transaction counts as
-// committed once its primary key is.
-// (TiKV: src/storage/txn/commands/commit.rs)
+// Commit is the second phase of a two-phase commit. It commits all of the requested keys, or none. The whole transaction
+// counts as committed once its primary key is. (TiKV: src/storage/txn/commands/commit.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import { commitKey } from './commit-key.ts';

@@ -1,6 +1,6 @@
-// A store's in-memory record of reads and of prewrites in progress. Invariant: max_ts only grows, and a lock is in the
-// table from before max_ts is read until its batch is applied.
-// (TiKV: components/concurrency_manager/src/{lib,lock_table}.rs)
+// A store's in-memory record of reads and of prewrites in progress. Invariants: max_ts only grows, and a lock enters the
+// table before its prewrite reads max_ts and stays until its batch is applied. (TiKV:
+// components/concurrency_manager/src/{lib,lock_table}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeLock, encodeLock } from '../mvcc/lock.ts';

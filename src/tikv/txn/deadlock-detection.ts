@@ -64,7 +64,7 @@ export class DeadlockDetection {
     this.#waiting = [...(saved?.waiting ?? [])];
   }
 
-  /** Records whether this store now leads the Region and that Region holds the first key. */
+  /** Records whether this store now leads the first Region. `leadsFirst` is true if it leads `regionId` and that is the first. */
   onLeadership(regionId: RegionId, leadsFirst: boolean): void {
     if (leadsFirst === (regionId === this.#firstRegion)) return;
     this.#firstRegion = leadsFirst ? regionId : null;

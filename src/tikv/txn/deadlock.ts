@@ -1,6 +1,5 @@
-// Detects deadlocks in the cluster's wait-for graph, which the leader of the first Region keeps. The graph never has a
-// cycle, because a wait that would close one is refused.
-// (TiKV: src/server/lock_manager/deadlock.rs)
+// Detects deadlocks in the cluster's wait-for graph, which is kept by the first Region's leader. The graph never has a
+// cycle, because a wait that would close one is refused. (TiKV: src/server/lock_manager/deadlock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Ts } from '../mvcc/timestamp.ts';

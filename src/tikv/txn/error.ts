@@ -1,5 +1,5 @@
-// The errors of transactional commands, under TiKV's names. Each carries its facts as fields, so no caller has to parse
-// text. Invariant: every error is definite, meaning that the command changed nothing. (TiKV: src/storage/mvcc/mod.rs,
+// The errors that transactional commands return, named as in TiKV. Each carries its details as fields, so no caller has
+// to parse text. Invariant: an error always means that the command changed nothing. (TiKV: src/storage/mvcc/mod.rs,
 // src/storage/txn/mod.rs; kvproto: kvrpcpb.proto KeyError)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// The events of the transaction layer. A command's event carries the verdicts that explain its result. Changes to
-// individual versions are reported separately by `eventsOfBatch`, when the batch is applied.
+// The transaction layer's events. A command's event carries the verdicts that explain its result. Changes to individual
+// versions are reported separately by `eventsOfBatch`, when the batch is applied.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -88,7 +88,7 @@ export type TxnEvent =
   | ({ readonly type: 'txn/heart-beat-rejected'; readonly keys: readonly Bytes[] } & Rejected)
   /** A store rejected a transactional read. */
   | ({ readonly type: 'txn/read-rejected'; readonly keys: readonly Bytes[] } & Rejected)
-  /** Garbage collection looked for old versions below the safe point, and deleted this many. */
+  /** Garbage collection looked for old versions below the safe point. `deleted` is the number that it removed. */
   | {
       readonly type: 'txn/versions-collected';
       readonly safePoint: PlainTs;

@@ -1,6 +1,6 @@
-// Runs a command as a pure function of a snapshot, a request and the store's memory. It never waits, and returns its
-// effects for the scheduler to apply. A damaged record fails only the command that reads it.
-// (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
+// Runs a command as a pure function of a snapshot, a request and the store's in-memory state. It never waits, and returns
+// its effects for the scheduler to apply. A damaged record fails only the command that reads it. (TiKV:
+// src/storage/txn/commands/mod.rs, process_write / process_read)
 
 import { assert } from '../../base/assert.ts';
 import type { KvSnapshot } from '../kv/engine.ts';

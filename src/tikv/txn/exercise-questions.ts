@@ -5,8 +5,8 @@ import type { WriteType } from '../mvcc/write.ts';
 import type { ExerciseLink } from '../rules/rule.ts';
 
 /**
- * The student's rule is asked about other transactions' commits. The built-in rule still handles rollback records, and
- * records whose start or commit timestamp equals the writer's timestamp.
+ * The student's rule decides only about other transactions' commits. The built-in rule still handles rollback records,
+ * and records whose start or commit timestamp equals the writer's timestamp.
  */
 export const CONFLICT: ExerciseLink<{
   ts: Ts;

@@ -1,6 +1,6 @@
 // Implements UnsafeDestroyRange, in which a store deletes a range of transactional keys directly from its engine,
-// bypassing Raft, latches and Regions. A client asks every store, and guarantees that the range is not in use meanwhile.
-// (TiKV: src/server/gc_worker/gc_worker.rs unsafe_destroy_range)
+// bypassing Raft, latches and Regions. The client sends the request to every store, and must ensure that nobody uses the
+// range meanwhile. (TiKV: src/server/gc_worker/gc_worker.rs unsafe_destroy_range)
 
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';

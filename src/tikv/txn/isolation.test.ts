@@ -89,7 +89,7 @@ describe('what snapshot isolation allows', () => {
   test('write skew: two that read both and write one each are both committed', () => {
     const store = accounts();
     const sum = (ts: number) => Number(store.mustGet('x', ts)) + Number(store.mustGet('y', ts));
-    // Write skew: each transaction's own snapshot shows that the sum stays above zero.
+    // Write skew: judging by its own snapshot, each transaction's write keeps the sum above zero.
     expect([sum(10), sum(11)]).toEqual([2, 2]);
     store.must(put('x', '0', 10));
     store.must(put('y', '0', 11));

@@ -52,7 +52,7 @@ export function holderAhead(latches: SlotLatches, latch: Latch): number | null {
   return slot === undefined ? null : (lineOf(latches, slot)[0] ?? null);
 }
 
-/** Releases all slots. Returns the commands that are now first in line, each once. */
+/** Releases all of the command's slots. Returns the commands that are now first in line, without duplicates. */
 export function release(latches: SlotLatches, latch: Latch, id: number): number[] {
   const woken = new Set<number>();
   for (const slot of latch.slots.slice(0, latch.owned)) {

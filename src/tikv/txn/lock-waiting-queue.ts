@@ -18,7 +18,7 @@ export interface Waiter {
   readonly request: AcquirePessimisticLockRequest;
   /** The host's identifier for the command. */
   readonly cookie: number;
-  /** Node time in microseconds. */
+  /** When the wait times out, in microseconds on the node's clock. */
   readonly deadline: number;
 }
 
@@ -38,7 +38,7 @@ export interface LockWaitQueues {
   readonly delayed: DelayedWake[];
 }
 
-/** The result of waking: clients that must try again, and requests that resume inside the store. */
+/** The result of a wake-up: waiters whose clients must retry, and waiters that resume inside the store. */
 export interface Woken {
   readonly answered: { readonly waiter: Waiter; readonly conflict: WriteConflict }[];
   readonly resumed: Waiter[];
@@ -105,8 +105,8 @@ export function wakeUp(
 }
 
 /**
- * Runs the delayed wake-ups that are due. Each answers its waiters in order, up to the first in ForceLock mode, which
- * resumes in the store.
+ * Runs the delayed wake-ups that are due. Each one answers its key's waiters in order until it reaches one in ForceLock
+ * mode, which resumes inside the store.
  */
 export function wakeDelayed(queues: LockWaitQueues, now: number): Woken {
   const woken: Woken = { answered: [], resumed: [] };

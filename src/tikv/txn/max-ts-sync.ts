@@ -1,6 +1,6 @@
-// Syncs a new leader's max_ts with PD. A new leader does not know at which timestamps the old one served reads. It may
-// not compute a commit timestamp until it has a fresh one from PD, which is above every read so far. (TiKV: raftstore
-// require_updating_max_ts, txn_ext.rs)
+// Syncs a new leader's max_ts with PD. A new leader does not know at which timestamps the old one served reads. It must
+// not compute a commit timestamp until it has a fresh timestamp from PD, which is above that of every read so far. (TiKV:
+// raftstore require_updating_max_ts, txn_ext.rs)
 
 import type { Micros, RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -48,7 +48,7 @@ export class MaxTsSync {
     return led?.term === term && led.call === 0;
   }
 
-  /** Records the term in which this store leads a Region, or null if it does not. A new leadership triggers a call to PD. */
+  /** Records the term in which this store leads a Region, or null if it does not. Becoming the leader triggers a call to PD. */
   onLeadership(regionId: RegionId, term: number | null): 'lost' | 'won' | 'same' {
     if (term === null) return this.#led.delete(regionId) ? 'lost' : 'same';
     if (this.#led.get(regionId)?.term === term) return 'same';

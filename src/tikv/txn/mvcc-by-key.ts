@@ -13,7 +13,7 @@ export function mvccGetByKey(work: Work, request: MvccGetByKeyRequest): CommandO
   return { response: { type: 'mvcc-get-by-key', ...infoOf(work, request.key) }, events: [] };
 }
 
-/** Finds the Region's first key with a write record of this transaction. A key that is only locked is not found. */
+/** Finds the Region's first key with a write record from this transaction. Keys that are only locked are skipped. */
 export function mvccGetByStartTs(work: Work, request: MvccGetByStartTsRequest): CommandOutput {
   const range = clip(work.context.range, '', null);
   for (const [at, record] of work.reader.snapshot.range('write', range.from, range.to)) {

@@ -1,6 +1,6 @@
-// Holds a Region's pessimistic locks that exist only in its leader's memory. They are lost with the leader, and prewrite
-// then amends them. Invariant: a lock is in memory or on disk, never both, and one that a proposed batch removes is never
-// proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
+// Holds a Region's pessimistic locks that exist only in its leader's memory. If the leader is lost, so are they, and
+// prewrite then amends them. Invariants: a lock is in memory or on disk, never both, and a lock that a proposed batch
+// removes is never proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvOp, WriteBatch } from '../kv/engine.ts';
@@ -17,7 +17,7 @@ export interface PessimisticLocks {
   /** The maximum number of locks in memory. Further locks go to disk, so with 0 all of them do. */
   readonly limit: number;
   readonly locks: Map<Bytes, Lock>;
-  /** The keys whose locks a proposed batch removes. */
+  /** The keys whose locks will be removed by a batch that has been proposed. */
   readonly leaving: Set<Bytes>;
 }
 
@@ -93,7 +93,7 @@ export function proposeAll(table: PessimisticLocks, status: LocksStatus): KvOp[]
   return lockOps(staying.map(([key, lock]) => ({ key, lock })));
 }
 
-/** Empties the table when the leadership is lost or won. */
+/** Empties the table when this store gains or loses leadership. */
 export function resetLocks(table: PessimisticLocks, status: LocksStatus): void {
   table.status = status;
   table.locks.clear();

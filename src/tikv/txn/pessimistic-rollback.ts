@@ -1,5 +1,5 @@
-// PessimisticRollback removes pessimistic locks without leaving a record. Invariant: a prewritten lock stays, and the
-// command never fails. (TiKV: src/storage/txn/commands/pessimistic_rollback.rs)
+// PessimisticRollback removes pessimistic locks without leaving a record. Invariant: it never removes a prewrite lock,
+// and it never fails. (TiKV: src/storage/txn/commands/pessimistic_rollback.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs } from '../mvcc/timestamp.ts';
@@ -14,7 +14,7 @@ export function pessimisticRollback(
   for (const key of request.keys) {
     const lock = work.reader.loadLock(key);
     if (lock?.type !== 'Pessimistic' || lock.startTs !== request.startTs) continue;
-    // Keep a lock with a higher for_update_ts, because a later statement of the transaction took it.
+    // Keep a lock with a higher for_update_ts, because a later statement in the transaction acquired it.
     if (lock.forUpdateTs > request.forUpdateTs) continue;
     work.txn.unlock(key, lock, 0);
     unlocked.push(key);

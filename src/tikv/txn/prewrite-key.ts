@@ -23,7 +23,7 @@ export interface PrewriteKey {
   readonly request: PrewriteRequest;
   readonly mutation: Mutation;
   readonly commitKind: CommitKind;
-  /** The keys to list in the lock, or null unless this is an async commit. Only the primary's lock lists any. */
+  /** The secondary keys to list in the lock, or null unless this is an async commit. Only the primary lock lists any. */
   readonly secondaries: readonly Bytes[] | null;
 }
 
@@ -194,8 +194,8 @@ function minCommitTsOf(work: Work, { request, commitKind }: PrewriteKey, lock: L
 }
 
 /**
- * Writes the lock of an async or one-phase commit. Its min_commit_ts accounts only for the reads served so far, so
- * later reads must see the lock at once. It is therefore also kept in memory until Raft has applied the write.
+ * Writes the lock for an async or one-phase commit. Its min_commit_ts accounts only for the reads served so far, so later
+ * reads must see the lock immediately. It is therefore also kept in memory until Raft has applied the write.
  */
 function writeCommittingLock(
   { txn }: Work,
@@ -222,7 +222,10 @@ function writeCommittingLock(
   return granted(minCommitTs);
 }
 
-/** Lets a prewrite continue after its pessimistic lock was lost, if no other transaction can have changed the key. */
+/**
+ * Lets a prewrite continue after its pessimistic lock was lost, provided that no other transaction could have changed the
+ * key.
+ */
 function amendLostLock(work: Work, at: PrewriteKey): Refusable<LockStatus> {
   const { startTs } = at.request;
   const { key } = at.mutation;

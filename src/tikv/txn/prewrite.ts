@@ -1,7 +1,6 @@
-// Prewrite is the first phase of a commit. It locks all keys of the request, or none of them. If the client asks for an
-// async or one-phase commit, the store also chooses the timestamp. Repeating a request that succeeded changes nothing,
-// so clients can safely retry.
-// (TiKV: src/storage/txn/commands/prewrite.rs)
+// Prewrite is the first phase of a commit. It locks all of the requested keys, or none. If the client asks for an async
+// or one-phase commit, the store also chooses the commit timestamp. Repeating a request that succeeded changes nothing,
+// so clients can safely retry. (TiKV: src/storage/txn/commands/prewrite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs } from '../mvcc/timestamp.ts';
@@ -96,9 +95,7 @@ function prewriteOne(
   return null;
 }
 
-/**
- * Returns whether this error could mean that the prewrite is a late duplicate, and its transaction already committed.
- */
+/** Returns whether this error could mean that the prewrite is a late duplicate from a transaction that has already committed. */
 function mayBeRetry(error: TxnError): boolean {
   if (error.kind === 'WriteConflict') return error.conflictCommitTs > error.startTs;
   return (

@@ -1,5 +1,5 @@
-// The rules for the order of a transaction's steps, and of garbage collection. No single store sees all of these steps,
-// so it is mainly clients that evaluate these rules. The model checker uses them too.
+// The rules that order the steps of transactions and garbage collection. No single store sees all of these steps, so the
+// rules are evaluated mainly by clients. The model checker uses them too.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rule } from '../rules/rule.ts';
@@ -45,8 +45,8 @@ export const primaryFirst: Rule<{
 };
 
 /**
- * A client may resolve a secondary lock only after the primary key has given it the transaction's outcome. An expired
- * lock proves nothing, because its owner may have committed the primary just before it crashed.
+ * A client may resolve a secondary lock only after it has learned the transaction's outcome from the primary key. An
+ * expired lock proves nothing, because its owner may have committed the primary just before it crashed.
  */
 export const primaryDecides: Rule<{
   /**
@@ -82,9 +82,9 @@ export const asyncAllLocked: Rule<{
 };
 
 /**
- * A client may treat an error as proof of failure only if the transaction cannot have committed despite the error.
- * Otherwise it could roll back some keys of a committed transaction. This doubt can arise at three steps of a commit,
- * and each step supplies one of the three facts.
+ * A client may treat an error as proof of failure only if the transaction cannot have committed anyway. Otherwise it
+ * could roll back some keys of a committed transaction. The outcome can be in doubt at three points in a commit, and each
+ * of this rule's facts covers one of them.
  */
 export const certainOutcome: Rule<{
   /** True if an async or one-phase prewrite got no answer, so it may have committed the transaction. */

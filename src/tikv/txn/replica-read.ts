@@ -1,7 +1,7 @@
-// Lets a transaction read at a follower. The follower cannot see locks that are still only in the leader's memory, and
-// only the leader's max_ts affects commit timestamps. Its ReadIndex request therefore describes the read, so that the
-// leader can raise max_ts and return the locks that block it.
-// (TiKV: src/server/raftkv/mod.rs ReplicaReadLockChecker)
+// Lets a transaction read from a follower. The follower cannot see locks that are still only in the leader's memory, and
+// only the leader's max_ts affects commit timestamps. So the follower describes the read in its ReadIndex request, and
+// the leader raises max_ts and returns any locks that block the read. (TiKV: src/server/raftkv/mod.rs
+// ReplicaReadLockChecker)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockCheckFacts } from '../mvcc/point-getter.ts';
@@ -28,7 +28,7 @@ interface LockCheck {
   readonly locks?: SavedConcurrencyManager['locks'];
 }
 
-/** Encodes the check that a follower sends to its leader. It is empty if the request reads no versions. */
+/** Encodes the lock check that a follower sends to its leader. It is empty unless the request reads at a timestamp. */
 export function lockCheckOf(request: TxnRequest): Bytes {
   const range = rangeOf(request);
   if (range === null || !('version' in request)) return '';
@@ -44,7 +44,7 @@ function rangeOf(request: TxnRequest): Pick<LockCheck, 'from' | 'to'> | null {
   return request.type === 'scan' || request.type === 'batch-get' ? { from: '', to: null } : null;
 }
 
-/** Runs the check at the leader. It raises max_ts first, so that any later prewrite commits after the read. */
+/** Runs the lock check on the leader. It raises max_ts first, so that any later prewrite commits after the read. */
 export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken: Broken): Bytes {
   const check = JSON.parse(asked) as LockCheck;
   const ts = tsOf(check.version);

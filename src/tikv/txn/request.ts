@@ -80,14 +80,17 @@ export interface CheckSecondaryLocksRequest {
 }
 
 /**
- * Resolves every lock of these transactions in the Region, one batch at a time. A `commitTs` of 0 means roll back. The
- * command alternates between scanning for locks, with `keys` null and no latches, and resolving the locks that it found,
- * with the latches of `keys`.
+ * Resolves all of these transactions' locks in the Region, one batch at a time. A `commitTs` of 0 means roll back. The
+ * command alternates between two phases. With `keys` null, it scans for locks and takes no latches. With `keys` set, it
+ * latches those keys and resolves their locks.
  */
 export interface ResolveLockRequest {
   readonly type: 'resolve-lock';
   readonly txns: readonly { readonly startTs: Ts; readonly commitTs: Ts }[];
-  /** The user key at which the scan resumes. Null means the beginning during a scan, and nothing left during resolution. */
+  /**
+   * The user key at which the scan resumes. While scanning, null means "from the start". While resolving, it means "no
+   * more keys".
+   */
   readonly scanKey: Bytes | null;
   readonly keys: readonly FoundLock[] | null;
 }
@@ -140,7 +143,7 @@ interface ReadAt {
   readonly isolation: IsolationLevel;
   /** The transactions known to be invisible at `version`. The read ignores their locks. */
   readonly resolvedLocks: readonly Ts[];
-  /** The transactions known to be committed by `version`. The read uses the values in their locks. */
+  /** The transactions known to be committed at or before `version`. The read uses the values in their locks. */
   readonly committedLocks: readonly Ts[];
   readonly isReplicaRead: boolean;
 }
@@ -202,7 +205,10 @@ export interface MvccGetByStartTsRequest {
   readonly startTs: Ts;
 }
 
-/** Asks for the lowest safe-ts of a store's replicas from `startKey` to `endKey` (empty: no end). It needs no Region. */
+/**
+ * Asks for the lowest safe-ts among a store's replicas in a key range. An empty `endKey` means no end. No Region is
+ * addressed.
+ */
 export interface StoreSafeTsRequest {
   readonly type: 'get-store-safe-ts';
   readonly startKey: Bytes;

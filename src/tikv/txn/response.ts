@@ -1,5 +1,5 @@
-// Defines the responses of transactional commands. An error is an ordinary response, and `wait` is one that is not final
-// yet. Invariant: a response is plain data, and its `type` is the request's type, `refused` or `wait`. (kvproto:
+// Defines the responses to transactional commands. Errors are ordinary responses, and `wait` is a response that is not
+// final yet. Invariant: a response is plain data, and its `type` is the request's type, `refused` or `wait`. (kvproto:
 // kvrpcpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -18,7 +18,7 @@ export type TxnStatus =
   | 'LockNotExistDoNothing'
   | 'PessimisticRollBack';
 
-/** The action that CheckTxnStatus took, under kvproto's names. */
+/** The action that CheckTxnStatus took, named as in kvproto. */
 export type TxnStatusAction =
   | 'NoAction'
   | 'TTLExpireRollback'

@@ -67,7 +67,7 @@ export type MissingLockStatus =
   | RecordedOutcome
   | { readonly status: 'LockNotExist' | 'LockNotExistDoNothing' };
 
-/** Returns the final outcome that a commit or rollback record gives its transaction. */
+/** Returns a transaction's final outcome, according to its commit or rollback record. */
 export function outcomeOf(
   record: Exclude<TxnCommitRecord, { readonly type: 'none' }>,
 ): RecordedOutcome {

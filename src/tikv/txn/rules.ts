@@ -50,7 +50,7 @@ export const writeConflict: Rule<{
 
 /**
  * A transaction may commit a key only while it still holds the key's lock. If the lock is gone, another client may have
- * rolled the transaction back, and it must not be committed as well.
+ * rolled the transaction back, in which case it must not commit.
  */
 export const ownLockStands: Rule<{
   key: Bytes;
@@ -89,8 +89,8 @@ export const lockExpired: Rule<{
 };
 
 /**
- * A reader that meets a running transaction raises the primary lock's min_commit_ts above its own timestamp. The
- * transaction can then commit only after the reader's snapshot, so the reader takes the old value without waiting.
+ * A reader that runs into a live transaction's lock raises the primary lock's min_commit_ts above its own timestamp. The
+ * transaction can then commit only after the reader's snapshot, so the reader can use the old value without waiting.
  */
 export const pushMinCommitTs: Rule<{
   key: Bytes;
@@ -125,7 +125,7 @@ export const commitTsExpired: Rule<{
 
 /**
  * A rollback that finds no lock still writes a record, unless the key already records the transaction's outcome. The
- * prewrite may only be delayed. Without the record it would succeed, and a rolled-back transaction could commit.
+ * prewrite might just be delayed. Without the record it would succeed, and a rolled-back transaction could commit.
  */
 export const rollbackLeavesMark: Rule<{
   key: Bytes;
@@ -164,8 +164,8 @@ export const selfRolledBack: Rule<{
 };
 
 /**
- * The rollback record of a primary key is protected, because it holds the outcome of the whole transaction. Other
- * rollback records may be replaced by the key's next rollback to save space.
+ * A primary key's rollback record is protected, because it holds the outcome of the whole transaction. Other rollback
+ * records may be replaced by the key's next rollback to save space.
  */
 export const rollbackProtected: Rule<{
   /** The key that is being rolled back. */

@@ -45,9 +45,9 @@ import type { CommandResult, TxnContext } from './work.ts';
 
 export interface SchedulerConfig {
   readonly latchSlots: number;
-  /** A new write is rejected as busy if this many commands, including reads, are already queued or running. */
+  /** A new write is rejected with ServerIsBusy if this many commands, including reads, are already queued or running. */
   readonly pendingWritesMax: number;
-  /** The longest that a request may wait for a lock. Like `wakeUpDelay`, it is in microseconds. */
+  /** The maximum time that a request may wait for a lock. Like `wakeUpDelay`, it is in microseconds. */
   readonly waitForLockTimeout: number;
   readonly wakeUpDelay: number;
 }
@@ -154,7 +154,7 @@ function begin(
   }
 }
 
-/** The Region's snapshot that a command reads, and the store's in-memory state that the scheduler updates for it. */
+/** The Region snapshot that a command reads, and the store's in-memory state, which the scheduler updates on its behalf. */
 export interface StoreMemory {
   readonly snapshot: KvSnapshot;
   readonly concurrency: ConcurrencyManager;

@@ -1,9 +1,8 @@
-// A store's transaction layer on top of its Raft groups. A command takes its latches, gets a snapshot, runs, proposes
-// its batch as one log entry, and is answered once that is applied. Its events are reported when they become true:
-// refusals and reads at once, and the rest when this store applies the batch.
-// Before it proposes a batch, the store raises max_ts and publishes the command's in-memory locks. Once the batch is
-// applied, it withdraws those locks, wakes the waiters and answers.
-// (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
+// A store's transaction layer, on top of its Raft groups. A command takes its latches, gets a snapshot, runs, proposes
+// its batch as one log entry, and is answered once that entry is applied. Events for rejections and reads are emitted
+// immediately, and the rest when this store applies the batch. Before it proposes a batch, the store raises max_ts and
+// publishes the command's in-memory locks. Once the batch is applied, it withdraws those locks, wakes the waiters and
+// answers the client. (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -84,10 +83,7 @@ const SCHEDULER: Omit<SchedulerConfig, 'pendingWritesMax'> = {
   waitForLockTimeout: WAIT_FOR_LOCK_TIMEOUT,
   wakeUpDelay: 20_000,
 };
-/**
- * A store holds at most this many times `pendingCommandsMax` open requests, including reads and those that wait for a
- * lock.
- */
+/** The limit on a store's open requests, as a multiple of `pendingCommandsMax`. Reads and lock waiters count too. */
 const HELD_PER_WRITE = 8;
 
 export type TxnSink = Sink<
@@ -235,7 +231,7 @@ export class TxnStorage {
     this.#gcWorker.onKvPersisted(write);
   }
 
-  /** Handles a timer of the transaction layer. Returns false if the timer belongs to another layer. */
+  /** Handles a transaction layer timer. Returns false if the timer belongs to another layer. */
   onTimer(name: string): boolean {
     if (this.#maxTs.onTimer(name)) return true;
     if (name !== WAIT_TIMER) return false;

@@ -1,5 +1,5 @@
-// Tests reads while batches are in flight. Every result must agree with the final records. This is the purpose of max_ts
-// and the lock table, and the test fails without either one.
+// Tests reads while batches are in flight. Every result must agree with the final records. That is what max_ts and the
+// lock table are for, and the test fails if either is removed.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getRequest, mutation, prewriteRequest } from '../../testing/model/must-store.ts';

@@ -1,6 +1,6 @@
-// Holds the working state of one command: its reader, its pending changes, and the verdicts of the rules that it asked.
-// A command never changes the store directly. It returns its effects, and the scheduler applies them.
-// (TiKV: src/storage/txn/commands/mod.rs WriteContext, WriteResult)
+// Holds the working state of one command: its reader, its pending changes, and the verdicts of the rules that it
+// evaluated. A command never changes the store directly. It returns its effects, and the scheduler applies them. (TiKV:
+// src/storage/txn/commands/mod.rs WriteContext, WriteResult)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
@@ -28,7 +28,7 @@ export interface TxnContext {
   readonly range: EncodedRange;
   /** This is false on a new leader until it has raised its max_ts to a fresh timestamp from PD. */
   readonly isMaxTsSynced: boolean;
-  /** The node's clock in microseconds, which is used for the deadlines of lock waits. */
+  /** The node's clock in microseconds, which is used for lock wait deadlines. */
   readonly now: number;
   readonly broken: Broken;
 }

@@ -1,4 +1,4 @@
-// The two checks of a key's write records that both a prewrite and a request for a pessimistic lock must pass.
+// The two checks on a key's write records that both prewrites and pessimistic lock requests must pass.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { WriteAt } from '../mvcc/reader.ts';

@@ -1,5 +1,5 @@
-// Wraps the session so that users can act while viewing the past. A command or console line then applies at the time on
-// screen, and branches off a new history if it changes anything. `window.lab` uses the unwrapped session, which always
+// Wraps the session so that users can act while viewing the past. A command or console line then applies at the displayed
+// time, and starts a new timeline branch if it changes anything. `window.lab` uses the unwrapped session, which always
 // acts in the present.
 
 import type { Act, Session } from '../../browser/protocol/session-types.ts';
@@ -20,16 +20,17 @@ export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS
 
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileViewing(session, source);
-  /** Queues the actions, because each must run in the history that the previous one may have branched off. */
+  /** Runs actions one at a time, because each may start a new timeline branch in which the next one must run. */
   let turn: Promise<unknown> = Promise.resolve();
   let acts = 0;
-  /** Applies the action at the past time on screen. Returns null without acting if the present is shown. */
+  /** Applies the action at the past moment being viewed. Does nothing and returns null if the user is viewing the present. */
   const inPast = (act: Act): Promise<RunAnswer | null> => {
     acts += 1;
     const acting = turn.then(async () => {
       const cut = cutOf(source);
       if (cut === null) return null;
-      // Skip the history notice when branching off a playground cluster, because leaving it shows its own notice.
+      // Skip the new-branch notice when branching off a playground cluster, because leaving the playground shows its own
+      // notice.
       const isCopy = isFollowing(session.state());
       const { answer, switched } = await session.histories.actAt(cut, act);
       if (switched !== null && !isCopy) noteSwitch(session, 'begun', switched);
@@ -60,7 +61,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
 /** How long the playhead must stay still before the simulation is replayed up to it in the background. */
 const REST_MS = 120;
 
-/** Replays up to the past time on screen while the user is still looking, so that acting there feels immediate. */
+/** Replays up to the past moment being viewed before the user acts, so that an action there feels immediate. */
 function prepareWhileViewing(session: Session, source: WorldSource): void {
   let seen: WorldSource['looking'] = null;
   let cancel: Cancel | undefined;
@@ -88,7 +89,7 @@ export function cutOf({ looking }: WorldSource): Cut | null {
   return looking === null ? null : { at: looking.at, records: looking.records };
 }
 
-/** Checks whether a console line, such as `help`, does the same thing whatever time is on screen. */
+/** Checks whether a console line, such as `help`, does the same thing no matter which moment is being viewed. */
 async function isTimeless(line: string): Promise<boolean> {
   const { readLine } = await import('../../lab/console/console.ts');
   const read = readLine(line, { nodes: [], regions: [], value: () => ({ problem: '' }) });

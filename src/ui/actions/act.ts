@@ -11,7 +11,7 @@ import { selectionCloser } from './close-selection.ts';
 import { logIssued } from './command-log.ts';
 import { challengeRefusal } from '../state/lesson/referee-store.ts';
 
-/** Options for describing the user's own commands, without naming the broken rule that an incident case study keeps secret. */
+/** Options for describing the user's own commands. While an incident case study is open, they keep its broken rule secret. */
 const userPerspective = (): Perspective => ({
   actor: 'you',
   isRuleSecret: isCaseOpen(useScene.getState()),

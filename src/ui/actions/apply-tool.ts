@@ -61,7 +61,7 @@ export function needsLinkEnd(tool: Tool, end: NodeId | null): boolean {
 /** Selects an entity. Selecting a message pauses the simulation, so that the message is not delivered meanwhile. */
 export function selectEntity({ session, source }: Live, entity: Entity): void {
   if (entity.type === 'message') session.stop();
-  // Only stores hold replicas, so selecting a client or PD does not change the Region in focus.
+  // Only stores hold replicas, so selecting a client or PD does not change the focused Region.
   const isApart = entity.type === 'node' && source.world.nodes[entity.node]?.kind !== 'store';
   if (!isApart && 'region' in entity && entity.region !== undefined)
     setViewer({ region: entity.region });
@@ -86,7 +86,10 @@ export function openForm(
   useFormRequest.setState({ isWanted: true, verb, pair });
 }
 
-/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to its “Now” tab. */
+/**
+ * Handles Esc by doing the first of these that applies: deactivate the tool, clear the selection, or return the side
+ * panel to “Now”.
+ */
 export function cancel(): void {
   const { tool, selection } = useViewer.getState();
   if (tool === 'drop') closeSide('messages');

@@ -1,5 +1,5 @@
-// Slows playback and makes the step button advance by transaction while the bank-transfer example is shown. These
-// settings and the prefilled client form are reset once its accounts are no longer displayed.
+// While the bank transfer example is shown, this slows playback and makes the step button advance by transaction. These
+// settings and the prefilled client form are reset once the example's accounts are no longer displayed.
 
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';

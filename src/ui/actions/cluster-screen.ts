@@ -1,5 +1,5 @@
-// Tracks which screen the “Your cluster” link opens, and keeps the view shown in the workbench (the screen with all
-// tools) in sync with the URL.
+// Tracks which screen the “Your cluster” link opens. Also syncs the URL with the view selected in the workbench (the
+// screen with all the tools).
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
@@ -43,7 +43,7 @@ export function openWorkbench(): void {
 export const rememberTools = (all: boolean): void =>
   void writeLocal('localStorage', 'tools', { all });
 
-/** Redirects from a URL that cannot be opened to the cluster, where a notice explains why. */
+/** Redirects to the cluster when a URL cannot be opened, and shows a notice that explains why. */
 export function refuseAddress(name: string, reason: string): void {
   redirect(last);
   showNotOpened(name, reason);
@@ -75,7 +75,7 @@ export function followClusterScreen(): void {
   note();
 }
 
-/** Keeps the selected view and the URL in sync. Waits until the cluster runs, because opening a cluster resets the view. */
+/** Keeps the selected view and the URL in sync. Waits until the cluster is running, because opening a cluster resets the view. */
 export function followViews(session: Session): void {
   const toStage = (): void => {
     const route = routeNow();

@@ -30,7 +30,7 @@ export const useCommandLog = create<{ readonly entries: readonly CommandLogEntry
 
 const histories = new WeakMap<Session, object>();
 
-/** A token that stays the same until the session starts over or changes to another history. */
+/** Returns a token that stays the same until the session starts over or switches to another timeline branch. */
 export function historyOf(session: Session): object {
   const known = histories.get(session);
   if (known !== undefined) return known;
@@ -48,7 +48,7 @@ export function updateEntry(id: number, more: Partial<CommandLogEntry>): void {
   }));
 }
 
-/** Logs a line immediately, because it may take a long time. The returned function adds its result. */
+/** Logs a console line immediately, because running it may take a long time. The returned function adds its result. */
 export function logLine(
   session: Session,
   line: string,
@@ -70,8 +70,8 @@ export function logLine(
 
 /** Logs a command that a control has just issued, as if its line had been typed. */
 export function logIssued(session: Session, line: string, result: IssueResult): void {
-  // The newest command record is this command's, because its records arrive before its response and the next command's
-  // after.
+  // The newest command record must be this command's, because its records arrive before its response, and the next
+  // command's arrive later.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
   const answered = logLine(session, line);

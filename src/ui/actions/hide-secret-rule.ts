@@ -18,7 +18,10 @@ const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')}
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
 
-/** Removes the lines that cite any rule's source or switch, because they identify a rule as well as its name does. */
+/**
+ * Removes the lines that cite a rule's source or how to switch it off, because they would give the rule away just as its
+ * name would.
+ */
 function withoutCitations(text: string): string {
   const citations = ALL_RULES.flatMap((rule) =>
     [rule.id, ...switchesOf(rule)].flatMap((name) =>

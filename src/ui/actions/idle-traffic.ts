@@ -1,5 +1,5 @@
-// Pauses simulated traffic when the user is inactive, before it drains the battery or fills the storage. It pauses the
-// clock instead of issuing a command, so the run is unchanged and resumes with its queues intact.
+// Pauses simulated traffic when the user is inactive, before it drains the battery or fills up browser storage. It pauses
+// the clock instead of issuing a command, so the run is unchanged and resumes with its queues intact.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';

@@ -11,7 +11,7 @@ import type { World } from '../../projections/state/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { KeyEntity } from '../state/selection/viewer-store.ts';
 
-/** A running client, and if possible one that is not in a transaction. */
+/** Picks a running client, preferably one that is not in a transaction. */
 export function clientToAsk(world: World): NodeId | undefined {
   const running = Object.keys(world.clients).filter((each) => isAlive(world, each));
   return running.find((each) => !isInTransaction(world, each)) ?? running[0];
@@ -19,7 +19,7 @@ export function clientToAsk(world: World): NodeId | undefined {
 
 export const noClient = (): string => t('This needs a client, and none is running.');
 
-/** Explains why no client is free, if so. Inside a transaction, a client can neither start a transfer nor reach raw keys. */
+/** If no client is free, explains why. Inside a transaction, a client can neither start a transfer nor access raw keys. */
 export function ifNoFreeClient(world: World): string | undefined {
   const client = clientToAsk(world);
   if (client === undefined) return noClient();

@@ -1,5 +1,5 @@
-// Handles a click on a commit step at which a client can be killed: runs a transfer and kills the client there, after
-// cleaning up from any earlier kill.
+// Handles a click on a commit step at which a client can be killed. It cleans up after any earlier kill, then runs a
+// transfer and kills the client at that step.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -19,7 +19,10 @@ import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
-/** Returns the accounts for the transfer in which the client will be killed. If empty, it is killed in its next commit. */
+/**
+ * Returns the accounts for the transfer during which the client will be killed. If there are none, it is killed in its
+ * next commit.
+ */
 export function accountsFor(
   world: World,
   client: NodeId,
@@ -62,7 +65,7 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   return session.play();
 }
 
-/** Restarts the client and clears its locks by having another client read the accounts after they expire. */
+/** Restarts the client, waits for its locks to expire, and clears them by having another client read the accounts. */
 async function cleanUp(
   { session, source }: Live,
   client: NodeId,

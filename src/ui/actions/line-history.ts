@@ -34,7 +34,7 @@ export function addLine(cluster: string, line: string): void {
 
 export interface PromptInput {
   readonly text: string;
-  /** How many lines back the text was recalled from, and what the user had typed before that. */
+  /** How far back in the history the text came from, and what the user had typed before recalling it. */
   readonly recalled: { readonly back: number; readonly draft: string } | null;
 }
 

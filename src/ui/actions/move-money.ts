@@ -33,7 +33,7 @@ interface TellerButton {
   readonly busy: boolean;
 }
 
-/** The clients that get a button for a transfer. */
+/** Returns the clients that get a transfer button. */
 export function tellersOf(world: World, keys: readonly Bytes[]): TellerButton[] {
   const bank = bankOf(world, world.at, keys);
   return bank.tellers.map(({ client, deadSince, op }) => ({

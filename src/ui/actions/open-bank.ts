@@ -29,7 +29,7 @@ import { runSetup } from './run-setup.ts';
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
-/** Whether the bank example is still being set up, during which it shows no controls. */
+/** Whether the bank demo is still being set up. Its controls are hidden until then. */
 export const useOpening = create(() => ({ isOpening: false }));
 
 export async function openBank(live: Live): Promise<void> {

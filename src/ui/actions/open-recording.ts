@@ -12,7 +12,7 @@ import { routeKindOf } from '../navigation/route.ts';
 import { clusterScreen } from './cluster-screen.ts';
 import { withReturnOffer } from './return-offer.ts';
 
-/** `before` holds the notices that were showing before the file was read. */
+/** Opens the file as a new cluster. `before` lists the notices shown before it was read, to tell which warnings are new. */
 export async function openRecording(
   live: Live,
   file: { readonly name: string; readonly text: string },
@@ -38,7 +38,10 @@ export async function openRecording(
   return done;
 }
 
-/** Opens a playground run paused. Its client program is not in the file, and would seem to die mid-call if time ran on. */
+/**
+ * Opens a playground run and keeps it paused. Its client program is not in the file, so if time continued, the program
+ * would seem to die mid-call.
+ */
 async function openedAtItsEnd(session: Live['session'], text: string): Promise<Done> {
   const { playing } = session.state();
   session.stop();

@@ -7,7 +7,7 @@ import { isOnBench, routeKindOf } from '../navigation/route.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import { showSide } from '../state/selection/panels.ts';
 
-/** Switches to a view and sets the route's `trace`, which the side panel explains whichever view is shown. */
+/** Switches to a view and sets the route's `trace`. The side panel explains that trace in every view. */
 export function showWithTrace(view: ViewName | null, trace: TraceSubject | undefined): void {
   const route = routeNow();
   pushRoute(

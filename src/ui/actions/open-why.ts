@@ -50,8 +50,8 @@ export const askWhy = (
 ): void => openWhy(live, about);
 
 /**
- * Pauses the simulation and opens the “Why?” panel to explain `about`. `step` is the index of the explanation's step to
- * show first, and defaults to the one with the first symptom.
+ * Pauses the simulation and opens the “Why?” panel to explain `about`. `step` is the index of the step to show first, by
+ * default the one where the first symptom appears.
  */
 export function openWhy(live: Live, about: WhyTarget | null, step?: number): void {
   if (about === null)

@@ -17,8 +17,8 @@ export interface ReturnOffer {
 }
 
 /**
- * Builds the button that returns to the current cluster. Call it before switching, which discards an in-memory cluster
- * unless its recording was saved.
+ * Builds the button that returns to the current cluster. Call it before switching, because a switch discards an in-memory
+ * cluster unless its recording was saved.
  */
 export async function returnOffer(session: Session): Promise<ReturnOffer> {
   const { phase, cluster, storage } = session.state();

@@ -1,4 +1,4 @@
-// Runs console lines on Loom's own initiative, and marks their commands as setup rather than user actions.
+// Runs console lines that Loom itself issues, and marks their commands as setup rather than user actions.
 
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Mark } from '../../sim/mark.ts';

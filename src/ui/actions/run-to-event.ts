@@ -20,7 +20,7 @@ interface RunUntilState {
   readonly kinds: readonly EventCategory[];
   /** The condition that the simulation is running until, if any. */
   readonly running: string | null;
-  /** The unit that the two step buttons move by. */
+  /** How far the two step buttons move: by one event, or by one notable event. */
   readonly stepBy: 'event' | 'notable';
   /** Whether the “Run until…” dialog is open. */
   readonly isAsking: boolean;

@@ -42,7 +42,10 @@ export async function runTyped(
   return answer;
 }
 
-/** Shows a warning until the next line or screen. It has its own topic, so that the command's notice does not replace it. */
+/**
+ * Shows a warning until the user runs another line or changes screens. It has its own topic, so that the command's notice
+ * does not replace it.
+ */
 function warn(text: string): void {
   showNotice({ topic: WARNING, text });
   const stop = useNavigation.subscribe(({ visit }, before) => {

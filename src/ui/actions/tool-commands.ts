@@ -27,7 +27,7 @@ interface ToolKind {
 }
 
 const SLOW_LINK: Micros = 400_000;
-/** The latency of a slowed link. Between distant zones, the usual one may already exceed `SLOW_LINK`. */
+/** Returns a slowed link's latency. Between distant zones, the normal latency may already exceed `SLOW_LINK`. */
 export const slowed = (usual: Micros): Micros =>
   usual < SLOW_LINK ? SLOW_LINK : usual + SLOW_LINK;
 const LOSS = 200_000;
@@ -248,7 +248,7 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
   }
 }
 
-/** Cuts the link, or repairs it if it is cut. A two-way link is cut if either direction is still open. */
+/** Cuts the link, or repairs it if it is already cut. A two-way link is repaired only if both directions are cut. */
 export function cutCommands(world: World, { from, to, both }: LinkTarget): readonly Command[] {
   const there = isCut(world, from, to);
   const back = isCut(world, to, from);

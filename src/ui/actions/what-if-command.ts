@@ -12,7 +12,7 @@ import { isSetup } from '../../sim/mark.ts';
 export interface WhatIfSubject {
   readonly at: Micros;
   readonly command?: Command;
-  /** The title of the scenario that omits this command, if the default title does not fit. */
+  /** A custom title for the scenario that omits this command, in case the default one is unsuitable. */
   readonly question?: string;
 }
 

@@ -16,7 +16,7 @@ async function loadLanguage(): Promise<void> {
   await switchLanguage(language);
 }
 
-/** Opens the session early. Resolves to null unless the page is known to open a first cluster. */
+/** Opens the session early. Resolves to null unless the page starts on the static placeholder screen. */
 async function headStart(language: Promise<void>): Promise<OpenedSession | null> {
   const { openSession } = await atStartup(() => import('../../browser/page/session.ts'));
   await language;
@@ -42,8 +42,7 @@ async function boot(): Promise<void> {
     return startEmbed();
   }
   const opening = headStart(language);
-  // Give the font and the engine the bandwidth first, so that the text settles sooner and the engine loads before the
-  // views.
+  // Download the font and the engine first, so that the text stops shifting sooner and the engine loads before the views.
   if (document.querySelector('.early') !== null) await fontLoaded();
   const { startPage } = await atStartup(() => import('./main.tsx'));
   await language;

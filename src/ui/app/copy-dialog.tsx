@@ -65,7 +65,7 @@ function Content({ text: original, about, link, copied, isFileOnly }: ContentPro
     onClipboard === null && plain === original
       ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
       : t('The address has changed, so copy this again.');
-  // The advice stays at the same position in the tree, so that its field keeps focus while the user types.
+  // Keep the advice at the same position in the React tree, so that its field keeps focus while the user types.
   return (
     <>
       {!isFileOnly && (

@@ -20,7 +20,7 @@ async function open(live: Live, files: FileList): Promise<void> {
 /** Opens files dropped anywhere on the page. `live` is the user's own cluster. */
 export function listenToDrops(live: Live): void {
   const onDrag = (event: DragEvent): void => {
-    // Untranslated: this is the browser’s name for a type of data.
+    // Untranslated: this is the browser’s name for a data type.
     if (event.dataTransfer?.types.includes('Files') !== true) return;
     // The gradebook and the text editors handle drops themselves.
     if (event.defaultPrevented) return;

@@ -21,8 +21,8 @@ const CHANGES = {
 const WAIT_MS = 150;
 
 /**
- * The last focused element, followed by its ancestors. It is null until the user presses Tab, or presses Enter in a
- * dialog or to navigate, and a click resets it. It outlives the listeners, which can be restarted.
+ * The last focused element, followed by its ancestors. It is null until the user navigates with Tab or Enter, or presses
+ * Enter in a dialog. A click resets it. It outlives the listeners, which can be restarted.
  */
 let trail: readonly HTMLElement[] | null = null;
 /**
@@ -36,7 +36,10 @@ const trailOf = (event: Event): HTMLElement[] =>
 
 const isLost = (): boolean => document.activeElement === document.body;
 
-/** Restores lost focus, usually to the nearest heading, which tells the user where they are and ignores a second Enter. */
+/**
+ * Restores lost focus, usually to the nearest heading. A heading tells the user where they are, and pressing Enter on it
+ * again does nothing.
+ */
 function restore(): void {
   if (trail === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS)) return;
   const [last, ...ancestors] = trail;

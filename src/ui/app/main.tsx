@@ -71,8 +71,8 @@ async function openPage(headStart: HeadStart): Promise<Session> {
     const { waitForStaticPage } = await import('./static-page.ts');
     return waitForStaticPage();
   }
-  // Use in-memory storage in a SCORM package, because all packages on a learning platform share one origin and its stored
-  // cluster.
+  // Use in-memory storage in a SCORM package. All packages on a learning platform share one origin, so they would share a
+  // stored cluster too.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
   const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficOptions() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
@@ -113,7 +113,7 @@ async function draw(live: Live, render: () => void): Promise<void> {
 }
 
 async function start(root: Root, headStart: HeadStart): Promise<void> {
-  // Show a stalled download as a full page, because there are no notices to offer “Try again” before the first render.
+  // Show a stalled download on a full page, because no notice can offer “Try again” before the first render.
   const stopWatching = useUpdates.subscribe(({ isStalled }) => {
     if (!isStalled) return;
     removeEarlyScreen();

@@ -200,7 +200,7 @@ export function BesideEditor({ children }: { children: ReactNode }) {
   );
 }
 
-/** The screen while the user's cluster cannot run, as in a second tab. `children` explains why. */
+/** The screen shown when the user's cluster cannot run, for example in a second tab. `children` explains why. */
 export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   const isPage = useRoute(routeKindOf) === 'page';
   useLayoutMark();

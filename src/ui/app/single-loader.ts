@@ -40,7 +40,7 @@ async function start(): Promise<void> {
   }
 }
 
-// Wait for the archive, which is placed after this script so that even a truncated file can show an error.
+// Wait for the archive. It comes after this script, so that the script can report an error even if the file is truncated.
 addEventListener('DOMContentLoaded', () => {
   if (document.documentElement.dataset['unusable'] === undefined) void start();
 });

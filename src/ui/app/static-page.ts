@@ -1,6 +1,6 @@
-// Implements `?still`: a fake session over records that a test supplies through `window.loomStill`. It is either frozen
-// at one instant, or plays on from there to measure the cost of a frame. It uses the real page session, with no worker
-// behind it.
+// Implements `?still`: a fake session that replays records supplied by a test through `window.loomStill`. It either stays
+// frozen at one instant, or plays from there to measure the cost of a frame. It uses the real page session, with no
+// worker behind it.
 // Untranslated file: only tests open this page.
 
 import { PageSession } from '../../browser/page/page-session.ts';

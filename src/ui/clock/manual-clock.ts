@@ -12,7 +12,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Creates a manual clock that takes its animation frames from `real` and starts at its time, so that animations do not jump. */
+/** Creates a manual clock that gets animation frames from `real`, and starts at `real`'s time so animations do not jump. */
 export function manualClock(real: PageClock): ManualClock {
   let now = Math.ceil(real.now());
   const origin = real.date() - now;

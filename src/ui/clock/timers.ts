@@ -43,7 +43,7 @@ export function inNextTask(run: () => void): Cancel {
   };
 }
 
-/** One callback per postponed task, which skips the rest of its delay. */
+/** One callback per postponed task. Calling it skips the rest of the task's delay. */
 const expediters = new Set<() => void>();
 
 /** Delays work that must eventually happen, usually to save effort. `settled` cuts the delay short. */

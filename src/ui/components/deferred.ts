@@ -1,6 +1,6 @@
-// Defers loading components that every screen uses but the start screen can briefly do without, such as the event list,
-// which catches up on the records that it missed. They load with the full style sheet, right after the start screen and
-// before any other screen renders. `extras.ts`, `picture-tools.ts` and `tour-parts.tsx` list them.
+// Defers components that every screen uses but the start screen can briefly do without. One is the event list, which
+// catches up on missed records later. They load with the full style sheet, right after the start screen and before any
+// other screen renders. `extras.ts`, `picture-tools.ts` and `tour-parts.tsx` list them.
 
 import { createElement, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { create } from 'zustand';

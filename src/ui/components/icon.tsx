@@ -1,4 +1,4 @@
-// Loom's own icons: 16 by 16, with 1.5-wide round-capped strokes in the text color.
+// Loom's own icons: 16 by 16, drawn in the text color with a stroke width of 1.5 and round caps.
 
 export const PATHS = {
   play: 'M5 3.5v9l7.5-4.5z',

@@ -11,7 +11,7 @@ interface Props extends PartSlot {
   readonly children: ReactNode;
   /** Identifies the content. When it changes, any failure is cleared. */
   readonly shows?: unknown;
-  /** Lets the enclosing boundary wait for this part's code, so that a screen appears all at once. */
+  /** Makes the enclosing boundary wait for this part's code, so that the whole screen appears at once. */
   readonly withScreen?: boolean;
   readonly whileLoading?: ReactNode;
   /** Rendered instead of the default error message. */
@@ -24,7 +24,7 @@ interface State {
 
 const failedBoundaries = new Set<Loading>();
 
-/** Retries every failed download and error boundary, because components share their chunks. */
+/** Retries all failed downloads and resets all error boundaries, because several components may need the same chunk. */
 export function tryAgain(): void {
   retryDownloads();
   for (const place of failedBoundaries) place.reset();
@@ -41,7 +41,7 @@ function Stall(): null {
 /** A `failed` handler for a part that has no area of its own on screen. */
 export const reportInNotice = (): ReactNode => <Stall />;
 
-/** Counts as pending work while a Suspense fallback is mounted, since React may keep it after the import has finished. */
+/** Counts as pending work while a Suspense fallback is mounted, since React may keep showing it after the import ends. */
 function Pending({ children }: { readonly children: ReactNode }): ReactNode {
   useLayoutEffect(() => beginWork('part'), []);
   return children;

@@ -18,10 +18,7 @@ export const EVERYTHING: LogFilter = { families: null, node: null, region: null,
 const isEverything = ({ families, node, region, text }: LogFilter): boolean =>
   families === null && node === null && region === null && text.trim() === '';
 
-/**
- * Returns a filter for one Region. A client's line has no Region of its own, so it matches every Region that its
- * operation uses.
- */
+/** Returns a filter for one Region. A client's line has no Region of its own, so it matches any that its operation uses. */
 function regionTest(
   lines: readonly ListLine[],
   region: RegionId | null,

@@ -3,7 +3,7 @@
 
 import { unbreakablePieces, WIDE } from '../../language/line-breaks.ts';
 
-/** The maximum characters in an unbreakable phrase. A longer one would leave much of a narrow line empty. */
+/** The maximum number of characters in an unbreakable phrase. A longer one would leave much of a narrow line empty. */
 const PHRASE_MAX = 5;
 
 /** Words that `Intl.Segmenter` wrongly splits: “next” or “previous” with a measure word, and some Raft terms. */
@@ -18,7 +18,7 @@ function wordStarts(text: string): Set<number> {
   return new Set(words.map(({ index }) => index));
 }
 
-/** Splits the text into phrases that each stay on one line, unless they contain a space. */
+/** Splits the text into phrases. A phrase wraps only at a space, if it has one. */
 export function phrasesOf(text: string): string[] {
   if (!WIDE.test(text) || typeof Intl.Segmenter !== 'function') return [text];
   const starts = wordStarts(text);

@@ -1,4 +1,4 @@
-// Renders a list row's buttons, with a two-click delete: the trash button first swaps them for Cancel and Delete.
+// Renders a list row's buttons. Deleting takes two clicks: the trash button first replaces them with Cancel and Delete.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';

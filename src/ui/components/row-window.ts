@@ -29,7 +29,7 @@ export function useRowWindow<Box extends HTMLElement>(count: number, options: Op
     onScroll();
   }, [onScroll]);
   useLayoutEffect(() => {
-    // Measuring forces a layout, so a list that is not following its end skips it.
+    // Measuring forces a layout, so skip it unless the list is following new rows.
     if (count > 0 && sticks.current) settle();
   }, [count, settle]);
   useEffect(() => {

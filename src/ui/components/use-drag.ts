@@ -69,7 +69,7 @@ export function useDrag<E extends Element = Element, State = void>(
       if (type === 'pointermove') hasMoved ||= Math.hypot(dx, dy) >= threshold;
       const pointer = { currentTarget, target, clientX, clientY, hasMoved };
       if (type === 'pointerup') latest.current.onRelease?.(pointer, state);
-      // A move with no button down means that the release went elsewhere, such as to a context menu.
+      // A move with no button held means that something else, such as a context menu, received the release.
       if (type !== 'pointermove' || buttons === 0) return gesture.abort();
       if (!hasMoved) return;
       capture();

@@ -5,7 +5,7 @@ import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Size } from './use-size.ts';
 import { throttled } from '../clock/timers.ts';
 
-/** The smallest size for which a diagram is laid out. With more space than `ROOMY`, it is scaled up. */
+/** The smallest size that a diagram is laid out for. If there is more space than `ROOMY`, the diagram is scaled up. */
 const MIN_SIZE: Size = { width: 360, height: 340 };
 const ROOMY: Size = { width: 900, height: 500 };
 

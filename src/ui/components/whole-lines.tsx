@@ -4,7 +4,7 @@ import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
 import { Icon } from './icon.tsx';
 import { throttled } from '../clock/timers.ts';
 
-/** Measuring forces a layout, so a list that changes in every frame is measured only this often. */
+/** The minimum time between measurements. Measuring forces a layout, and a list may change on every frame. */
 const REST_MS = 150;
 
 /** These elements have an outline or a drawing, so they are shown completely or not at all. */
@@ -14,7 +14,7 @@ const UNBREAKABLE = '.button, .chip, .why-number,  svg, input, select';
 // Untranslated: this is a CSS selector.
 const CONTROLS = 'a, button, input, select, summary';
 
-/** The tallest element that is hidden when cut off. Covering anything taller would leave a large gap. */
+/** The maximum height of an element that is hidden when cut off. Hiding anything taller would leave a large gap. */
 const TALLEST_COVERED = 72;
 
 /** The height of the bottom strip, where an arrow indicates more content. */
@@ -36,10 +36,7 @@ function crossed(parent: Node, y: number): DOMRect[] {
   });
 }
 
-/**
- * Returns the nearest position to `y`, toward the box's middle, that cuts no line. It loops because avoiding one line can
- * cut another.
- */
+/** Moves `y` toward the middle of the box until it cuts through no line. It loops because clearing one line can cut another. */
 function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
   const inward = edge === 'top' ? Math.min : Math.max;
   let clear = y;
@@ -50,7 +47,7 @@ function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): numbe
   }
 }
 
-/** Marks the controls hidden under a cover, so that they get no clicks. Covers pass pointer events through to allow swiping. */
+/** Marks the controls hidden under a cover, so that they ignore clicks. Covers let pointer events through for swiping. */
 function markCovered(box: HTMLElement, isCovered: (place: DOMRect) => boolean): void {
   const controls = [...box.querySelectorAll(CONTROLS)];
   const covered = controls.map((control) => isCovered(control.getBoundingClientRect()));

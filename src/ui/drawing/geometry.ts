@@ -68,7 +68,7 @@ export function insidePart({ from, to }: Segment, box: Box): readonly [number, n
   return enter < leave ? [enter, leave] : null;
 }
 
-/** The left and the right edge of a box. */
+/** A box's left and right edges. */
 export const sidesOf = ({ x, y, width, height }: Box): Segment[] =>
   [x, x + width].map((edge) => ({ from: { x: edge, y }, to: { x: edge, y: y + height } }));
 

@@ -1,5 +1,5 @@
-// A draggable pill in a diagram, which a pointer or the arrow keys move between discrete values. With only two values, it
-// is a switch that a click, Enter or Space toggles.
+// A pill in a diagram that the user drags, or moves with the arrow keys, between discrete values. With only two values,
+// it is a switch that toggles on a click, Enter or Space.
 
 import { least } from 'd3';
 import { useRef, useState, type HTMLAttributes, type KeyboardEvent, type ReactNode } from 'react';
@@ -22,7 +22,7 @@ export interface HandlePlacement<Value> {
   readonly held: HandleState<Value>;
   /** Returns the pill's center for a value, relative to the corner of its parent element. */
   readonly spot: (value: Value) => Point;
-  /** If set, the pill rests here and applies a value only when it is dropped on one or Enter is pressed. */
+  /** If set, the pill rests here, and a value takes effect only when the user drops the pill on it or presses Enter. */
   readonly home?: Point | undefined;
   /** The accessible name, for a handle whose label does not say what it moves. */
   readonly name?: string | undefined;
@@ -30,7 +30,7 @@ export interface HandlePlacement<Value> {
 
 interface HandleProps<Value> extends HandlePlacement<Value>, HTMLAttributes<HTMLElement> {
   readonly narrow: boolean;
-  /** The pill stays between 0 and this width, even if its position is near the edge. */
+  /** The pill is kept between 0 and this width, even if its value lies near the edge. */
   readonly within: number;
   /** How many values Page Up and Page Down move by. If omitted, those keys pass through to a presentation clicker. */
   readonly pageStep?: number;
@@ -64,7 +64,7 @@ function pointOf({ currentTarget, clientX, clientY }: Omit<DragPointer, 'hasMove
   return { x: (clientX - x) / scale, y: (clientY - y) / scale };
 }
 
-/** Returns `useDrag` options that call `go` with the index of the snap point nearest to an item dragged from `start`. */
+/** Returns `useDrag` options for an item dragged from `start`. They call `go` with the index of the nearest snap point. */
 export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: number) => void) => ({
   onStart: (press: Omit<DragPointer, 'hasMoved'>) => ({
     start,
@@ -74,7 +74,7 @@ export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: numb
   onMove(pointer: DragPointer, began: { start: Point; pressed: Point; spots: Point[] }): void {
     const { x, y } = pointOf(pointer);
     const to = { x: began.start.x + x - began.pressed.x, y: began.start.y + y - began.pressed.y };
-    // Keep the snap points from the start of the drag, since the diagram may rescale, unless their number has changed.
+    // The diagram may rescale during a drag, so keep the original snap points unless their number has changed.
     const now = spotsOf();
     const spots = now.length === began.spots.length ? began.spots : now;
     go(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);

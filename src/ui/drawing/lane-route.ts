@@ -36,7 +36,7 @@ function cutBefore(lane: Lane, box: Box): Lane {
   return lane;
 }
 
-/** Returns a path between two boxes that avoids the others, or a straight line if there is none. */
+/** Returns a path between two boxes that avoids the others, or a straight line if no such path exists. */
 function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
@@ -47,7 +47,7 @@ function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
 const isFree = (from: Point, to: Point, obstacles: readonly Box[]): boolean =>
   obstacles.every((box) => !crosses({ from, to }, box));
 
-/** Finds the shortest path through the ports of both boxes and the corners of the obstacles (Dijkstra). */
+/** Finds the shortest path (Dijkstra) via points on the two boxes' edges and the obstacles' corners. */
 function routeAround(
   a: Box,
   b: Box,

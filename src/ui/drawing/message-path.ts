@@ -19,7 +19,7 @@ export function progressOf(flight: FlightTimes, now: number): number | null {
   return (doneAt(flight, now) / 1_000_000) * endFractionOf(flight);
 }
 
-/** The fraction of the lane at which the message ends. It is 1 unless the link loses it, even if the receiver is down. */
+/** How far along the lane the message gets, from 0 to 1. Unless the link loses it, this is 1, even if the receiver is down. */
 export const endFractionOf = (flight: FlightTimes): number =>
   flight.lostAt === null ? 1 : LOST_ON_THE_WAY;
 

@@ -7,7 +7,7 @@ import { pendingLossWords } from '../../projections/topics/network/loss-words.ts
 import { stopwatch } from './words.ts';
 import { timeLeftOf } from './message-path.ts';
 
-/** For example, `arrives in 19 ms`, or the reason why the message will be lost. */
+/** Returns text such as `arrives in 19 ms`, or the reason the message will be lost. */
 export function deliveryLine(flight: Flight, now: Micros): { text: string; doomed: boolean } {
   if (flight.heldAt !== null) return { text: t('held'), doomed: false };
   const loss = pendingLossWords(flight);

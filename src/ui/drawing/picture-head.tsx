@@ -3,7 +3,7 @@
 import { createContext, useContext, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 
-/** The stage provides this element. A view rendered outside a stage has no header row. */
+/** The element that holds the header row, provided by the stage (the picture area). Views elsewhere have no header row. */
 export const PictureHeadSlot = createContext<HTMLElement | null>(null);
 
 interface Props {

@@ -1,4 +1,4 @@
-// Props that make part of a drawing act as a button, which a click, Enter or the space bar presses.
+// Props that make part of a drawing act as a button that responds to a click, Enter or Space.
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 

@@ -30,7 +30,7 @@ const INHERITED = [
   'marker-end',
 ];
 
-/** Properties that are not inherited, with the values that need not be written. */
+/** The non-inherited CSS properties and their defaults, which can be left out of the file. */
 const NOT_INHERITED: Readonly<Record<string, string>> = {
   opacity: '1',
   'clip-path': 'none',
@@ -153,7 +153,7 @@ function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale
     add(parent, 'text', {
       x: box.x,
       textLength: right - box.x,
-      // The baseline of Loom's fonts lies this far below the middle of a line.
+      // In Loom's fonts, the baseline lies this far below the middle of a line.
       y: box.y + box.height / 2 + 0.36 * size,
       fill: plainValue(style.color),
       'font-family': style.fontFamily,

@@ -1,4 +1,4 @@
-// Lays out a waterfall chart of trace spans: its rows, its axis ticks and the labels of its marks.
+// Lays out a waterfall chart of trace spans: its rows, axis ticks and mark labels.
 
 import { scaleLinear, tickStep } from 'd3';
 import { textWidth } from '../../language/text-width.ts';
@@ -6,7 +6,7 @@ import { t } from '../../language/translate.ts';
 import type { SpanCost, TraceSpan } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** A span as it is drawn. `S` is the caller's own type, which may carry more. */
+/** A span as it is drawn. `S` is the caller's own span type, which may have more fields. */
 export interface DrawnSpan<S> extends Pick<
   TraceSpan,
   'kind' | 'label' | 'where' | 'from' | 'to' | 'isOpen' | 'isDeciding'
@@ -102,11 +102,11 @@ const SIDE_GAP = 7;
 export interface PlacedMark extends WaterfallMark {
   /** The label's start, in pixels along the axis. */
   readonly left: number;
-  /** The label's line, counted upward, or null if no line has room for it. */
+  /** The label's row, counted from the bottom, or null if no row has room for it. */
   readonly lane: number | null;
 }
 
-/** Centers each label on its mark as far as the axis allows, in the lowest line where it covers no other. */
+/** Centers each label on its mark as far as the axis allows, in the lowest row where it overlaps no other label. */
 export function placeMarks(
   marks: readonly WaterfallMark[],
   domain: Domain,

@@ -48,8 +48,8 @@ function dispatch(scopes: readonly Scope[], event: KeyboardEvent): boolean {
 }
 
 /**
- * The key code of a key that an input method handled. Safari clears `isComposing` before it reports the key that ends a
- * composition, so only this code identifies that key.
+ * The key code reported when an input method handles a key. Safari clears `isComposing` before it reports the key that
+ * ends a composition, so this code is the only way to recognize it.
  */
 const INPUT_METHOD_CODE = 229;
 
@@ -100,8 +100,8 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
 }
 
 /**
- * Makes Space call `toggle`, to start or pause a playback. Space is ignored inside dialogs, except for the one that
- * matches the selector `own`. Returns a function that stops listening.
+ * Makes Space call `toggle`, to start or pause playback. Space is ignored inside dialogs, except for the one that matches
+ * the selector `own`. Returns a function that stops listening.
  */
 export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
   listenToKeys('player', (event) =>

@@ -35,12 +35,12 @@ export const routeNow = (): Route => useNavigation.getState().route;
 
 export const isEmbedded = (): boolean => window.parent !== window;
 
-/** Whether the route is written to the URL. It is not in a SCORM package, whose URL belongs to the learning platform. */
+/** Whether to write the route to the URL. False in a SCORM package, whose URL belongs to the learning platform. */
 let hasAddress = false;
 /** The assignment of a SCORM package, which takes the place of the course. */
 let packaged: Route | null = null;
 let layers: HistoryState['layers'] = [];
-/** URL writes that are queued while `history.back()` closes an overlay, because they would otherwise change the wrong entry. */
+/** URL writes are queued here while `history.back()` closes an overlay, or they would change the wrong history entry. */
 let queuedWrites: (() => void)[] | null = null;
 
 const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
@@ -119,7 +119,7 @@ export const navigate = (route: Route): void => open(route, 'pushState');
 /** Opens a screen in place of one that cannot be shown. */
 export const redirect = (route: Route): void => open(route, 'replaceState');
 
-/** Returns to an earlier screen in the state in which it was left. Unlike the Back button, this also works in an iframe. */
+/** Returns to an earlier screen, just as the user left it. Unlike the Back button, this also works in an iframe. */
 export function revisit({ route, visit }: Navigation): void {
   layers = [];
   show({ route, visit, by: 'return' }, 'pushState');

@@ -3,6 +3,6 @@
 
 export const openingQuery = (): string => location.search;
 
-/** Whether the page is `?embed`, as detected by the script in index.html. Tests in Node have no document. */
+/** Whether the page is in `?embed` mode, as detected by the script in index.html. Tests in Node have no document. */
 export const isEmbedScreen = (): boolean =>
   globalThis.document?.documentElement?.dataset['embed'] !== undefined;

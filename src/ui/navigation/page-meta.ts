@@ -10,7 +10,7 @@ const contents = (name: string): string[] =>
 /** The encoded assignment of a SCORM package. */
 export const packagedAssignment = (): string | undefined => contents('loom-assignment')[0];
 
-/** The query and fragment that a build packaged for a class starts at. */
+/** The initial query and fragment for a build packaged for a class. */
 export const openingAddress = (): string | undefined => contents('loom-opens')[0];
 
 /** The encoded lessons included in a build packaged for a class. */

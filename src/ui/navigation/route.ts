@@ -24,13 +24,13 @@ export interface SceneAnchor {
 
 export const SAY_MAX = 200;
 
-/** The screens that show the user's own cluster. `moment` is a link to a recorded run (`#m=`) that is yet to load. */
+/** The screens that show the user's own cluster. `moment` is a link (`#m=`) to a recorded run that has not loaded yet. */
 export type ClusterScreen =
   | { readonly screen: 'first'; readonly moment?: string | undefined }
   | {
       readonly screen: 'bench';
       readonly view?: ViewAddress | undefined;
-      /** The replica that the view `inside` shows, such as `s4-r1`. */
+      /** The replica shown in the `inside` view, such as `s4-r1`. */
       readonly replica?: string | undefined;
       /** If set, the workbench shows the Traffic cluster instead of the user's usual one. */
       readonly traffic?: true | undefined;
@@ -53,7 +53,7 @@ type Screen =
   | {
       readonly screen: 'slides';
       readonly assignment: string;
-      /** If set, only the assignment's review slides are presented, and it need not belong to a teaching plan. */
+      /** If set, only the assignment's review slides are presented. The assignment need not belong to a teaching plan. */
       readonly onlyReview?: true | undefined;
       /** The id of the current slide. If that slide is a lesson, `place` is the step or question within it. */
       readonly slide?: string | undefined;
@@ -77,7 +77,7 @@ type Screen =
   /**
    * An interleaving of transaction steps. `source` is an example's name, the schedule's text, or a `#t=` link, which
    * includes the mode. `step` counts the steps shown so far in a presentation. `crashes` shows the outcome of every crash
-   * point, in the commit of the given transaction if it is a number.
+   * point; a number selects the transaction whose commit crashes.
    */
   | {
       readonly screen: 'schedule';
@@ -110,7 +110,7 @@ type Screen =
    * submission's parameters exactly as they appear in the student's link.
    */
   | { readonly screen: 'hand-in' | 'work'; readonly query: string; readonly link: string }
-  /** A student's submitted run, opened from a teacher's table or, without `table`, a file. It exists only in memory. */
+  /** A student's submitted run, opened from a teacher's table, or from a file if `table` is unset. It exists only in memory. */
   | { readonly screen: 'run'; readonly table?: 'hand-ins' | 'gradebook' | undefined };
 
 /** The overlays that can cover a screen. Each has its own entry in the browser's history, so that Back closes it. */
@@ -133,9 +133,7 @@ export interface Modes {
   readonly tools?: boolean | undefined;
   /** The selected step of the “Why?” explanation, counted from 1. It is ignored while that overlay is closed. */
   readonly whyStep?: number | undefined;
-  /**
-   * The operation or transaction that the side panel explains and the view `trace` draws. Only the workbench uses it.
-   */
+  /** The operation or transaction that the side panel explains and the `trace` view draws. Only the workbench uses it. */
   readonly trace?: TraceSubject | undefined;
 }
 
@@ -185,7 +183,7 @@ export const isPuzzleTask = (route: Route): boolean =>
 /** The id of a slide that presents a lesson is this prefix followed by the lesson's id. */
 export const LESSON_SLIDE = 'lesson-';
 
-/** Returns the source of the scene that a route opens alone or on a slide. */
+/** Returns the `source` of the scene that a route opens, either by itself or on a slide. */
 export function sourceIn(route: Route): string | undefined {
   if (route.screen === 'slides' && route.slide?.startsWith(LESSON_SLIDE))
     return route.slide.slice(LESSON_SLIDE.length);

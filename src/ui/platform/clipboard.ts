@@ -1,5 +1,5 @@
-// Writes to the clipboard. It is unavailable over plain HTTP and in most iframes, so a dialog then shows the text
-// preselected.
+// Writes to the clipboard. Over plain HTTP and in most iframes it is unavailable, so a dialog shows the text preselected
+// instead.
 
 import { create } from 'zustand';
 import { asWork } from '../../browser/protocol/pending-work.ts';
@@ -26,8 +26,8 @@ export interface CopyRequest {
   /** Set if the text is a link to Loom. */
   readonly link?: LinkOptions;
   /**
-   * Where success is reported. `note` (the default) shows a notice. With `caller`, the caller reports it and a notice
-   * shows only warnings. With `caller-warns`, the caller shows those too. `dialog` opens the dialog.
+   * How to report success. `note` (the default) shows a notice. With `caller`, the caller reports success and a notice
+   * shows only warnings. With `caller-warns`, the caller shows the warnings too. `dialog` opens the dialog.
    */
   readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
 }
@@ -49,7 +49,7 @@ export async function writeClipboard(text: string): Promise<boolean> {
   }
 }
 
-/** Copies plain text. A link to Loom goes through `copy`, which warns if it may not work for other people. */
+/** Copies plain text. For a link to Loom use `copy`, which warns if the link may not work for other people. */
 export async function copyText(text: string, title: string): Promise<void> {
   if (await writeClipboard(text)) showNotice({ icon: 'link', text: t('Copied.') });
   else useCopyDialog.setState({ shown: { text, title, copied: false } });

@@ -1,4 +1,4 @@
-// Detects what the host page forbids when Loom runs in an iframe. Browsers fail such calls silently, so Loom says which
+// Detects what the host page forbids when Loom runs in an iframe. Browsers block such calls silently, so Loom says which
 // permission is missing.
 
 import { paragraph, t } from '../../language/translate.ts';
@@ -7,7 +7,7 @@ import { isEmbedded } from '../navigation/navigate.ts';
 import { showNotice, type PageNotice } from './notices.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
-/** The sentence for a permission that the iframe lacks. */
+/** The message that names a missing iframe permission. */
 export const permissionWords = (permission: string): string =>
   t('The page that embeds Loom must add {permission} to its iframe.', { permission });
 

@@ -24,7 +24,7 @@ export async function readChosen(file: File): Promise<Read<{ readonly text: stri
     : textOfFile(file.name, bytes);
 }
 
-/** Lets the user choose a file. Returns null if they cancel or the file is unreadable, in which case `refused` is called. */
+/** Lets the user choose a file. Returns null if they cancel. If the file is unreadable, calls `refused` and returns null. */
 export async function askForFile(
   accept: string,
   refused: (name: string, reason: string) => void,

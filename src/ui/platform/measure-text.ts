@@ -2,7 +2,7 @@
 
 import type { Measurer } from '../../language/text-width.ts';
 
-/** At this size, pixels are hundredths of an em. */
+/** At this font size, one pixel is a hundredth of an em. */
 const SIZE = 100;
 
 /** Measures with the fonts of the page's current language. */

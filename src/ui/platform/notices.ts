@@ -34,7 +34,7 @@ export interface PageNotice {
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
   /** Whether the notice closes when another cluster opens. */
   readonly isAboutCluster?: boolean;
-  /** Marks a low-priority notice, which replaces no other and is queued behind them. */
+  /** Marks a low-priority notice, which is queued behind the others instead of replacing one. */
   readonly givesWay?: boolean;
   /** The action that Ctrl+Z runs until the next notice appears. The bar also shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
@@ -65,8 +65,8 @@ export function showNotice(notice: PageNotice): void {
 }
 
 /**
- * Shows a notice about an ongoing condition. Unless urgent, it does not displace an error, which may be the reason that
- * the user is on this screen.
+ * Shows a notice about an ongoing condition. Unless it is urgent, it does not displace an error, because the error may be
+ * why the user is on this screen.
  */
 export function showCondition(notice: PageNotice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;

@@ -1,5 +1,5 @@
 // Makes Loom work offline by loading the rest of the app after the first screen. A service worker caches it for later
-// visits. Service workers need https or localhost, so elsewhere this lasts only until a reload.
+// visits. Service workers need https or localhost, so elsewhere Loom works offline only until a reload.
 
 import { create } from 'zustand';
 import {
@@ -15,7 +15,7 @@ import { download } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
 interface Offline {
-  /** For how long Loom works without a network. */
+  /** How long Loom keeps working without a network. */
   readonly works: 'not-yet' | 'until-reload' | 'always';
   /** Whether the browser reports being offline. */
   readonly gone: boolean;
@@ -24,8 +24,8 @@ interface Offline {
 export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: false }));
 
 /**
- * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded at once, because
- * a deployment may remove them.
+ * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded immediately,
+ * because a deployment may remove them.
  */
 const LATER_MS = 3000;
 const KEEP_MS = 12_000;
@@ -80,7 +80,7 @@ async function cacheLanguage(): Promise<void> {
   active?.postMessage({ language } satisfies LanguageMessage);
 }
 
-/** Excludes worker scripts, which only workers load, and languages, which are loaded only when chosen. */
+/** Excludes worker scripts, which only workers load, and translations, which are loaded only when chosen. */
 const isProgram = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
 
 /** Loads every part of the app from the URL at which the page will request it. */

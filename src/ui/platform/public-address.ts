@@ -1,5 +1,5 @@
-// Determines the base URL for shared links. It is the page's own, unless that works only on this computer and the user
-// has entered a public address.
+// Determines the base URL for shared links. This is the page's own URL, unless that works only on this computer and the
+// user has entered a public address.
 
 import { create } from 'zustand';
 import { paragraph, t } from '../../language/translate.ts';
@@ -78,7 +78,7 @@ const isFile = (): boolean => location.protocol === 'file:';
 /** Whether the page's own address works only on this computer. */
 export const isPageLocal = (): boolean => isFile() || isLocalHost(location.hostname);
 
-/** The address that the user has entered. A local file has no port or path to add to a bare host name. */
+/** The address that the user has entered. A page opened from a local file has no port or path to add to a bare host name. */
 export const enteredAddress = (): Read<{ readonly base: string }> =>
   readPublicAddress(
     usePublicAddress.getState().typed,

@@ -7,7 +7,7 @@ import { textOfFile } from './file-text.ts';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 import { parseUrl } from './public-address.ts';
 
-/** Reads a response as text, rejecting it beyond `max` bytes. Throws if the connection breaks. */
+/** Reads a response as text, and rejects it if it exceeds `max` bytes. Throws if the connection breaks. */
 export async function readBody(
   response: Response,
   max: number,
@@ -16,7 +16,8 @@ export async function readBody(
   if (reader === undefined) return { ok: true, text: '' };
   const declared = Number(response.headers.get('content-length')) || 0;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  // Also count the bytes as they arrive, because Content-Length is missing if chunked and too low if compressed.
+  // Also count the bytes as they arrive. Content-Length is missing for chunked responses, and too low for compressed
+  // ones.
   for (let total = 0; ;) {
     const problem = sizeProblem(Math.max(declared, total), max);
     if (problem !== null) {

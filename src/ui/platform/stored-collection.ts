@@ -48,7 +48,7 @@ interface Options {
 }
 
 interface PutOptions {
-  /** The key's suffix, so that the item overwrites any with that name. By default it gets a unique key. */
+  /** The key's suffix. The item overwrites any other with that name. By default it gets a unique key. */
   readonly name?: string;
   /** Earlier versions of the item, which are removed only once the new one is stored. */
   readonly replaces?: readonly LocalItem[];
@@ -57,7 +57,7 @@ interface PutOptions {
 export interface Collection<T> {
   readonly use: UseBoundStore<StoreApi<CollectionContents<T>>>;
   readonly put: (text: string, placing?: PutOptions) => PutResult;
-  /** Removes copies of one item. Returns a function that undoes it. */
+  /** Removes all the given copies of an item. Returns a function that undoes the removal. */
   readonly remove: (copies: readonly LocalItem[]) => () => void;
 }
 
@@ -106,7 +106,8 @@ export function storedCollection<T>(
     const stored = entries.filter(({ isStored }) => isStored);
     const isNew = ![item, ...replaces].some((each) => hasKey(stored, each));
     const isOverLimit = isNew && new Set(stored.map(({ text }) => text)).size >= max;
-    // An unreadable item is moved to a new key, because a later version of Loom may be able to read it.
+    // Move an unreadable item to a new key rather than overwrite it, because a later version of Loom may be able to read
+    // it.
     const inTheWay = unreadable.find(({ key }) => key === item.key);
     const isStored =
       !isOverLimit &&

@@ -1,5 +1,5 @@
-// Detects that a new build was deployed and removed this build's files, so that a failed download is reported as an
-// update rather than a bug.
+// Detects when a new deployment has removed this build's files, so that a failed download is reported as an update rather
+// than a bug.
 
 import { create } from 'zustand';
 import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads.ts';

@@ -73,7 +73,7 @@ export function removeLocal(key: string): void {
   try {
     storage('localStorage').removeItem(PREFIX + key);
   } catch {
-    // Blocked storage holds nothing to remove.
+    // If storage is blocked, there is nothing to remove.
   }
 }
 
@@ -84,13 +84,13 @@ export function canStore(): boolean {
   return isTaken;
 }
 
-/** A key of localStorage and its value. */
+/** A localStorage key and its value. */
 export interface LocalItem {
   readonly key: string;
   readonly text: string;
 }
 
-/** The items whose keys start with `kind.`, last key first. For keys from `newKey`, that is newest first. */
+/** The items whose keys start with `kind.`, in descending key order. For keys from `newKey`, that is newest first. */
 export function itemsOf(kind: string): LocalItem[] {
   return allKeys()
     .filter((key) => key.startsWith(`${PREFIX}${kind}.`))

@@ -49,7 +49,7 @@ const EVERY_CHANGE: MutationObserverInit = {
   characterData: true,
 };
 
-/** Ignores writes that leave an attribute unchanged, which the frame loop keeps making for a while after each change. */
+/** Ignores attribute writes that change nothing. The frame loop keeps making them for a while after each real change. */
 const isChange = ({ target, attributeName, oldValue }: MutationRecord): boolean =>
   attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
 
@@ -64,7 +64,8 @@ function unfinishedWork(): string[] {
   // After a failed download, the page waits for the user to press “Try again”.
   if (isStalled()) return [];
   const fonts = document.fonts.status === 'loading' ? ['fonts'] : [];
-  // `reach` resolves only after virtual time passes, and a `pump` is always in progress while it does.
+  // Ignore the worker calls that depend on virtual time: `reach` waits for it to pass, and `pump` is always pending
+  // during playback.
   const needsTime = isAnythingPlaying() ? ['reach', 'pump'] : ['reach'];
   return [...pendingWork(), ...fonts].filter((name) => !needsTime.includes(name));
 }

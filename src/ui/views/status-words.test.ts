@@ -1,4 +1,4 @@
-// Tests what the views say about an unavailable leader and about a merging Region, on the real engine.
+// Tests what the views say about an unavailable leader and a merging Region, using the real engine.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';

@@ -16,7 +16,7 @@ interface ScreenProps extends ViewProps {
 }
 
 interface ViewParts {
-  /** A render function, not a component, so that views with the same wrapper keep it mounted and keep the focus. */
+  /** A render function rather than a component, so that a shared wrapper stays mounted and keeps focus when the view changes. */
   readonly draw: (props: ScreenProps) => ReactNode;
   /** The text version for printed handouts. Defaults to a description of the cluster. */
   readonly Text?: ComponentType<TextProps>;

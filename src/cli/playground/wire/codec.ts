@@ -71,12 +71,12 @@ export class RequestRefusal extends Error {}
 /** Thrown when the bytes are not a valid message of the expected type. */
 export class MalformedMessage extends Error {}
 
-/** Every timestamp from before the playground started is mapped to this value. No version is that old. */
+/** Every timestamp from before the playground started is mapped to this value, which is older than any MVCC version. */
 export const BEFORE_START = 1;
 
 /**
- * Unknown fields are ignored in these messages. They are for tracing, accounting and priorities, and each client release
- * adds more.
+ * Unknown fields are ignored in these messages. Such fields are for tracing, accounting and priorities, and each client
+ * release adds more.
  */
 const ENVELOPES: ReadonlySet<string> = new Set([
   'Context',
@@ -179,7 +179,7 @@ export class Codec {
     return bufferOf(writer.finish());
   }
 
-  /** Converts one of Loom's timestamps to the form that programs see. */
+  /** Converts one of Loom's timestamps to the value that client programs see. */
   outward(ts: PlainTs): bigint {
     if (ts === 'max' || ts === Infinity) return U64_MAX;
     return ts === 0 ? 0n : BigInt(ts) + this.shift;
@@ -313,7 +313,7 @@ export class Codec {
   }
 }
 
-/** Reads a message that has exactly one field, such as a command of a batch. Null if it is anything else. */
+/** Reads a message that has exactly one field, such as a batched command. Returns null for any other message. */
 export function onlyField(message: Uint8Array): { number: number; bytes: Uint8Array } | null {
   try {
     const reader = protobuf.Reader.create(message);

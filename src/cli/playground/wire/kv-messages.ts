@@ -1,4 +1,4 @@
-// Declares the Protocol Buffers messages of a store's service, as far as Loom reads or writes them. Names and field
+// Declares the Protocol Buffers messages of a store's service, limited to what Loom reads or writes. Names and field
 // numbers come from kvproto (kvrpcpb, errorpb, tikvpb). codec.ts explains the notation.
 
 const context = '1 Context';
@@ -86,7 +86,7 @@ export const KV_MESSAGES = {
   DeleteRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes', notifyOnly: '4 lacked' },
   DeleteRangeResponse: rawAnswer,
   UnsafeDestroyRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes' },
-  // TiKV never sends a Region error here, so client-go would treat one as a success.
+  // This has no Region error field. TiKV never sends one here, so client-go does not check it and would assume success.
   UnsafeDestroyRangeResponse: { error: '2 string' },
   MvccGetByKeyRequest: { context, key: '2 bytes' },
   MvccGetByKeyResponse: { ...rawAnswer, info: '3 MvccInfo' },
@@ -137,7 +137,7 @@ export const KV_MESSAGES = {
   GetHealthFeedbackResponse: { regionError, healthFeedback: '2 HealthFeedback' },
   HealthFeedback: { storeId: '1 uint', feedbackSeqNo: '2 uint', slowScore: '3 int' },
 
-  // Each command of a batch is a message with one field. It is decoded separately, so that a bad one fails alone.
+  // Each batched command is a message with one field. It is decoded separately, so that a bad one does not fail the rest.
   'tikvpb.BatchCommandsRequest': { requests: '1 encoded[]', requestIds: '2 id[]', clientSendTimeNs: '3 hint' },
   'tikvpb.BatchCommandsResponse': { responses: '1 encoded[]', requestIds: '2 id[]', healthFeedback: '4 HealthFeedback' },
   'tikvpb.BatchCommandsEmptyRequest': { testId: '1 id', delayTime: '2 lacked' },

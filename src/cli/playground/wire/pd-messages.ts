@@ -1,4 +1,4 @@
-// Declares the Protocol Buffers messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb, metapb and
+// Declares the Protocol Buffers messages on PD's port, limited to what Loom reads or writes: kvproto's pdpb, metapb and
 // meta_storagepb, two etcd calls, and gRPC's health check. codec.ts explains the notation.
 
 const asked = { header: '1 RequestHeader' } as const;
@@ -54,7 +54,8 @@ export const PD_MESSAGES = {
   SplitRegionsResponse: { ...answered, finishedPercentage: '2 uint', regionsId: '3 uint[]' },
   GetOperatorRequest: { ...asked, regionId: '2 uint' },
   GetOperatorResponse: { ...answered, regionId: '2 uint', desc: '3 bytes', status: '4 OperatorStatus', kind: '5 bytes' },
-  // Safe points use the exact kind `id`, because `ts` would clamp values from before the playground started.
+  // Safe points are declared as `id`, which keeps the exact value. `ts` would clamp values from before the playground
+  // started.
   GetGCSafePointRequest: asked,
   GetGCSafePointResponse: { ...answered, safePoint: '2 id' },
   UpdateGCSafePointRequest: { ...asked, safePoint: '2 id' },

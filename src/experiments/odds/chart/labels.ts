@@ -48,7 +48,7 @@ export class LabelPlacer {
     });
   }
 
-  /** Places a label at the first free position in `places`, each of which anchors its first line. */
+  /** Places a label at the first free position in `places`. Each position anchors the label's first line. */
   place(lines: readonly OddsLabelLine[], places: readonly OddsLabelAnchor[]): TextMark[] {
     const tries = places.map((place) =>
       lines.map((line, i): TextMark => ({

@@ -35,7 +35,7 @@ import { isSetup } from '../../../sim/mark.ts';
 const FILE_SIZE: ChartSize = { width: 944, height: 620 };
 /** Only this many of the latest commands are drawn, because more would obscure the curve. */
 const COMMANDS_MAX = 8;
-/** The widths at which to try wrapping a jump's label, until it fits somewhere. */
+/** The widths to try, in order, when wrapping the label for a jump in the odds, until the label fits. */
 const LABEL_WIDTHS = [300, 200, 130, 105];
 /** The minimum label width for including the extra note. */
 const NOTE_WIDTH = 200;

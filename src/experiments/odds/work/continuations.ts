@@ -20,8 +20,8 @@ import type { DrawPoint } from './trace.ts';
 import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
 
 /**
- * Reruns from every moment use the same seeds, so sampling noise does not bend the curve. They are far from hand-picked
- * seeds.
+ * Reruns use the same seeds at every moment, so sampling noise does not distort the curve. The seeds start high to avoid
+ * hand-picked ones.
  */
 const FIRST_SEED = 1_000_001;
 const GRACE: Micros = 1_000_000;
@@ -131,8 +131,8 @@ async function proceed<Timed extends TimedCommand>(
 }
 
 /**
- * Adapts the later commands that convert the sample keys, because a rerun may have different keys by then. Returns null
- * if the recorded commands fit, or if no conversion begins before `until`.
+ * Adapts the remaining commands that convert the sample keys, because a rerun may have different keys by then. Returns
+ * null if the recorded commands work as is, or if no conversion begins before `until`.
  */
 async function fitted(
   { question: { recording, horizon }, moment, run }: Continuation,
@@ -201,7 +201,8 @@ export async function continueRuns({
   };
   const continued: ContinuationResult[] = [];
   for (const run of runs) {
-    // Try the recorded commands first. Adapting them is slow, and most outcomes are known before that would matter.
+    // Try the recorded commands first. Adapting them to the rerun is slow, and most outcomes are decided before it is
+    // needed.
     const plain = await play(run, recording.commands.slice(moment.commands));
     const fit = await fitted({ question, moment, run }, plain.until);
     const { holds, hasSkipped } = fit === null ? plain : await play(run, fit.later);

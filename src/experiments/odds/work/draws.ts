@@ -87,7 +87,7 @@ function drawOf(record: JournalRecord, records: readonly JournalRecord[]): Draw 
 export const drawsIn = (records: readonly JournalRecord[]): Draw[] =>
   records.flatMap((record) => drawOf(record, records) ?? []);
 
-/** Checks whether a draw had more than one possible result. On a link without jitter or faults, for example, it does not. */
+/** Checks whether a draw had more than one possible result. A message on a link without jitter or faults has only one. */
 function couldDiffer(draw: Draw, { links, settings }: World): boolean {
   if (draw.kind === 'disk') return settings['disk.fsync-jitter'] > 0;
   if (draw.kind === 'pd-timeout') return settings['pd.members'] > 1;
@@ -102,7 +102,7 @@ function withCutLinks(draw: Draw, { links }: World): Draw {
   return isCut ? { kind: 'cut', node: draw.node } : draw;
 }
 
-/** Returns the draws that could have had another result. `world` is the state after the records. */
+/** Returns the draws that could have turned out differently. `world` is the cluster state after the records. */
 export const openDrawsIn = (records: readonly JournalRecord[], world: World): Draw[] =>
   drawsIn(records)
     .map((draw) => withCutLinks(draw, world))

@@ -42,7 +42,7 @@ export const resultOf = (watch: OutcomeWatcher, now: Micros): WatchResult =>
 export class VoteWatcher implements OutcomeWatcher {
   known: boolean | null = null;
   readonly #vote: SplitVoteOutcome;
-  /** The latest term seen, so that a late candidate in a term that began before `since` is not taken for a new election. */
+  /** The latest term seen, so that a late candidacy in a term that began before `since` is not mistaken for a new election. */
   #term = 0;
   #candidates = 0;
 

@@ -37,8 +37,8 @@ export interface ElectedOutcome extends Omit<SplitVoteOutcome, 'kind'> {
 }
 
 /**
- * The outcome in which a client operation fails. Another run may number its operations differently, so the operation is
- * identified by the time of its request (`at`) and its position among the requests of that instant (`rank`).
+ * The outcome in which a client operation fails. Operation numbers can differ between runs, so it is identified by its
+ * request time (`at`) and its position among simultaneous requests (`rank`).
  */
 export interface FailedOpOutcome {
   readonly kind: 'failed-op';

@@ -23,7 +23,7 @@ const RECORDS_MAX = 300_000;
 const SEARCHED_MAX = 20_000;
 const OFFERS_PER_KIND = 6;
 
-/** The data that a worker thread needs to rerun a run. */
+/** The data that a worker thread needs to perform reruns. */
 export interface OddsQuestion {
   readonly recording: Recording;
   readonly hash: string;
@@ -64,7 +64,7 @@ const tooLong = (): Refused =>
     ),
   );
 
-/** For each kind, offers the latest outcomes that happened, or else the latest one that could have. */
+/** Picks the outcomes to offer: for each kind, the latest ones that happened, or else the latest that could have happened. */
 function offersAmong(candidates: readonly TimedOutcome[]): TimedOutcome[] {
   const kinds = new Set(candidates.map(({ outcome }) => outcome.kind));
   const offers = [...kinds].flatMap((kind) => {
@@ -106,7 +106,7 @@ function watchUntilKnown(
   return null;
 }
 
-/** The extra time that reruns get after the outcome, because the same thing may take them a few more elections. */
+/** Extra time for reruns beyond the original outcome, because they may need a few more elections to reach it. */
 function graceOf(settings: Settings): Micros {
   const timeout =
     settings['raftstore.raft-election-timeout-ticks'] *

@@ -15,7 +15,7 @@ import { SPLIT_PARTS } from './split-offer.ts';
 
 /** The minimum predicted speedup for a suggestion. It includes a margin, because PD never balances load perfectly. */
 const GAIN = 1.2;
-/** Above this share of request time, slow links would become the next bottleneck. */
+/** If slow links account for more than this fraction of request time, they would become the next bottleneck. */
 const ON_SLOW_LINKS = 0.15;
 
 export const hasLossyLink = ({ links }: World): boolean =>
@@ -32,7 +32,7 @@ export function helpfulChanges(
   const hasCapacity = (spread: Partial<RegionSpread>): boolean =>
     capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
   // Suggest scaling only in a healthy cluster, because PD's balancers skip Regions with a down replica and may move a
-  // Region behind a faulty link.
+  // Region to a store with a faulty link.
   const isHealthy =
     missingStores(world).length === 0 &&
     !hasLossyLink(world) &&

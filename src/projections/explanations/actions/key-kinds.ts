@@ -53,7 +53,7 @@ const hasTransacted = (world: World): boolean =>
   openOperations(world).some(({ request }) => request.type === 'begin') ||
   Object.values(world.clients).some(({ load }) => load?.load.space === 'txn');
 
-/** A new key gets the kind that most existing keys have. */
+/** Returns the kind (raw or transactional) for a new key, which matches most existing keys. */
 export function newKeyKind(world: World): KeySpace {
   if (world.samples.converted.length > 0) return 'txn';
   // If a transaction has begun in an empty cluster, assume transactional keys, since its writes may still be in flight.
@@ -61,14 +61,20 @@ export function newKeyKind(world: World): KeySpace {
   return versionsNow(world).length >= Math.max(1, rawKeys(world).length) ? 'txn' : 'raw';
 }
 
-/** Limits the raw sample keys. Many more would split the Region at a raw key, and that boundary would outlive the conversion. */
+/**
+ * The maximum number of raw sample keys. Many more would split the Region at a raw key, and that boundary would remain
+ * after they become transactional.
+ */
 const RAW_SAMPLES_MAX = 8;
 
 /** Returns the kind for a new key. If it is transactional, the caller must convert the sample keys first. */
 export const kindToCreate = (world: World): KeySpace =>
   world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
 
-/** Checks whether a new raw key may be a sample. It may not if the user has raw keys, since it alone would later be converted. */
+/**
+ * Checks whether a new raw key may be a sample key. It may not if the user has other raw keys, since those would stay raw
+ * when it is converted.
+ */
 export const takesSamples = (world: World): boolean =>
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 

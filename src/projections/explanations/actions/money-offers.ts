@@ -95,7 +95,7 @@ export function moveOffer(world: World): ActionOffer {
   return withSetup(world, planOf(world, client, { amount: AMOUNT, from, to }), { create, locate });
 }
 
-/** Checks that nothing is in progress, so that a hidden setup read cannot skip past an election or a lock resolution. */
+/** Checks that nothing is in progress, so that a hidden setup read cannot fast-forward past an election or lock resolution. */
 const isAtRest = (world: World): boolean =>
   openOperations(world).length === 0 &&
   heldLocks(world).length === 0 &&
@@ -112,7 +112,10 @@ const planOf = (
   commands: [move(client, payment, nextTransaction(world))],
 });
 
-/** Plans a transfer between accounts that the user chose. Only the setup must succeed, as the user may want to see it fail. */
+/**
+ * Plans a transfer between accounts that the user chose. Only its setup must succeed, as the user may want to see the
+ * transfer fail.
+ */
 export function paymentOffer(
   world: World,
   payment: Transfer,

@@ -23,7 +23,8 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const wasIssued = (type: Command['type']): boolean =>
     list.some(({ action, command }) => action === last?.action && command.type === type);
   const isTie = wasIssued('kill') && wasIssued('campaign');
-  // Do not suggest a repair while a staged tie or partition is still playing out, because that would spoil it.
+  // Do not suggest a repair while a deliberate tied election or partition is still playing out, because that would spoil
+  // it.
   if (pace !== 'rest')
     return isTie || (wasIssued('partition') && wasIssued('request')) ? null : firstRepair(world);
   const lastOp = operation(world, last?.op ?? -1);
@@ -41,7 +42,7 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
   if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
-  // Suggest no fault while a transaction is open, because it would distract from that transaction.
+  // Do not suggest a fault while a transaction is open, because it would distract from that transaction.
   if (world.transactions.list.some(({ phase }) => phase === 'open')) return null;
   const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')

@@ -36,7 +36,7 @@ export interface StepRequest {
   readonly formula?: string;
 }
 
-/** A request for a one-click action. Loom fills in any omitted arguments. `prepare` only converts the sample keys. */
+/** A request for a one-click action. Loom fills in omitted arguments. `prepare` only makes the sample keys transactional. */
 export type TryRequest =
   | {
       readonly type:
@@ -99,13 +99,13 @@ export interface ActionPlan {
   readonly step?: StepMark;
   /** Set to advance time until the clients are idle or blocked, even though the commands are not a new transaction step. */
   readonly settles?: true;
-  /** Set if this step only reads the value that a relative write, such as `+10`, needs first. */
+  /** Set if this step is only the read that must precede a relative write such as `+10`. */
   readonly isReadFirst?: true;
   /** If set, the setup also splits the Region between these two keys. */
   readonly border?: readonly [Bytes, Bytes] | undefined;
 }
 
-/** A plan, or the reason that there is none. `isBrief` means that the obstacle will clear by itself. */
+/** A plan, or the reason the action cannot run. `isBrief` means that the obstacle will clear on its own. */
 export type ActionOffer =
   | ActionPlan
   | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };

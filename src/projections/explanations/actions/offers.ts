@@ -117,8 +117,8 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
       ...requests.map((request): Command => ({ type: 'request', client, request })),
     ],
   };
-  // Find the new leader during setup, because the guided tour draws no clients yet and the search would look like a
-  // stall.
+  // Have the client find the new leader during setup. The guided tour does not show clients yet, so the search would look
+  // like a stall.
   const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
   const needs = {
     space,
@@ -129,7 +129,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
 }
 
-/** Plans a kill of the payee's leader if a transfer is running, and otherwise of the store that leads the most Regions. */
+/** Plans killing the leader of the payee's Region if a transfer is running, or else the store that leads the most Regions. */
 function killOffer(world: World): ActionOffer {
   const payees = openOperations(world).flatMap(({ request }) =>
     request.type === 'move' ? request.to : [],

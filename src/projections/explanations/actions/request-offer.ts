@@ -97,7 +97,7 @@ type KeyRequest = Extract<RawClientRequest, { type: (typeof ADAPTED_REQUESTS)[nu
 const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
 
-/** Converts a transactional write to its raw form, which is what `try` expects, since it adapts requests to the key's kind. */
+/** Converts a transactional write to its raw form. The `try` command expects that form, and adapts it to the key's kind. */
 export function toRawRequest(request: ClientRequest): ClientRequest {
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };

@@ -22,7 +22,7 @@ import { advice } from '../../topics/wording/advice.ts';
 
 type KeyInSpace = Pick<KnownKey, 'space' | 'key'>;
 
-/** The median key of the largest group of same-kind keys in one Region, or undefined if no group has two. */
+/** The median key of the largest group of same-kind keys in one Region, or undefined if no group has at least two keys. */
 function middleOf(
   world: World,
   keys: readonly KeyInSpace[],
@@ -94,7 +94,7 @@ function splitAt(
   return withSetup(world, { hint, clients: [], commands: [command] }, needs);
 }
 
-/** `divide` splits the traffic's key range into this many equal parts. */
+/** The number of equal parts into which `try divide` splits the traffic's key range. */
 export const SPLIT_PARTS = 6;
 const BORDERS = evenSplitKeys(SPLIT_PARTS).map((name) => boundOf('raw', name));
 
@@ -122,7 +122,10 @@ export function divideOffer(world: World): ActionOffer {
   return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
 }
 
-/** Plans spreading the traffic over all keys. It also splits the data if possible, since that helps only across Regions. */
+/**
+ * Plans spreading the traffic over all keys. It also splits the data if possible, since spreading helps only with several
+ * Regions.
+ */
 export function scatterOffer(world: World): ActionOffer {
   const traffic = trafficLoad(world);
   if (traffic === null)

@@ -95,8 +95,8 @@ export function cutOffer(world: World): ActionOffer {
 }
 
 /**
- * Plans a transfer whose client dies and leaves a lock. If both keys share a Region they commit together, so the client
- * must die before the commit.
+ * Plans a transfer whose client dies and leaves a lock. Keys in the same Region commit together, so in that case the
+ * client must die before the commit.
  */
 export function abandonOffer(world: World): ActionOffer {
   const offer = moveOffer(world);

@@ -115,10 +115,7 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
   };
 }
 
-/**
- * Extra time to run past a lock's expiry, because the displayed state advances only with the next record, such as a
- * heartbeat.
- */
+/** Extra time to run after a lock expires, because the displayed state updates only at the next record, such as a heartbeat. */
 const UNTIL_NOTICED: Micros = 1_000_000;
 
 const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
@@ -159,7 +156,7 @@ function pendingWrite(world: World, client: NodeId): UnblockAction | null {
   };
 }
 
-/** The action that the headline suggests beside the table, or null while the columns' own buttons are enough. */
+/** The action that the headline suggests beside the steps table, or null if the columns' own buttons are enough. */
 export function nextHelp(world: World): UnblockAction | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
     columnOf(world, client),

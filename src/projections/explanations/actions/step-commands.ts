@@ -8,7 +8,7 @@ import type { World } from '../../state/world.ts';
 import { isInTransaction } from './obstacles.ts';
 import type { ManualStep } from './offer.ts';
 
-/** A step whose value is known. */
+/** A transaction step whose value is known, unlike a relative write such as `+10`. */
 export type ResolvedStep = Exclude<ManualStep, { by: number }>;
 
 export interface StepOwner {

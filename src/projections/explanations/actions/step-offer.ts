@@ -95,8 +95,8 @@ function stepObstacle(
 }
 
 /**
- * Returns a key that the transaction failed to lock, which forces a rollback. Otherwise a deadlock victim could commit
- * half of its work, or a pessimistic commit could overwrite another write to the unlocked key.
+ * Returns a key that the transaction failed to lock, if any. It must then roll back, or a deadlock victim could commit
+ * half of its work, and a pessimistic commit could overwrite another write to that key.
  */
 export function refusedKey(unit: WorkUnit | undefined): Bytes | undefined {
   const steps = unit?.mode === 'none' ? [] : (unit?.attempts.at(-1)?.steps ?? []);
@@ -115,7 +115,8 @@ function planOf(
   const { mode: requestedMode = 'optimistic', ...path } = way;
   const open = openWork(world, units, client);
   const name = open?.name ?? named ?? freeName(world, units);
-  // `begin` has no option for locking reads, so let a step that names the open transaction switch it to `lock-reads`.
+  // `begin` has no option for locking reads, so a step that names the open transaction may switch its mode to
+  // `lock-reads`.
   const locksReads =
     name === named && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
   const mode = open === undefined || locksReads ? requestedMode : open.mode;
@@ -167,7 +168,10 @@ export function openWork(
   };
 }
 
-/** Returns the first two accounts if they share a Region and need a split, since only a multi-Region commit can half finish. */
+/**
+ * Returns the first two accounts if they share a Region, which must then be split: only a multi-Region commit can be left
+ * half done.
+ */
 function missingBorder(
   world: World,
   create: readonly Bytes[],

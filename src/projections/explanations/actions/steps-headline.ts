@@ -42,7 +42,7 @@ export function stepsHeadline(world: World, narration: Narration): Wording | nul
       ]),
     };
   const verdict = verdictOf(world, units);
-  // Ignore `continue` commands, because a stepped commit's secondaries finish later and the verdict already covers them.
+  // Ignore `continue` commands. They may only finish a paused commit's secondary keys, which the verdict already covers.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
   if (
     verdict === null ||

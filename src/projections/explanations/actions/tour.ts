@@ -46,7 +46,7 @@ export type TourStep =
   | (Labeled & { readonly type: 'try'; readonly request: TryRequest })
   /** The previous step is still playing out, so there is nothing to click. */
   | { readonly type: 'watch'; readonly label: string }
-  /** No step can run, and no command would repair the cluster. */
+  /** No tour step can run, and no command would repair the cluster. */
   | { readonly type: 'stuck'; readonly reason: string }
   | { readonly type: 'end' };
 
@@ -163,8 +163,8 @@ function finish(world: World, client: NodeId, key: Bytes): TourStep {
 }
 
 /**
- * Checks whether to offer the kill. It waits until followers have applied the lock too, so that the picture shows it
- * everywhere.
+ * Checks whether to offer the kill step. It waits for followers to apply the lock, so that the picture shows it on every
+ * store.
  */
 function isReadyForKill(world: World, txn: TrackedTxn): boolean {
   const isUndisturbed = (world.timeline.faults.at(-1)?.at ?? 0) < txn.begunAt;

@@ -24,7 +24,7 @@ import { SPLIT_PARTS } from './split-offer.ts';
 
 /** A request rate that overloads three stores, but not six. */
 const HIGH_RATE = 100;
-/** "Less traffic" uses this share of the measured throughput, because unevenly loaded stores saturate sooner. */
+/** "Less traffic" lowers the rate to this fraction of the measured throughput, because unevenly loaded stores saturate sooner. */
 const REDUCED_SHARE = 0.7;
 
 const UNDIAGNOSED: readonly RateLimit['type'][] = [
@@ -82,7 +82,7 @@ function lessTraffic(
 ): SuggestedStep | null {
   // Lowering the rate cannot help with a lossy link, which drops the same fraction of requests at any rate.
   if (hasLossyLink(world)) return null;
-  // Cap the rate by the slowest link, because a Region behind it hits the limit on outstanding requests first.
+  // Cap the rate at what the slowest link allows, because its Regions hit the limit on outstanding requests first.
   const latencies = stores.map((store) => world.links[linkKey(sender.client, store)]?.latency ?? 0);
   const overSlowestLink = (UNANSWERED_MAX * SECOND) / (2 * Math.max(1, ...latencies));
   const rate = Math.floor((Math.min(done, overSlowestLink) * REDUCED_SHARE) / 10) * 10;

@@ -1,5 +1,5 @@
-// Simulates seeded users who mix the tour and the one-click actions with faults, reloads and Undo at random moments.
-// `LOOM_VISITORS` sets how many, and `LOOM_SEED` the first seed.
+// Simulates users who mix the tour and one-click actions with faults, reloads and Undo at random moments. `LOOM_VISITORS`
+// sets the number of users, and `LOOM_SEED` sets the first seed.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
@@ -81,7 +81,7 @@ async function visit(seed: number) {
       await doSomething(lab, rng);
       await watch(below(rng, pick(rng, [50, 400, 400, 2500])));
     }
-    // Whatever the user has done, pressing the tour's button must still lead to its end.
+    // Whatever the user has done, repeatedly pressing the tour's button must still finish the tour.
     const limit = lab.now() + 90_000;
     while (tourNow(lab).step.type !== 'end' && lab.now() < limit) {
       await attempt(lab, () => pressNext(lab));

@@ -280,7 +280,7 @@ export const catchUpReason = (bySnapshot: boolean): string =>
 /** Returns the explanation for an activity item. Statements of guarantees are omitted while a safety rule is disabled. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
-  // Omit the explanation, which is about new replicas, if the operator adds none.
+  // The explanation is about new replicas, so omit it if the operator adds none.
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
   if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);

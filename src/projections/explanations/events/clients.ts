@@ -42,7 +42,7 @@ export const clientLines = {
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
   'client/op-started': ({ op, request }, site) =>
-    // Skip the start of a buffered write, because it ends immediately and its end gets a line.
+    // Omit the start of a buffered write, because it ends immediately and its end is listed.
     request.type === 'txn-put' || request.type === 'txn-delete'
       ? null
       : operationLine(

@@ -18,7 +18,7 @@ import type { ListLine } from '../../topics/wording/line.ts';
 
 /** The maximum number of lines. The oldest are dropped first. */
 const MAX_LINES = 20_000;
-/** The longest time between checks for overdue heartbeats, since a replica may start expecting one. */
+/** The maximum time between checks for overdue heartbeats, since a replica may start expecting them at any time. */
 const RECHECK_INTERVAL: Micros = 100_000;
 
 interface HeartbeatCounts {
@@ -35,7 +35,10 @@ export interface EventList {
   sending: string | null;
   /** The running count of heartbeats, or null if the newest line is about something else. */
   beats: HeartbeatCounts | null;
-  /** When each follower already reported as overdue last heard from its leader, so that it is not reported twice. */
+  /**
+   * For each follower whose heartbeat was reported as overdue, when it last heard from its leader. Prevents duplicate
+   * reports.
+   */
   overdue: Record<string, number>;
   /** The next time to check for overdue heartbeats. None can become overdue before then. */
   lookAgain: Micros;
@@ -58,7 +61,7 @@ export function listRecord(list: EventList, world: World, record: JournalRecord)
   if (eventLine !== null) add(list, world, record, eventLine);
 }
 
-/** The Regions that the operation has called or, before its first call, the Regions of its keys. */
+/** The Regions that the operation has sent requests to or, if it has only just started, the Regions of its keys. */
 function regionsOfOp(world: World, { event }: JournalRecord, op: number): RegionId[] {
   if (event.type !== 'client/op-started')
     return operation(world, op)?.tries?.map(({ region }) => region) ?? [];
@@ -136,7 +139,7 @@ function add(list: EventList, world: World, record: JournalRecord, eventLine: Ev
   list.sending = key;
 }
 
-/** Messages from one step of one node share a key if they differ only in their receivers. */
+/** A grouping key shared by messages that a node sends in one step and that differ only in their receivers. */
 const sendingKey = ({ at, cause }: JournalRecord, { from, entries }: Sending): string =>
   [at, from, cause?.node, cause?.n, entries].join(' ');
 
@@ -188,8 +191,8 @@ function beatsParts({ count, lost, late }: HeartbeatCounts): TextPart[] {
 }
 
 /**
- * Lists the heartbeats that were due before this record and have not arrived. The next scan can wait until the earliest
- * due time, because a message that arrives in between only postpones it.
+ * Lists the heartbeats that were due before this record and have not arrived. The next check can wait until the earliest
+ * deadline, because an arriving message can only postpone a deadline.
  */
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
   if (record.at <= list.lookAgain) return;

@@ -1,5 +1,5 @@
-// Defines the tables that map each event type to its line in the event list. To compile, every event needs a table entry
-// or a place in silent.ts.
+// Defines the tables that map each event type to its line in the event list. An event that is in neither a table nor
+// silent.ts is a compile error.
 
 import type { TextPart } from '../../../language/translate.ts';
 import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
@@ -71,5 +71,5 @@ export const operationLine = (
   parts: readonly TextPart[],
 ): EventLine => ({ glyph, family: 'clients', nodes: [node], op, parts });
 
-/** Marks a line whose sentence names its Region, so that a list does not name the Region again. */
+/** Marks a line whose sentence already names its Region, so that the list does not repeat it. */
 export const namingRegion = (line: EventLine): EventLine => ({ ...line, namesRegion: true });

@@ -29,7 +29,7 @@ export const nodeLines = {
             consequence: ruleAnswerWords(answer),
           }),
         ),
-  // Skip first boots, and also stores, whose restart has a separate line that describes their disk.
+  // Skip first boots. Also skip stores, because a store's restart has its own line that describes its disk.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null

@@ -255,7 +255,7 @@ export const transactionLines = {
     ),
 } satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
 
-/** Explains on what evidence a client committed or rolled back another transaction's lock. */
+/** Explains the evidence that led a client to commit or roll back another transaction's lock. */
 function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {
   const known = txnOf(world, startTs);
   const txn = txnName(world, startTs);
@@ -308,8 +308,8 @@ function settledParts(site: EventContext, event: EventOfType<'client/lock-settle
         key,
       });
     case 'pushed':
-      // For a latest-value read, which has no start timestamp, the store reports a push but does not actually change the
-      // lock.
+      // For a latest-value read, which has no start timestamp, the store reports that it pushed the commit timestamp, but
+      // leaves the lock unchanged.
       if (event.startTs === 0)
         return rich('{holder} is undecided, so {finder} reads past its lock on {key}', {
           holder,

@@ -52,7 +52,7 @@ export const answerItem = (
       at === endedAt && single.type === 'operation' && single.operation.client === client,
   );
 
-/** Explains that reads go to the leader. This is said only of a default `get`, and only while no safety rule is disabled. */
+/** Explains that reads go to the leader. Shown only for a default `get`, and only while all safety rules are enabled. */
 function readWords({ broken }: World, item: ActivityItem): string | null {
   if (item.type !== 'single' || item.single.type !== 'operation' || broken.length > 0) return null;
   const { request, outcome } = item.single.operation;
@@ -73,7 +73,7 @@ function splitDetail(single: SingleEvent): Wording | null {
   // Use a short reason without the usual console command, because the button beside the headline already offers the fix.
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };
-  // Do not prefix “That is because” to a success or to the gave-up text, which already contains a “because”.
+  // Do not add “That is because” to a success, or to the `gave-up` text, which already contains “because”.
   return operation.outcome.status === 'ok' || operation.outcome.why.type === 'gave-up'
     ? { what, then: asSentence(detail) }
     : { what, then: t('That is because {reason}.', { reason: detail }) };

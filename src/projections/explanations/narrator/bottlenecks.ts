@@ -33,7 +33,7 @@ export function sendingWords(load: Load): Wording {
   };
 }
 
-/** Describes what limits the traffic. Returns null if it is stopped, still being measured, or just past an outage. */
+/** Describes what limits the traffic. Returns null if the traffic is stopped or still being measured, or just after an outage. */
 export function narrateDiagnosis(world: World, verdict: LoadVerdict, load: Load): Narration | null {
   const { held: bottleneck, before } = verdict;
   const { limit } = bottleneck;

@@ -1,5 +1,5 @@
-// Finds what is wrong with the cluster, regardless of what the user did. The narrator gives the worst problems the
-// headline.
+// Finds what is wrong with the cluster, regardless of what the user did. The narrator's headline reports the worst
+// problems.
 
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -15,7 +15,10 @@ import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
 
-/** Starts a cluster with two Regions, in which S1 leads ann's, `joesLeader` leads joe's, and S3 leads neither. */
+/**
+ * Starts a cluster with two Regions. S1 leads the one with `ann`, `joesLeader` leads the one with `joe`, and S3 leads
+ * neither.
+ */
 async function twoRegions(joesLeader: string): Promise<NarrationListener> {
   const visit = await listener(2);
   const { lab } = visit;
@@ -27,7 +30,7 @@ async function twoRegions(joesLeader: string): Promise<NarrationListener> {
   return visit;
 }
 
-/** Each step is interrupted at its start, and again when its messages are halfway. */
+/** Each step is interrupted at its start, and again when its messages are halfway to their destination. */
 const STEPS = ['reading', 'locking', 'locked', 'committed'].flatMap((step) =>
   [0, 80].map((ms) => ({ step, ms })),
 );

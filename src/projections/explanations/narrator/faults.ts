@@ -55,7 +55,10 @@ import {
   type CommandFault,
 } from '../../../sim/commands/fault.ts';
 
-/** Checks whether a command is a fault or repair to narrate. Clock and rule changes are not, having no immediate effect. */
+/**
+ * Checks whether a command is a fault or repair to narrate. Clock and rule changes are excluded, as they have no
+ * immediate effect.
+ */
 export function isFault({ command }: UserCommand): boolean {
   const kind = faultOf(command)?.kind;
   return kind !== undefined && kind !== 'clock' && kind !== 'rule';
@@ -302,7 +305,8 @@ function takenOver(world: World, since: Micros): Narration | null {
 
 function enoughSentence(world: World, only: Availability): string | null {
   const leader = leaderOf(world, only.region.id)?.store ?? '';
-  // Say nothing if the leader itself is not working, as with a bad disk, because no store will replace it.
+  // Do not claim that enough stores work if the leader is impaired, for example by a bad disk, because no store will
+  // replace it.
   if (!only.working.includes(leader)) return null;
   const working = counted(only.working.length);
   const voters = counted(only.voters.length);

@@ -1,4 +1,5 @@
-// Narrates a request that runs into the lock of a dead client or a paused commit, and checks the primary for the outcome.
+// Narrates a request that runs into a lock left by a dead client or a paused commit, and then checks the primary for the
+// outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -27,8 +28,8 @@ import { txnStory } from './transactions.ts';
 import { isSound, isLeaderless } from './cluster-problems.ts';
 
 /**
- * Narrates a request that meets a leftover lock. Returns null for a failure, a missing leader or a waiting writer, which
- * the generic request narration covers.
+ * Narrates a request that runs into a leftover lock. Returns null for a failure, a missing leader or a waiting writer,
+ * which the generic request narration covers.
  */
 export function leftLockStory(world: World, at: Micros, clientOp: Operation): Story | null {
   const { op, request, outcome, endedAt, reading } = clientOp;

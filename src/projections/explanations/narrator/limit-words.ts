@@ -274,7 +274,7 @@ function unevenWords({ most, least }: RateLimit & { type: 'uneven' }): Wording {
     : { what, then: t('It is at its limit, while {other} has time to spare.', { other }) };
 }
 
-/** Says what keeps PD from evening out the stores, if anything does. */
+/** Explains what, if anything, keeps PD from balancing the stores. */
 function balanceSentence(world: World, { least }: RateLimit & { type: 'uneven' }): string | null {
   const scheduler = evictorOf(world, least.store);
   if (scheduler !== null)

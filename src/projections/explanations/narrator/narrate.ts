@@ -72,7 +72,10 @@ function withAnswer(world: World, alarm: Narration, last: UserCommand | undefine
   ]);
 }
 
-/** Narrates the user's last request or split, provided that their only actions since were faults or repairs while it ran. */
+/**
+ * Narrates the user's last request or split. Returns null if they have acted since, other than with faults or repairs
+ * while it was running.
+ */
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
@@ -88,7 +91,7 @@ export function workStory(world: World, at: Micros): Story | null {
 const changesRegions = ({ type }: ActivityItem): boolean =>
   type === 'splits' || type === 'merges' || type === 'replica-moves';
 
-/** Returns a headline to replace that of a finished action, but only if Regions or their replicas have changed since. */
+/** Returns a new headline to replace a finished action's, but only if Regions or their replicas have changed since. */
 function changeAfter(world: World, at: Micros, { narration, until }: Story): Narration | null {
   if (narration.pace !== 'rest' || until === Infinity) return null;
   const item = world.history.findLast((each) => each.at > until && changesRegions(each));

@@ -1,4 +1,4 @@
-// Tests the narrator on a real cluster: what it says first, and what its activity log lists. The wording is in
+// Tests the narrator on a real cluster: its first headline and its activity log. The expected wording is in
 // projections/testdata, and ui/panels/now/now.test.ts checks it in free play.
 
 // @ci

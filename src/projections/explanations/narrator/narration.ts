@@ -1,5 +1,5 @@
 // Defines the output of the narrator, which writes the headline about what the cluster is doing. Each headline comes with
-// claims, its facts as structured data, so that no code has to parse a sentence.
+// claims (its facts as structured data), so that no code has to parse a sentence.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -68,7 +68,7 @@ export type Claim = Readonly<
   | { type: 'campaigned' | 'recovered'; since: Micros }
   /** The log entry exists or existed, and the stores in `savedBy` have persisted it. */
   | { type: 'entry'; region: RegionId; index: number; savedBy: readonly NodeId[] }
-  /** The new leader `store` has on disk every entry that the old leader `from` knew to be committed. */
+  /** The new leader `store` has persisted every entry that the old leader `from` knew was committed. */
   | { type: 'inherited'; region: RegionId; store: NodeId; from: NodeId }
   | { type: 'op'; op: number; is: 'open' | 'abandoned' | ClientOutcome['status'] }
   /** A transaction's state. `balanced` means that its writes leave the sum of its keys' values unchanged. */
@@ -84,10 +84,10 @@ export type Claim = Readonly<
   | ({ type: 'gap' } & LeaderlessPeriod)
   /** The store proposed the entry, and either still holds it uncommitted (`stranded`) or has discarded it. */
   | { type: 'stranded' | 'discarded'; store: NodeId; region: RegionId; index: number; term: number }
-  /** A leader of a later term than `term` has proposed an entry for the client. */
+  /** A leader in a term later than `term` has proposed an entry for the client. */
   | { type: 'retried'; client: NodeId; region: RegionId; term: number }
   | ({ type: 'caught-up'; at: Micros } & CatchUp)
-  /** The PD operator has finished `step` of its steps. */
+  /** The PD operator has finished its first `step` steps. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }
   /** The current traffic diagnosis, or an `earlier` one that the text compares it with. */
@@ -134,7 +134,7 @@ export const withClaims = (narration: Narration, claims: readonly Claim[]): Narr
   claims: [...narration.claims, ...claims],
 });
 
-/** Returns the claims for a headline that repeats this activity item, so that the activity list can hide the duplicate. */
+/** Returns the facts (claims) that mark a headline as repeating this activity item, so that the list can hide the item. */
 export function itemClaims(item: ActivityItem | undefined): Claim[] {
   if (item === undefined) return [];
   const event = item.type === 'single' ? item.single.type : item.type;

@@ -76,7 +76,7 @@ export const pdCutOff = (world: World, client: NodeId): Narration | null =>
         outClaims(world, [client]),
       )(t('{client} can’t reach PD.', { client }));
 
-/** Adds a note about stores that the user has disabled after `since`, saying whether the work can continue without them. */
+/** Adds a note about any stores that the user took out after `since`, and whether the work can continue without them. */
 export function withFaultNote(world: World, since: Micros, narration: Narration): Narration {
   const faults = world.deeds.list
     .filter((issued) => issued.at >= since && isFault(issued))
@@ -150,7 +150,7 @@ export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): Or
 export const successorsOf = (orphans: readonly OrphanedKey[]): NodeId[] =>
   [...new Set(orphans.flatMap(({ heir }) => heir?.store ?? []))].toSorted();
 
-/** Narrates a transaction from the loss of a key's leader until the transaction makes progress again. */
+/** Narrates a transaction from the moment one of its keys loses its leader until it makes progress again. */
 export function leaderLost(world: World, work: TxnInProgress): Narration | null {
   const { client, txn, isTransfer } = work;
   const isDecided = txn !== null && txn.committedAt !== null;

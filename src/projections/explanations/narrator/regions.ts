@@ -47,7 +47,7 @@ const inLog = (region: RegionId, index: number): Narration =>
     t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
-/** Finds the Region to split from the command's key, for when a restarted PD has forgotten the operator. */
+/** Uses the command's key to find the Region being split, in case PD has restarted and forgotten the operator. */
 function regionNamed(world: World, { at, command }: UserCommand): RegionId | undefined {
   if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
   const {
@@ -136,7 +136,7 @@ function afterSplit(
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  // Keep one headline from the split until PD has spread the two leaders or has had enough time to do so.
+  // Keep the same headline after the split until PD has spread the two leaders or has had enough time to do so.
   const spreading = narrating(
     'moving',
     'wait',

@@ -74,7 +74,7 @@ export function requestStory(world: World, at: Micros, issued: UserCommand): Sto
   };
 }
 
-/** Narrates a fault that hit a transaction's client, or the leader of a paused commit's key, between two steps. */
+/** Narrates a fault between two transaction steps: the client is killed, or a paused commit loses a key's leader. */
 export function interruptedStory(world: World, at: Micros, issued: UserCommand): Story | null {
   if (!isFault(issued)) return null;
   const { command } = issued;
@@ -101,7 +101,7 @@ function withUnblocked(
   const diedAt = narration.kind === 'abandoned' ? (world.nodes[holder.client]?.since ?? 0) : 0;
   const freed = unblockedWords(world, holder, Math.max(issued.at, diedAt));
   if (freed === null) return story;
-  // After an ordinary commit, drop its explanation in favor of the step that it unblocked.
+  // After an ordinary commit, describe the step that it unblocked instead of explaining the commit.
   const then = paragraph([narration.kind === 'finished' ? null : narration.then, freed]);
   return { ...story, narration: { ...narration, then } };
 }

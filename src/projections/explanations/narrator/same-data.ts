@@ -1,4 +1,4 @@
-// The first screen's headline. It needs no world, so the build can write it into the HTML before the narrator is loaded.
+// The first screen's headline. It needs no `World`, so the build can write it into the HTML before the narrator loads.
 
 import { t } from '../../../language/translate.ts';
 import { capital, counted } from '../../state/format.ts';

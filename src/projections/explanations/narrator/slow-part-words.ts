@@ -24,7 +24,7 @@ export function slowedWords(world: World, faults: SlowParts): Wording {
   };
 }
 
-/** Mentions the faults that are not the bottleneck. One can take much of each request's time, and still limit nothing. */
+/** Mentions faults that are not the bottleneck. A fault can add a lot of latency without limiting throughput. */
 export function otherFaultsSentence(world: World, held: Bottleneck): string | null {
   const { limit, waits, full } = held;
   const next = limit.type === 'outage' ? null : nextLimits(world, held).faults;
@@ -59,7 +59,7 @@ function partNames(world: World, { disks, links }: SlowParts): string {
   return listed(parts);
 }
 
-/** Several links that share a node are named after it. */
+/** If several links share a node, describes them by that node. */
 function linkWords(
   world: World,
   links: readonly (readonly [NodeId, NodeId])[],

@@ -1,6 +1,6 @@
 // Simulates users who mix the Traffic view's controls, suggested steps and faults in any order, while an oracle checks
-// the picture, charts and headline every second. Each remedy that a user takes must help.
-// `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more.
+// the picture, charts and headline every second. Each remedy that a user applies must help. To simulate more users:
+// `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors`.
 
 import { expect, test } from 'vitest';
 import { below, pick, newRng, type Rng } from '../../../base/rng.ts';

@@ -59,7 +59,7 @@ export function narrateTraffic(
   );
 }
 
-/** Returns when the narrated action became idle. For a transaction that is still open, that is its last response. */
+/** Returns when the narrated action became idle. For an open transaction, that is the time of its last response. */
 const idleSince = (world: World, until: Micros): Micros =>
   until === Infinity ? (newestItem(world.history, 'single')?.at ?? 0) : until;
 

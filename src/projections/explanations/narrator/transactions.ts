@@ -1,4 +1,4 @@
-// Narrates one transaction, from its first timestamp until its last lock is gone.
+// Narrates one transaction, from getting its start timestamp to releasing its last lock.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -43,7 +43,7 @@ interface StartedTxn extends TxnInProgress {
   readonly asked: Operation | undefined;
 }
 
-/** How long to wait for a client's background lock cleanup before assuming that it gave up, which leaves no record. */
+/** How long to wait for a client's background lock cleanup before assuming that it gave up. Giving up is not recorded. */
 const CLEANUP: Micros = 20_000_000;
 
 export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {

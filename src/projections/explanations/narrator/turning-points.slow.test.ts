@@ -22,7 +22,7 @@ const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 8));
 const NEXT = 'next';
 /** A click that takes the suggested step, unless PD has already moved replicas to the new store. */
 const IF_EMPTY = 'next if empty';
-/** The virtual time that passes, at narration speed, while a user reads one sentence. */
+/** How much virtual time passes at narration speed while a user reads one sentence. */
 const WHILE_READ = 20_000;
 
 /**

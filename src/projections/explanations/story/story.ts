@@ -35,14 +35,14 @@ export interface StoryRow {
   readonly text: string;
   /** The commands of the user's action. Empty for all other rows. */
   readonly own: readonly Command[];
-  /** The operation that an action started, or one that represents the traffic. */
+  /** The operation that the action started or, in a traffic row, a representative operation. */
   readonly op: number | null;
 }
 
 export interface StoryOptions {
   readonly broken?: readonly BrokenInvariant[];
   readonly perspectiveAt?: PerspectiveAt;
-  /** The facts stated by the current headline. Outcomes among them get no row yet, so that they are not shown twice. */
+  /** The facts stated by the current headline. Outcomes that it covers get no row yet, to avoid showing them twice. */
   readonly claims?: readonly Claim[];
 }
 
@@ -78,8 +78,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
     if (event.type === 'command' && isUserIssuable(event.given.command))
       steps.push({ at, record, action, command: event.given.command, op: null, item });
     else if (item.type === 'traffic') {
-      // A throughput change has no journal record, so link the row to the slowest request of that second for “Why?” to
-      // explain.
+      // A throughput change has no journal record, so give “Why?” that second's slowest request to explain instead.
       const op =
         world.traffic.seconds.findLast(({ second }) => (second + 1) * SECOND === at)?.slowest ??
         null;
@@ -104,8 +103,8 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
 }
 
 /**
- * Returns a filter for the noise from page reloads, each of which counts as a power cut even on pages that hide the
- * cluster. Before the user's first action, only the last power cut and what followed it are shown.
+ * Returns a predicate for the rows to hide as page reload noise. Each reload counts as a power cut, even on pages that
+ * hide the cluster. Before the user's first action, only the last power cut and what followed it are shown.
  */
 function betweenEarlyCuts(world: World, firstAction: number): (row: StoryRow) => boolean {
   const cuts = world.deeds.list

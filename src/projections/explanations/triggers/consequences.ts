@@ -1,5 +1,5 @@
-// Collects the first few lines of the event list that a command caused, directly or indirectly. Each journal record is
-// examined once as it arrives, and the search stops after a few lines or a time limit.
+// Collects the first few event list lines that a command caused, directly or indirectly. Each journal record is examined
+// once as it arrives, and the search stops after a few lines or a time limit.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
@@ -7,12 +7,12 @@ import type { ListLine } from '../../topics/wording/line.ts';
 
 /** The maximum number of lines to collect, besides the command's own. */
 const MAX_LINES = 3;
-/** The search's limits: a number of records, and virtual time after the command. */
+/** The search stops after this many records, or this much virtual time after the command. */
 const MAX_RECORDS = 6000;
 const MAX_TIME: Micros = 10_000_000;
 
 export class Consequences {
-  /** The line of the command itself or of the client request that it started, or null if there is none. */
+  /** The line for the command itself or for the client request that it started, or null if there is none. */
   own: ListLine | null = null;
   /** The lines that followed from the command, oldest first. */
   readonly lines: ListLine[] = [];

@@ -16,7 +16,7 @@ export interface EventIndex {
   readonly numbers: RecordNumbers;
 }
 
-/** Limits on a search: causes followed backward, records scanned forward, and lines returned. */
+/** Search limits: the number of causes to follow backward, records to scan forward, and lines to return. */
 const MAX_STEPS = 24;
 const MAX_RECORDS = 6000;
 const MAX_LINES = 24;
@@ -111,7 +111,7 @@ export function triggeredBy(events: EventIndex, line: ListLine): ListLine[] {
     if (!follows && !areSiblings(kept, record, own)) continue;
     const owner = ownerOf(events, record);
     if (owner === line || (follows && owner === null)) reached.add(record.n);
-    // List only the first line per input, because that input's later lines count as triggered by the first.
+    // If a node produced several lines for one input, list only the first, which counts as the trigger of the rest.
     const input = `${record.id.node} ${cause}`;
     if (owner !== null && owner.n > line.n && !found.has(input)) found.set(input, owner);
     if (found.size === MAX_LINES) break;

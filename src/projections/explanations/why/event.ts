@@ -114,7 +114,7 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
   const own = causesOf(query, record);
   const causes = own.length > 0 ? own : triggerCauses(query, record);
   const ruleAnswer = event.type === 'node/rule-asked' ? null : decisionBehind(query, record);
-  // If a rule decided this event or the content of this reply, that is a better answer than the message that triggered it.
+  // If a rule decided this event or this reply's content, cite the rule instead of the triggering message.
   const isDecided = ruleAnswer !== null && ruleAnswer.sentence !== '';
   const root = withCauses(isDecided ? ruleAnswer : rootOf(query, record, causes), () => causes);
   return explainTopic(query, {
@@ -230,7 +230,7 @@ function committed(query: Query, { at, event }: OfRegion & { event: EntryRef }):
   return [...commitOf(query, entry, at), ...sourceOf(query, entry, at)];
 }
 
-/** Explains why the replica on `store` lacked entries. `store` defaults to the node that made the record. */
+/** Explains why the replica on `store` lacked entries. `store` defaults to the node that wrote the record. */
 function behind(query: Query, { id, at, event: { region } }: OfRegion, store = id.node): Cause[] {
   return whyBehind(query, { store, region }, lastElection(query, region, at)?.id.node ?? null, at);
 }

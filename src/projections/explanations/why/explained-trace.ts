@@ -42,15 +42,15 @@ function journeyFor(query: Query, subject: TraceSubject) {
   return startTs === undefined ? null : transactionJourney(query, startTs)?.whole;
 }
 
-/** Describes faults that had no effect, because the operation afterward neither waited nor used the affected nodes. */
+/** Describes faults that had no effect, because after them the operation neither waited nor used the affected nodes. */
 export function harmlessFaultWords(
   trace: Trace,
   perspectiveAt: PerspectiveAt = () => AS_USER,
 ): string[] {
   const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
   return trace.marks.flatMap(({ given, at }) => {
-    // Skip faults injected before the last delay ended. Such a fault may have slowed one follower, and so made the
-    // operation wait for another.
+    // Skip faults injected before the last delay ended. Such a fault may have slowed one follower, forcing the operation
+    // to wait for another.
     if (at < (trace.delayedUntil ?? 0)) return [];
     const hit = nodesNamed(given.command);
     const later = leaves.filter(({ to }) => to > at);

@@ -1,5 +1,5 @@
-// Tests that the oracle rejects false “Why?” explanations. Each case is a wrong explanation that Loom once gave, written
-// as its claims. The oracle must reject those, and accept the current explanation.
+// Tests that the oracle rejects false “Why?” explanations. Each case lists the claims of a wrong explanation that Loom
+// once gave. The oracle must reject those claims and accept the current explanation.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -26,7 +26,7 @@ const STILL = {
 };
 const LED_BY_S1 = ['wait 400ms', 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 'wait 2s'];
 
-/** Runs the lines, and checks that the oracle accepts the current explanation. The returned `flaws` checks an alternative one. */
+/** Runs the lines and checks that the oracle accepts the current explanation. Returns `flaws` for checking an alternative. */
 async function asking(subject: WhySubject, lines: readonly string[]) {
   const records: JournalRecord[] = [];
   const lab = await labOf(3, { settings: STILL }, (more) => void records.push(...more));

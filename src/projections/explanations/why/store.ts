@@ -136,7 +136,7 @@ function absenceTopic(query: Query, member: ReplicaRef): WhyTopic {
   const store = nodeName(member.store);
   const destroyed = newest(query, 'raftstore/peer-destroyed', isOf(member));
   const sentence = t('{store} has no replica of Region {region}.', { store, region });
-  // A store that the leader has added has no replica until the leader's first message reaches it.
+  // When the leader adds a store to the Region, the store has no replica until the leader's first message reaches it.
   const leader = leaderOf(query.world, region);
   const isAwaited = leader?.progress.some((each) => each.store === member.store) === true;
   const because = (): Cause[] => {
@@ -266,8 +266,8 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
     const question = t('Why is {store} held up?', { store });
     return { question, answer: root, causes: blockers, grounds: blockers };
   }
-  // A link fault alone does not prove that the follower is cut off, because heartbeats may still pass a slow or selective
-  // link.
+  // A link fault alone does not prove that the follower is cut off, because heartbeats may still get through a link that
+  // is slow or loses only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);

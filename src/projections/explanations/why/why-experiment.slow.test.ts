@@ -1,5 +1,5 @@
 // Checks `why` by experiment. Each run has one harmful fault and two harmless ones, and is repeated with each one
-// removed. The explanation must name the fault that mattered, including in its first sentence, and no other.
+// removed. The explanation must name the fault that mattered, starting in its first sentence, and no other fault.
 // LOOM_WHY_RUNS sets the number of runs, and LOOM_WHY_SEED the first seed.
 
 import { expect, test } from 'vitest';
@@ -25,12 +25,12 @@ const RARE = process.env['LOOM_WHY_RUNS']
   : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097, 21_036];
 
 /**
- * The stores, by their role in Region 1, which has all the keys in use. `spare` has no replicas, and `stranger` only
- * leads another Region.
+ * The stores, by their role in Region 1, which holds all the keys in use. `spare` has no replicas, and `stranger` leads a
+ * different Region.
  */
 type Actors = Record<'leader' | 'follower' | 'bystander' | 'others' | 'spare' | 'stranger', string>;
 
-/** Each fault, and the line that ends it. */
+/** Each harmful fault, and the console line that ends it. */
 const HARMFUL: ((actors: Actors) => [fault: string, end?: string])[] = [
   ({ leader }) => [`kill ${leader}`],
   ({ leader }) => [`kill ${leader}`, `restart ${leader}`],
@@ -54,10 +54,7 @@ const HARMFUL: ((actors: Actors) => [fault: string, end?: string])[] = [
   () => ['kill pd1'],
 ];
 
-/**
- * A fault that is harmless: it ends `before` the harmful one, is active `during` the operations, or starts `after` the
- * last response.
- */
+/** A harmless fault. It ends `before` the harmful one, is active `during` the operations, or starts `after` the last response. */
 interface Harmless {
   readonly when: 'before' | 'during' | 'after';
   readonly lines: readonly string[];
@@ -71,7 +68,7 @@ const stops = (store: string): Harmless[] =>
     during(line.replace('#', store)),
   );
 
-/** The kinds of harmless fault, of which each run uses two. The first is harmless only with five replicas. */
+/** The kinds of harmless faults. Each run uses two. The first kind is harmless only with five replicas. */
 const HARMLESS: ((actors: Actors) => Harmless[])[] = [
   ({ bystander, leader }) => [...stops(bystander), during(`cut ${bystander} ${leader}`)],
   ({ spare }) => stops(spare),
@@ -156,7 +153,7 @@ async function play(seed: number, leftOut: number | null) {
     await runAll(lab, [`wait ${800 + below(rng, 900)}ms`]);
   }
   await give(0, end === undefined ? [] : [end]);
-  // Wait longer on a lossy link, where operations do finish eventually. Two runs that were both cut short would look
+  // Wait longer on a lossy link, where operations do finish eventually. If both runs were cut short, they would look
   // equally slow.
   await lab.run(line.startsWith('loss') ? ENDED.replace('60s', '300s') : ENDED);
   const truth = new GroundTruth().follow(records);
@@ -227,7 +224,8 @@ test('an answer names the fault that made the difference, and none that made no 
         reason.root.kind === 'command' &&
         reason.root.n === commands[0]?.[0] &&
         reasonSentence(reason).includes(victimOf(lines[0]));
-      // Require the harmful fault first only if it alone did the harm. If it took two faults, either may be named first.
+      // The harmful fault must be named first only if it did the harm alone. If it took two faults, either may come
+      // first.
       const isHarmed = harm === 'gone' && !rest.includes('gone');
       const flaws = [
         isHarmed && !isFirst && 'does not begin with the harmful fault',

@@ -109,7 +109,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
   }
 
   test('a full queue is why a lock was not renewed', async () => {
-    // Try several loads, because under some a transaction heartbeat happens to get through the full queue.
+    // Try several request rates, because at some of them a transaction heartbeat happens to get through the full queue.
     for (const rate of [120, 100, 140, 160, 180, 200]) {
       const load = `load traffic ${rate}/s --reads 100%`;
       const run = expiring(load, 'load stop');

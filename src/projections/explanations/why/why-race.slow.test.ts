@@ -9,7 +9,7 @@ import { headlineLinks } from '../actions/headline-links.ts';
 import { narrate } from '../narrator/narrate.ts';
 import { why } from './why.ts';
 
-/** Runs the lines until the transfer of `loser` has ended. */
+/** Runs the lines until `loser`'s transfer has ended. */
 async function race(loser: string, lines: readonly string[]) {
   const lab = await labOf(3, { clients: 2 }, () => undefined);
   await runAll(lab, ['wait 3s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 2s']);

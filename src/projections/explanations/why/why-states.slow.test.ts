@@ -17,10 +17,7 @@ const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 const LEARNER = ['join s4 zone=east', 'config placement-rules set g learner=1 zone=east'];
 const S4 = { store: 's4', region: 1 } as const;
 
-/**
- * Runs the lines and asks “Why?”, by default about the last operation. S1 leads, and each client is in the zone of the
- * store with its number.
- */
+/** Runs the lines and asks “Why?”, by default about the last operation. S1 leads. C1 is in S1's zone, C2 in S2's, and so on. */
 async function after(lines: readonly string[], about?: WhySubject) {
   const records: JournalRecord[] = [];
   const settings = {

@@ -39,7 +39,7 @@ export interface WhyAnswer {
   readonly main: { readonly decision: Decision; readonly heading: string } | null;
   /**
    * The roots of the tree of causes. A reason without a record comes from the current state. A reason with an empty
-   * sentence only names a decision.
+   * sentence just names a rule decision.
    */
   readonly reasons: readonly {
     readonly sentence: string;

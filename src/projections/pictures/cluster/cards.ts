@@ -86,7 +86,7 @@ export interface CardModel extends Bounds {
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
-  /** A warning that the replica needs entries that the leader's log no longer has, or null if none is shown. */
+  /** A warning that the replica needs entries that are no longer in the leader's log, or null if there is no warning. */
   readonly gap: string | null;
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly TileModel[] }[];
 }
@@ -108,7 +108,7 @@ export interface OpenRow extends RangeRow {
   readonly lastLeader: NodeId | null;
   /** The nodes that cannot talk to `lastLeader`. */
   readonly cutOff: readonly NodeId[];
-  /** The Region's number of keys, and the number at which it splits. */
+  /** The Region's key count, and the count at which it splits. */
   readonly size?: { readonly count: number; readonly limit: number };
 }
 
@@ -129,7 +129,7 @@ export interface CardOptions {
   /** The number of tiles and log cells that fit on a card. */
   readonly tiles: number;
   readonly cells: number;
-  /** The marker of each pending split takes up the space of this many tiles. */
+  /** How many tiles' worth of space each pending split marker takes up. */
   readonly perCut?: number;
   /** The encoded keys that have the highest priority when a card cannot show all of its keys. */
   readonly chosen: readonly Bytes[];
@@ -208,7 +208,7 @@ function tonedDown(tile: TileModel, options: CardOptions): TileModel {
 
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
   const state = world.regions[region];
-  // A pending split counts only in the epoch and term in which it was requested. A new leader does not know of it.
+  // A pending split counts only in the epoch and term in which it was requested. A new leader does not know about it.
   return state?.splitAsked?.version === state?.region.epoch.version &&
     state?.splitAsked?.term === newestTerm(world, region)
     ? (state?.splitAsked?.keys ?? [])
@@ -412,7 +412,7 @@ const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): st
     ? t('log {first}–{index}', { first, index })
     : t('log to {index}', { index });
 
-/** The number of votes that a candidate still needs. In a joint configuration, this is the larger shortfall of the two sets. */
+/** The number of votes that a candidate still needs. In a joint configuration, this is the larger of the two shortfalls. */
 function votesMissing({ votes, majorities }: Campaign): number {
   const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
   const missing = majorities.map(

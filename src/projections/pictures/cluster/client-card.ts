@@ -37,7 +37,7 @@ import {
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
-/** The time for which a client's card keeps showing the user's finished request before it returns to a running workload. */
+/** How long a client's card keeps showing the user's finished request before it switches back to a running workload. */
 const RESULT_SHOWN_FOR: Micros = 3_000_000;
 /** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
 const LATE_AFTER: Micros = 3_000_000;
@@ -87,7 +87,7 @@ function workOf(
 ): ClientWork | null {
   const isAsked = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
   const asked = open.filter(isAsked);
-  // The statements of a transaction run in order, but raw requests run side by side.
+  // A transaction's statements run in order, but raw requests run concurrently.
   const operation =
     asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isAsked);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
@@ -198,7 +198,7 @@ function requestWork(world: World, operation: Operation): ClientWork {
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }
 
-/** Describes a stale read. Stale reads exist for speed, so the card shows the latency, and which store served or rejected it. */
+/** Describes a stale read. Its purpose is speed, so the card shows the latency and which store served or rejected it. */
 function staleWork(world: World, operation: Operation): ClientWork {
   const { outcome, startedAt, endedAt } = operation;
   const work = requestWork(world, operation);

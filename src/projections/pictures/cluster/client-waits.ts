@@ -22,7 +22,7 @@ export interface LockWait {
   readonly place: Pick<WaitLine, 'node' | 'lock'>;
 }
 
-/** Lists all waits for locks that still exist. A read outside a transaction is recorded only on the lock's holder. */
+/** Lists all waits for locks that still exist. A non-transactional read's wait is recorded only on the lock's holder. */
 export function lockWaits(world: World): LockWait[] {
   const { list } = world.transactions;
   // Skip an optimistic prewrite that hit a later transaction's lock, because it fails instead of waiting.
@@ -59,7 +59,7 @@ export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait
 export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>
   world.nodes[node]?.status !== 'up' || !canTalk(world, client, node);
 
-/** Finds the request or the response of a call to a store, if it is held, lost, or waiting at a paused node. */
+/** Finds a store call's request or response if it is held, lost, or waiting at a paused node. */
 function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
   const since = world.nodes[client]?.bootedAt ?? 0;
   const matches = ({ kind, from, to, message, sentAt }: Flight): boolean =>
@@ -76,7 +76,7 @@ function stuckFlight(world: World, client: NodeId, call: number): Flight | undef
   );
 }
 
-/** The node that is not answering an open operation, or null while the calls are taking their usual time. */
+/** The node that is not answering an open operation, or null if the calls are taking no longer than usual. */
 export function silentNode(world: World, operation: Operation): NodeId | null {
   const { client, tries = [] } = operation;
   const status = operationStatus(operation);
@@ -84,7 +84,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
     return 'node' in status.backoff.error ? status.backoff.error.node : null;
   if (status.kind === 'asking-pd')
     return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
-  // Several calls may be awaited at once, because calls to different Regions run in parallel. For each key, only the
+  // Several calls may be outstanding at once, because calls to different Regions run in parallel. For each key, only the
   // newest call counts.
   const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
   const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
@@ -102,7 +102,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
   return stuck?.store ?? null;
 }
 
-/** Returns the node that is not answering the commit of a secondary key. Those commits run after the operation has ended. */
+/** Returns the node that is not answering a secondary key's commit. Secondaries are committed after the operation has ended. */
 export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null {
   const { client } = txn;
   const locked = lockedKeys(txn);
@@ -119,7 +119,7 @@ export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null 
   return null;
 }
 
-/** Whether the Region of any of these transactional keys has no leader that can commit. */
+/** Whether any of these transactional keys is in a Region with no leader that can commit. */
 export const lacksLeader = (world: World, keys: readonly Bytes[]): boolean =>
   keys.some(
     (key) => !['led', 'rivals'].includes(regionStatus(world, regionOfKey(world, key) ?? 0).kind),

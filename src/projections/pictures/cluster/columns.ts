@@ -33,11 +33,11 @@ export interface ColumnHeader {
 
 export interface StoreGroup {
   readonly stores: readonly NodeId[];
-  /** Alternative captions for the group, from the longest to the shortest. */
+  /** Alternative captions for the group, from longest to shortest. */
   readonly captions: readonly string[];
   /**
-   * A label, in a long and a short version, that says whether this side of a partition can still serve reads and
-   * writes. It is set only if the picture shows a single Region.
+   * A label, in long and short versions, that says whether this side of a partition can still serve reads and writes. It
+   * is set only if the picture shows a single Region.
    */
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
   /** The clients and PD members that can reach this side of a partition, or that are located in this zone. */
@@ -114,8 +114,8 @@ function sideOf(
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
   const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
   const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
-  // A majority is counted among a Region's voters. Showing the number of stores next to it would mislead, unless every
-  // store is a voter in every Region, and those on this side can serve.
+  // A majority is counted among a Region's voters, so a store count next to it could mislead. Show the count only if
+  // every store is a voter in every Region and all stores on this side can serve.
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
   const allCount = isOnAll && stores.every((store) => canServe(world, store));
   const side = {
@@ -148,7 +148,7 @@ function abilityOf(
     : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };
 }
 
-/** The nodes other than stores that have an open link to one of these stores. */
+/** The non-store nodes that have a working link to one of these stores. */
 const reachableActors = (world: World, stores: readonly NodeId[]): NodeId[] =>
   Object.values(world.nodes)
     .filter(({ kind }) => kind !== 'store')

@@ -5,8 +5,8 @@ import { withTiles, type CardModel, type OpenRows, type TileModel } from './card
 import type { Overview } from './stores-overview.ts';
 
 /**
- * De-emphasizes a follower's key tile. It keeps its value and lock, and only the notes that say why it differs from the
- * leader.
+ * De-emphasizes a follower's key tile. It keeps its value and lock, but of its notes only those that say why it differs
+ * from the leader.
  */
 const weak = (tile: TileModel): TileModel => ({
   ...tile,

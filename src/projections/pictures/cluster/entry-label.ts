@@ -1,4 +1,4 @@
-// Produces the short label of a log entry, which is the same in every picture and on messages to followers.
+// Produces a log entry's short label, which is the same in every picture and on messages to followers.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -62,7 +62,7 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
-/** Returns a label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are each clipped to `most` letters. */
+/** Returns a label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are clipped to `most` characters. */
 export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
   byType(LABELS, content, most);
 

@@ -124,10 +124,7 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
 }
 
-/**
- * The message color for each kind of request. A commit in flight is not green, because its value is not yet visible to
- * readers.
- */
+/** The message color for each kind of request. An in-flight commit is not green, because readers cannot see its value yet. */
 const TONES: Readonly<Record<ActionTone, Tone>> = {
   muted: 'plain',
   lock: 'lock',
@@ -164,8 +161,8 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
 };
 
 /**
- * Labels a NotLeader error that names no leader. It can also come from a leader that is rejecting writes, or in response
- * to a replica read.
+ * Labels a NotLeader error that names no leader. The sender may itself be the leader, rejecting writes, or it may be
+ * answering a replica read.
  */
 function leaderlessStyle(
   world: World,

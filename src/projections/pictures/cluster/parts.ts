@@ -9,12 +9,12 @@ import type { MapKey } from '../../topics/pd/ordered-map.ts';
 /** A semantic color. Each tone is drawn in the same color everywhere in the picture. */
 export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
 
-/** A key that at least one store has, in its data, under a lock or in its log. */
+/** A key that at least one store has in its data, under a lock, or in its log. */
 export interface ListedKey extends MapKey {
   /** The encoded key, which can be compared with Region bounds. */
   readonly bound: Bytes;
   readonly isLocked: boolean;
-  /** Whether some replica has an unapplied write to the key, or the running stores disagree about its value. */
+  /** Whether any replica has an unapplied write to the key, or the running stores disagree about its value. */
   readonly isChanging: boolean;
   readonly changedAt: Micros;
 }
@@ -36,7 +36,7 @@ export type KeyState =
 /** The state and value of a key on one replica. */
 export interface ReplicaKey {
   readonly state: KeyState;
-  /** The applied value. It is null if there is none. */
+  /** The applied value, or null if there is none. */
   readonly value: Bytes | null;
   /** The value that is pending in the log or under the lock, or that was undone. Null means a delete. */
   readonly next?: Bytes | null;
@@ -79,7 +79,7 @@ export type StoreRemark = Remark<
   'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
 >;
 
-/** A move of a Region's replica from one store to another, ordered by PD. */
+/** A PD-ordered move of a Region's replica from one store to another. */
 export interface ReplicaMove {
   readonly region: RegionId;
   readonly from: NodeId;
@@ -95,8 +95,8 @@ export interface ClientStep {
 }
 
 /**
- * A line from a client's card. It leads to what the client is waiting for, to a lock with which it blocks another
- * client, or to a lock that it left behind when it died.
+ * A line drawn from a client's card to what the client is waiting for, to a lock of its own that blocks another client,
+ * or to a lock that it left behind when it died.
  */
 export interface WaitLine {
   /** The meaning of the line. A `served` line is not a wait: it points to a store that answered a stale read locally. */
@@ -147,7 +147,7 @@ export interface PdMember {
   readonly name: string;
   readonly status: NodeStatus;
   readonly role: MemberRole;
-  /** A short label for the member's role or, if it has a fault, for that fault. */
+  /** A short label for the member's fault if it has one, and otherwise for its role. */
   readonly words: string;
 }
 

@@ -19,7 +19,7 @@ import { movesOf, storesAwaitingSpace, type OperatorState } from '../../state/pd
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
-/** How long PD's card shows that PD rejected a command. */
+/** How long PD's card shows a command rejection. */
 const REFUSAL_SHOWN_FOR: Micros = 3_000_000;
 
 export function pdCard(world: World, now: Micros): PdCard {

@@ -8,7 +8,7 @@ import type { World } from '../../state/world.ts';
 import { openRowsOf, timeLeft, type CardModel } from './cards.ts';
 import type { Overview } from './overview.ts';
 
-/** One line per store about its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
+/** Returns one line per store that describes its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
 export function storeLines(world: World, { heads, rows }: Overview, region: RegionId): string[] {
   const { cards } = openRowsOf(world, world.at, {
     open: rows.filter((row) => row.region === region).map(({ startKey }) => startKey),

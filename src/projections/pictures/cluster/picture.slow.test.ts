@@ -1,5 +1,5 @@
-// Tests that the cluster picture matches the stores' real state during randomized fault runs. LOOM_STORMS sets how many
-// run, and LOOM_SEED the first seed.
+// Tests that the cluster picture matches the stores' real state during randomized fault runs. LOOM_STORMS sets the number
+// of runs, and LOOM_SEED the first seed.
 
 import { afterAll, expect, test } from 'vitest';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';

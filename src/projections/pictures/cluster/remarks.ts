@@ -19,7 +19,7 @@ import { statusLabel } from '../../topics/status/status-words.ts';
 
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
-/** The fill level at which a size or disk meter starts to be shown. */
+/** The fill level at which a size or disk meter first appears. */
 const METER_FROM = 0.5;
 
 const remark = <Kind extends string>(
@@ -76,7 +76,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
     case 'electing':
       return remark('no-leader', statusLabel(status), 'election');
     case 'impaired':
-      // A leader with a full disk still leads, and its store's header shows the disk problem.
+      // A leader with a full disk is still the leader, and its store's header already shows the disk problem.
       return status.impairment === 'disk-full' || status.impairment === 'disk-almost-full'
         ? null
         : remark('no-leader', statusLabel(status), 'fault');

@@ -20,7 +20,7 @@ async function start(
   return { lab, leader, follower: leader === 's1' ? 's2' : 's1' };
 }
 
-/** Runs a line, and lists the states that a key's tile on this store goes through in the following seconds. */
+/** Runs a console line, and lists the states that a key's tile on this store goes through over the next few seconds. */
 async function tilesAfter(lab: Lab, line: string, store: string, name: MapKey): Promise<string[]> {
   const { world, conductor } = lab;
   const tiles: string[] = [];

@@ -92,7 +92,7 @@ const newListed = (space: MapKey['space'], key: Bytes): Listed => ({
   changedAt: 0,
 });
 
-/** One replica's rows of one key space, in key order. */
+/** One replica's rows in one key space, in key order. */
 interface Column {
   readonly rows: readonly StoredRow[];
   readonly range: Bounds;
@@ -309,7 +309,7 @@ const locksOf = untilChange((world) => {
   }));
 });
 
-/** The transactions that still have a lock on a leader or, if the Region has no leader, on its most up-to-date replica. */
+/** The transactions that still have a lock on a Region's leader or, if there is none, on its most up-to-date replica. */
 const unfinished = untilChange((world) => {
   const decides = (store: NodeId, region: RegionId): boolean => {
     const leader = leaderOf(world, region);
@@ -326,7 +326,7 @@ const unfinished = untilChange((world) => {
   return found;
 });
 
-/** For each store, the Regions in whose range it has a lock. */
+/** For each store, the Regions in which it holds a lock. */
 export const lockedRegions = untilChange(
   (world): ReadonlyMap<NodeId, ReadonlySet<RegionId>> =>
     new Map(
@@ -335,8 +335,8 @@ export const lockedRegions = untilChange(
 );
 
 /**
- * Whether any raw keys and any transactional keys exist. A sample key converted to transactional counts as such, even on
- * a lagging store.
+ * Whether any raw keys exist, and whether any transactional keys do. A converted sample key counts as transactional, even
+ * on a lagging store.
  */
 export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
   raw: Object.entries(world.stored).some(

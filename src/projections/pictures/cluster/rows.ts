@@ -26,20 +26,20 @@ import { keySpacesOf } from './replica-keys.ts';
 
 export interface RangeRow extends Bounds {
   readonly region: RegionId;
-  /** The row's key space, or null unless the cluster has keys or boundaries of both kinds. */
+  /** The row's key space. It is set only if the cluster has both raw and transactional keys or boundaries. */
   readonly space: KeySpace | null;
 }
 
 export interface ReplicaTable {
   readonly rows: readonly RangeRow[];
-  /** For each store, its replica in each row. A replica that has missed a split is in several rows. */
+  /** For each store, its replica in each row. A replica that has missed a split spans several rows. */
   readonly replicas: ReadonlyMap<NodeId, readonly (Replica | undefined)[]>;
 }
 
 const RAW_END = upperBoundOf('raw', '');
 const TXN_START = boundOf('txn', '');
 
-/** Returns a store's replicas. A destroyed store has none, unless a view has put back its last disk contents for display. */
+/** Returns a store's replicas. A destroyed store has none, unless a view has restored its last disk contents for display. */
 export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
   world.nodes[store]?.status === 'destroyed' && !(store in world.stored)
     ? []
@@ -106,7 +106,7 @@ export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, '
     : { from, to };
 }
 
-/** Formats a boundary as a readable key of at most `letters` letters. Returns null at either end of a key space. */
+/** Formats a boundary as a readable key of at most `letters` characters. Returns null at either end of a key space. */
 export function borderText(bound: Bytes, letters: number): string | null {
   const isEdge = bound === '' || (bound >= RAW_END && bound <= TXN_START);
   return isEdge ? null : shortKey(keyText(bound), letters) || null;

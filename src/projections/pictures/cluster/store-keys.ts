@@ -1,5 +1,5 @@
-// Looks up the writes that one store has applied, has pending in a log, or has just undone. Results are cached until the
-// world changes.
+// Looks up the writes that one store has applied, has pending in its log, or has just undone. Results are cached until
+// the world changes.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -83,8 +83,8 @@ function tailOf<Each extends { readonly at: Micros }>(list: readonly Each[], spa
 }
 
 /**
- * The newest write, commit and rollback of each key, as first applied by any store. Used to tell a new change from a
- * replica that is catching up.
+ * The newest write, commit and rollback of each key, as first applied by any store. Used to tell a new change from an old
+ * one that a replica is catching up on.
  */
 export const recentChangesOf = untilChange(({ recovery }) => {
   const recent = {

@@ -1,5 +1,5 @@
-// Builds the cluster diagram's overview without clients, PD and zones. It is a separate file so that the start page loads
-// only this much.
+// Builds the cluster diagram's overview without clients, PD or zones. It is a separate file so that the start page does
+// not have to load those parts.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -34,7 +34,7 @@ export interface Overview extends StoreColumns {
   readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
   /** The encoded keys that clients are working with. */
   readonly inUse: readonly Bytes[];
-  /** The Regions in which something is happening, the most urgent first. */
+  /** The Regions in which something is happening, most urgent first. */
   readonly eventful: readonly RegionId[];
 }
 

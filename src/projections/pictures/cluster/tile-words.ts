@@ -45,7 +45,7 @@ export function tileLine(tile: TileModel): string {
 }
 
 /**
- * Picks the main value of a key's tile and the smaller one beside it. Once a write is certain to commit, its value
+ * Picks the main value for a key's tile and the smaller one beside it. Once a write is certain to commit, its value
  * becomes the main one.
  */
 export function valuesOf({
@@ -64,7 +64,7 @@ export function valuesOf({
       after: '',
     };
   const main = value === null ? (instead ?? (next === undefined ? '–' : '')) : shown(value);
-  // Show an undone write without an arrow, because it may not have started from the key's current value.
+  // Show an undone write without an arrow, because the key may have had a different value when the write was made.
   if (state === 'undone' && next !== undefined)
     return { before: '', main, after: t('not {value}', { value: nextWords(next) }) };
   const after = next === undefined ? '' : `→${nextWords(next)}`;

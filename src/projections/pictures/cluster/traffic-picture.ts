@@ -1,5 +1,5 @@
 // Computes the numbers that the cluster diagram shows while a workload runs, rounded for display. Queue lengths are
-// current, and the rest describes the last full second.
+// current, and the other numbers describe the last full second.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -23,10 +23,10 @@ export interface TrafficSender {
   readonly skipped: number;
 }
 
-/** The writes that wait at a store for an earlier write of the same key. They have already left its queue. */
+/** The writes waiting at a store behind an earlier write to the same key. They have already left the store's queue. */
 export interface KeyWaits {
   readonly count: number;
-  /** The key, or null unless all the writes wait for the same one. */
+  /** The key that all the writes are waiting for, or null if there are several keys. */
   readonly key: Bytes | null;
 }
 
@@ -35,7 +35,7 @@ export interface StoreTraffic extends ReplicaCounts {
   readonly keyWaits: KeyWaits;
   /** The number of requests that got `ServerIsBusy`. */
   readonly refused: number;
-  /** Processor use in whole percent. `busy` is the sum of the other two. */
+  /** CPU utilization in whole percent. `busy` is the sum of `serving` and `copying`. */
   readonly serving: number;
   readonly copying: number;
   readonly busy: number;
@@ -62,7 +62,7 @@ export function trafficPicture(world: World): TrafficPicture {
   };
 }
 
-/** The key of each write that waits for a latch, by store. */
+/** The key of each write that is waiting for a latch, grouped by store. */
 function awaitedKeys(world: World): Record<NodeId, Bytes[]> {
   const keys: Record<NodeId, Bytes[]> = {};
   for (const { open } of Object.values(world.clients))
@@ -97,10 +97,7 @@ function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []):
   };
 }
 
-/**
- * Picks the workload to show. A `traffic` workload comes first, because it has on-screen controls, and otherwise the
- * fastest one.
- */
+/** Picks the workload to show: a `traffic` workload, because it has on-screen controls, or else the fastest one. */
 function senderOf(world: World): TrafficSender | null {
   const [fastest] = Object.values(world.clients)
     .flatMap(({ node, load }) => (load ? { client: node, load: load.load } : []))

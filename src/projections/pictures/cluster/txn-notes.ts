@@ -1,4 +1,4 @@
-// Builds the notes that a large key tile shows about the transaction on its key, based on that replica's own lock and
+// Builds the notes on a large key tile, which describe the key's transaction based on that replica's own lock and
 // versions.
 
 import type { Bytes } from '../../../base/bytes.ts';
@@ -103,7 +103,7 @@ function lockStatus(
     ['abandoned', 'undetermined'].includes(owner.phase);
   const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
   if (seconds > 0 && !isLeft) return { news: [locked] };
-  // Readers never see a lock that only a lagging replica still has.
+  // Readers never see a lock that remains only on a lagging replica.
   const isVisible = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
   // Past the commit point, a reader commits the key immediately, so the TTL no longer matters.
   const read =

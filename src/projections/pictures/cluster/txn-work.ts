@@ -212,8 +212,8 @@ const noted = (step: string, note?: string): string =>
   note === undefined ? step : t('{step}: {note}', { step, note });
 
 /**
- * Whether the client still awaits the answer to an earlier stage. It commits the primary only after all prewrites are
- * confirmed, and the other keys only after the primary's commit is confirmed.
+ * Whether the client is still waiting for an earlier stage's response. It commits the primary only after all prewrites
+ * are confirmed, and the other keys only after the primary's commit is confirmed.
  */
 const awaitsEarlierStage = (txn: TrackedTxn | null): boolean =>
   txn?.endedAt === null &&

@@ -1,4 +1,4 @@
-// Checks that every node that the narrator or a label names is in the picture.
+// Checks that the picture shows every node named by the narrator or a label.
 
 import { expect, test } from 'vitest';
 import { listener, narrationText } from '../../../testing/harness/drivers/listener.ts';

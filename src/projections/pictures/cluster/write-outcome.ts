@@ -12,7 +12,7 @@ import type { ReplicaKey } from './parts.ts';
 import { replicaKey } from './replica-keys.ts';
 import { pendingOn } from './store-keys.ts';
 
-/** A `decided` write is committed and just not yet applied on this replica. A `doomed` one will be overwritten or rolled back. */
+/** A `decided` write is committed but not yet applied on this replica. A `doomed` one will be overwritten or rolled back. */
 export type WriteOutcome = 'decided' | 'doomed';
 
 export function writeOutcomeOf(
@@ -44,7 +44,7 @@ export function writeOutcomeOf(
   return value === held.next ? 'decided' : null;
 }
 
-/** Finds the entry that writes the key or ends its lock. */
+/** Finds the entry that writes the key or releases its lock. */
 function waitingEntry(
   world: World,
   replica: Replica,
@@ -62,8 +62,8 @@ function waitingEntry(
 }
 
 /**
- * Checks whether a replica's commits rule out an entry: it committed a different entry at that index, or a newer term
- * before it.
+ * Checks whether a replica's committed log rules out an entry, by having a different entry at that index or one from a
+ * newer term before it.
  */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;

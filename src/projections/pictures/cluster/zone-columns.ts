@@ -20,7 +20,7 @@ import {
 /** Stores count as being in one location if a message between them takes no longer than this. */
 const SAME_PLACE: Micros = 2000;
 
-/** The latency between two sets of stores, or null unless all of their links have the same one. */
+/** The latency between two sets of stores, or null if the links between them differ in latency. */
 function delayBetween(
   world: World,
   some: readonly NodeId[],
@@ -49,7 +49,7 @@ export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =
   delayBetween(world, [from], [to]) !== null &&
   linksBetween(world, from, to).every((link) => !link.cut && faultRateWords(link).length === 0);
 
-/** Groups the stores by zone. The clients and PD members in `actors` join the groups once any of them has a zone. */
+/** Groups the stores by zone. The clients and PD members in `actors` are included only if at least one of them has a zone. */
 export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
   const all = storesOf(world);
   const placed = actors.some((node) => zoneOf(world, node) !== null) ? actors : [];
@@ -94,7 +94,7 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
 
 /**
  * Groups the columns by zone. Returns null if there are no zones, or if a partition cuts across zones, in which case
- * grouping by side says more.
+ * grouping by partition side is more informative.
  */
 export function zoneColumns(
   world: World,

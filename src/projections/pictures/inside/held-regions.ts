@@ -1,4 +1,4 @@
-// Lists the Regions that a store has replicas of, each with its key range as that store knows it.
+// Lists the Regions that have a replica on a store, each with its key range as that store knows it.
 
 import { compareBytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

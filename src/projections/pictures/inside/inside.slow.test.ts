@@ -1,5 +1,5 @@
-// Tests that the rows that the “Look inside” view shows as on disk are exactly those that survive a power cut, at random
-// moments of randomized fault runs. `LOOM_INSIDE_STORMS=100 npm run unit -- inside/inside.slow` tries more.
+// Tests that the rows that “Look inside” shows as on disk are exactly those that survive a power cut, at random moments
+// in randomized fault runs. For more runs: `LOOM_INSIDE_STORMS=100 npm run unit -- inside/inside.slow`.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -224,7 +224,7 @@ function voteWords(
 
 const unappliedWords = (index: number): string => t('entry {index} is not applied yet', { index });
 
-/** Returns the label of the line that links an entry to its rows. */
+/** Returns the label for the line that links an entry to its rows. */
 export function linkWords(entry: number, rows: readonly InsideRow[]): string {
   if (rows[0]?.durability === 'logged') return unappliedWords(entry);
   const wrote = rows.filter(({ durability }) => durability !== 'removed').length;

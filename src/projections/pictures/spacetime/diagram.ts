@@ -18,7 +18,7 @@ import { markSpecOf, type NodeEventType, type MarkShape } from './marks.ts';
 import { RoutineFilter } from './routine.ts';
 
 interface Placed {
-  /** The record's number in the journal. For a message, this is the record of its sending. */
+  /** The record's number in the journal. For a message, this is its send record. */
   readonly n: number;
   readonly at: Micros;
   readonly label: string;
@@ -241,7 +241,7 @@ export class Diagram {
 export const recordOf = (item: DiagramItem): number =>
   item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
 
-/** Checks whether an item is in a causal past. A message counts only if its arrival does. */
+/** Checks whether an item is in an event's causal past. A message counts only if its arrival is. */
 export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
   item.type === 'mark'
     ? isInPast(past, item.lane, item.n)

@@ -12,7 +12,7 @@ import type { LaneChange, Diagram, DiagramItem, LaneState } from './diagram.ts';
 export interface Excerpt {
   readonly span: Interval;
   readonly items: readonly DiagramItem[];
-  /** How many earlier items of the range did not fit. */
+  /** The number of earlier items in the range that did not fit. */
   readonly omitted: number;
 }
 

@@ -31,8 +31,8 @@ export function regionOfRecord({ event }: JournalRecord): RegionId | null {
 }
 
 /**
- * Creates the filter for `focus`. `records` is the journal so far, needed because a transaction's first operation starts
- * before it has a timestamp.
+ * Creates the filter for `focus`. `records` is the journal so far. It is needed to find a transaction's first operation,
+ * which starts before the transaction has a timestamp.
  */
 export function filterFor(focus: DiagramFocus, records: readonly JournalRecord[]): RecordFilter {
   if (focus.type === 'all') return () => true;
@@ -50,7 +50,7 @@ const ELECTION = /^raft\/became-|^raftstore\/hard-state-written$/;
 class OperationTracker {
   readonly #ops: Set<number>;
   readonly #startTs: number | null;
-  /** The client in which the transaction is open. */
+  /** The client that has the transaction open. */
   #txnClient: NodeId | null = null;
   readonly #open = new Set<number>();
   readonly #regions = new Set<RegionId>();

@@ -1,5 +1,5 @@
-// Computes Lamport's happens-before relation on the journal. A record follows its node's earlier records, including disk
-// writes, and a message's arrival also follows its sending.
+// Computes Lamport's happens-before relation on the journal. A record happens after its node's earlier records, including
+// disk writes, and a message arrives after it is sent.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { idText, WORLD } from '../../../sim/record-id.ts';

@@ -10,7 +10,7 @@ import { lanesOf, regionsOf, type Diagram, type DiagramItem } from './diagram.ts
 import { excerptOf } from './excerpt.ts';
 import { silencesOf } from './time-axis.ts';
 
-/** The most items to export. Mermaid rejects text over 50,000 characters, and a slide is full long before that. */
+/** The maximum number of items to export. Mermaid rejects text over 50,000 characters, and a slide fills up well before that. */
 const MAX_ITEMS = 240;
 const LONGEST_TEXT = 60;
 const LONGEST_ESCAPED = 150;

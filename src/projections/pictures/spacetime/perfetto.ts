@@ -1,6 +1,6 @@
 // Exports the journal in Chrome's JSON trace format, for Perfetto and Chrome DevTools. Each node is a process, each
 // record a slice, and each delivered message a flow from sender to receiver.
-// Untranslated file: a trace is for developers' tools, and names most of its slices by event type.
+// Untranslated file: a trace is meant for developer tools, and names most of its slices by event type.
 
 import { inEnglish } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -26,7 +26,7 @@ interface Track {
   readonly pid: number;
   /** The end time of the track's last slice. */
   free: Micros;
-  /** The open spans, by the key that closes them. */
+  /** The open spans, indexed by the key that closes them. */
   readonly open: Map<string, { readonly name: string; readonly id: string }>;
 }
 

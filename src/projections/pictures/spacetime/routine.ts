@@ -12,8 +12,8 @@ import {
 } from '../../topics/network/message-kind.ts';
 
 /**
- * A read index round that starts within this time after a client's call is shown, because the journal does not say
- * whether a client is waiting for it.
+ * A ReadIndex round that starts within this time after a client's call is assumed to serve that call, and is not treated
+ * as routine. The journal does not say whether a client is waiting for it.
  */
 const CALL_WINDOW: Micros = 500_000;
 

@@ -1,4 +1,4 @@
-// Computes the time axis of a space-time diagram. Long idle periods are folded into narrow bands, and the rest shares one
+// Computes the time axis of a space-time diagram. Long idle periods collapse into narrow bands, and the rest share one
 // scale.
 
 import type { Micros } from '../../../tikv/ids.ts';
@@ -16,7 +16,7 @@ const SHORTEST_FOLD: Micros = 60_000;
 /** A message in flight for longer than this does not keep the axis from being collapsed. */
 const LONGEST_FLIGHT: Micros = 400_000;
 const FOLD_WIDTH = 34;
-/** The maximum share of the width that collapsed periods may take. Beyond this, each one gets narrower. */
+/** The maximum share of the width that collapsed periods may take up. Beyond this, each one gets narrower. */
 const FOLDS_SHARE = 0.3;
 
 /** Returns the long intervals within the span in which nothing is drawn. */
@@ -85,7 +85,7 @@ export function timeAtX(axis: readonly AxisSegment[], x: number): Micros {
   return Math.round(between(x, [left, right], [from, to]));
 }
 
-/** Returns tick times at round values outside the collapsed periods, spaced at least `apart` from each other. */
+/** Returns tick times at round values outside the collapsed periods, with a spacing of at least `apart`. */
 export function ticksOf(axis: readonly AxisSegment[], apart: number): Micros[] {
   const ticks: Micros[] = [];
   for (const { from, to, left, right, folded } of axis) {

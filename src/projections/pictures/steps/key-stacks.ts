@@ -34,7 +34,7 @@ export interface StackedLock {
   readonly to: number | null;
   readonly holder: string;
   readonly label: string;
-  /** The lock's remaining time, unless a heartbeat renews it. */
+  /** How long until the lock expires, unless a heartbeat renews it. */
   readonly life: string | null;
 }
 
@@ -71,7 +71,7 @@ export function stackKeys(
       return { ...version, place, isNew: steps[place]?.changes.includes(version.n) === true };
     });
     const read = steps.flatMap(({ links }) => links.filter((link) => link.key === key));
-    // Among consecutive versions that no row wrote, keep only the last one and those that were read.
+    // Of consecutive versions that no table row wrote, keep only the last one and any that were read.
     const kept = all.filter(({ place, isNew, commitTs }, i) => {
       const next = all[i + 1];
       return (
@@ -128,7 +128,7 @@ function lockLabel(
   { value, primary, isPrewritten, isPessimistic, endN }: HistoryLock,
   holder: string,
 ): string {
-  // Show no value for a pessimistic lock, because it had none yet in the rows where its label appears.
+  // Show no value for a pessimistic lock, because its label appears in rows where it did not have a value yet.
   if (!isPrewritten || (isPessimistic && endN !== null)) return t('{holder}’s lock', { holder });
   const role = primary === key ? t('primary') : t('ask {key}', { key: shown(primary) });
   return value === undefined ? role : `${value === null ? t('deleted') : shown(value)} · ${role}`;

@@ -103,7 +103,8 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
     }
     case 'asked':
       return {
-        // The status check itself rolls back an expired primary, so the row after that rollback shows only the response.
+        // If the status check rolled back an expired primary, the rollback has its own row, so this one shows only the
+        // response.
         label: step.parts.some(
           ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
         )

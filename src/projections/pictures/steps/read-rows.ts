@@ -1,4 +1,5 @@
-// Describes a read's result in the steps table: the value, the version it came from, and why that was not the newest.
+// Describes a read's result in the steps table: the value, the version it came from, and why it was not the newest
+// version.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';

@@ -38,7 +38,7 @@ export interface StepsRow {
   readonly links: readonly KeyLink[];
   /** The keys that a scan covers. */
   readonly bracket?: readonly Bytes[];
-  /** The numbers of the records in which the row's keys changed. */
+  /** The numbers of the journal records in which the row's keys changed. */
   readonly changes: readonly number[];
   /** The row's step, as `TxnStep.n`. `op` is the operation to explain when the user asks “Why?”. */
   readonly step?: number;

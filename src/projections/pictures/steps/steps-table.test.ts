@@ -1,5 +1,5 @@
-// Tests that the table of transaction steps shows what the manual's “Things to try” promise, and stays correct for
-// requests that no button issues.
+// Tests that the steps table shows what the manual's “Things to try” sections promise, and stays correct for requests
+// that no button issues.
 
 import { expect, test } from 'vitest';
 import {

@@ -23,9 +23,9 @@ import { MODE_WORDS } from './step-words.ts';
 export interface StepsTableOptions {
   /** Keys to show even if no transaction uses them. The last has the highest priority. */
   readonly keys?: readonly Bytes[];
-  /** How many older transactions are shown besides the newest. */
+  /** How many older transactions to show in addition to the newest. */
   readonly older?: number;
-  /** Whether a step is expanded, by `TxnStep.n`. Only the newest read that encountered a lock is expanded by default. */
+  /** Whether each step is expanded, keyed by `TxnStep.n`. By default, only the newest read that ran into a lock is expanded. */
   readonly folds?: Readonly<Record<number, boolean>>;
   /** Shows only the newest group of overlapping transactions, without mentioning that earlier ones are hidden. */
   readonly isNewestOnly?: boolean;
@@ -149,7 +149,7 @@ function rowsOf(
   return inOrder([...others, ...chosen]);
 }
 
-/** Decides whether to expand a step by default: if it ran into a lock, or if it is a commit that the user ran step by step. */
+/** Whether to expand a step by default. It is expanded if it ran into a lock or is a commit that the user ran step by step. */
 function isWorthUnfolding(world: World, { op, parts }: TxnStep): boolean {
   const request = operation(world, op)?.request;
   return (

@@ -1,6 +1,6 @@
 // @ci
-// Seeded users operate the Transactions tab while an oracle checks its table. LOOM_VISITORS=300 runs more, starting at
-// LOOM_SEED.
+// Simulated users operate the Transactions tab while an oracle checks its table. Set LOOM_VISITORS=300 for more users,
+// and LOOM_SEED for the first seed.
 
 import { afterAll, expect, test } from 'vitest';
 import { stepLines, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
@@ -13,7 +13,7 @@ const ASKED = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
-/** These seeds once found a bug. */
+/** Seeds that have exposed bugs in the past. */
 const PROVEN = ASKED ? [] : [54, 2057, 2121, 3081];
 
 const counts: Record<string, number> = {};

@@ -34,7 +34,7 @@ const RESOLVED = Object.fromEntries(
   ),
 ) as Readonly<Record<ViewName | DemoView, ResolvedView>>;
 
-/** Resolves a view name or alias. Null, for a lesson without a picture, resolves to `regions`. */
+/** Resolves a view name or alias. A lesson without a picture passes null, which resolves to `regions`. */
 export const resolveView = (name: ViewName | DemoView | null): ResolvedView =>
   RESOLVED[name ?? 'regions'];
 

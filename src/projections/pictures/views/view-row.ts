@@ -13,13 +13,13 @@ interface NameOptions {
    * Present screen can also use every lesson name. If unset, only the UI opens the view.
    */
   readonly namedIn?: 'lessons' | 'demos';
-  /** The editor and the manual describe the name with this phrase. */
+  /** The phrase that describes this name in the editor and the manual. */
   readonly about?: () => string;
   /** The elements that a lesson can highlight. `mark:word` highlights those with `data-names="mark:word"`. */
   readonly marks?: Readonly<Record<string, () => string>>;
   /** The options that a lesson may list under `show`. Figures declare their own. */
   readonly shows?: Readonly<Record<string, () => string>>;
-  /** Where a lesson's `try` step can place draggable controls. Figures declare their own. */
+  /** Where a lesson's “Try it” step can place draggable controls. Figures declare their own. */
   readonly handles?: readonly string[];
 }
 
@@ -50,11 +50,11 @@ export interface ViewRow extends NameOptions {
   readonly family?: 'cluster' | 'keys' | 'figure';
   /** The value of the `?bench=` URL parameter that opens this view. If several views share a value, the first one opens. */
   readonly address?: string;
-  /** The place in the manual at which Help opens. */
+  /** Where Help opens the manual. */
   readonly manual: string;
   /** The view's text in the command palette and on its tab. A tab's icon comes from ui/components/icon.tsx. */
   readonly entry?: () => ViewMenuEntry;
-  /** Alt plus the digit opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
+  /** Alt+`digit` opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
   /** Set if the view is available only while an external program uses the cluster. */
   readonly needsProgram?: true;

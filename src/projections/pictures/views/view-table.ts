@@ -1,5 +1,5 @@
-// The registry of all views, and of the names by which lessons, demos and URLs refer to them. All these names are stored
-// or public. This half of the registry needs no DOM, and `ui/views/view-components.tsx` has the components.
+// The registry of all views, and of the names that lessons, demos and URLs use for them. All these names are stored or
+// public. This half of the registry needs no DOM. The components are in `ui/views/view-components.tsx`.
 // (architecture.md#adding-a-view)
 
 import { t } from '../../../language/translate.ts';
@@ -24,7 +24,7 @@ const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
     entry,
   }) as const;
 
-/** All views, in the order in which tabs and menus list them. */
+/** All views, in tab and menu order. */
 export const VIEWS = {
   logs: {
     ...figure('logs', () => ({
@@ -68,7 +68,7 @@ export const VIEWS = {
       label: t('One Region'),
       title: t('Cluster: one Region, with its replicas and their leader'),
     }),
-    // Untranslated: only the English page had the former name.
+    // Untranslated: the old name was only ever used in English.
     tab: { icon: 'stage', digit: 1, formerName: 'Ring' },
     aliases: {
       auto: {
@@ -107,7 +107,7 @@ export const VIEWS = {
       label: t('All Regions'),
       title: t('Cluster: all Regions, and which store holds which'),
     }),
-    // Untranslated: only the English page had the former name.
+    // Untranslated: the old name was only ever used in English.
     tab: { icon: 'panels', digit: 2, formerName: 'Weave' },
     aliases: {
       cluster: {
@@ -211,7 +211,7 @@ export const VIEWS = {
     ...OF_KEYS,
     about: () => t('all keys in order'),
     entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
-    // Untranslated: only the English page had the former name.
+    // Untranslated: the old name was only ever used in English.
     tab: { icon: 'map', digit: 4, formerName: 'Map' },
     handles: ['seek', 'next'],
     marks: {
@@ -265,7 +265,7 @@ export const VIEWS = {
       label: t('Messages'),
       title: t('Messages: who sent what, and what came first'),
     }),
-    // Untranslated: only the English page had the former name.
+    // Untranslated: the old name was only ever used in English.
     tab: { icon: 'zigzag', digit: 5, formerName: 'Space-time' },
   },
   calls: {

@@ -21,8 +21,8 @@ export interface KeyAccess {
 }
 
 /**
- * Returns what a step saw for each of `keys`. A scan also sees that keys in its range are absent, up to where its limit
- * stopped it.
+ * Returns what a step saw for each of `keys`. A scan also sees which keys in its range are absent, up to the point where
+ * it hit its limit.
  */
 export function seenBy(
   { values, range, endN, failure }: TxnStep,

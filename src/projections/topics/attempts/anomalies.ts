@@ -13,8 +13,8 @@ export interface Anomaly {
     | 'not-undone'
     | 'non-repeatable-read'
     /**
-     * Like a non-repeatable read, but the reader then wrote the key, and only its program knows which of the two values
-     * it used.
+     * Like a non-repeatable read, but the reader then wrote the key, and only the application knows which of the two
+     * values it used.
      */
     | 'changed-before-write'
     | 'read-skew'
@@ -49,7 +49,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]
 }
 
 export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
-  // Only a transaction's last write of a key becomes a version.
+  // Only a transaction's last write to a key becomes a version.
   const writes = accesses
     .filter(({ type, ts }) => type === 'write' && ts !== null)
     .filter(

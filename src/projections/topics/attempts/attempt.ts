@@ -22,14 +22,14 @@ export interface AttemptStage {
   readonly from: Micros;
   to: Micros | null;
   readonly keys: readonly Bytes[];
-  /** The values that the stage read or commits. */
+  /** The values that the stage reads or commits. */
   values: readonly ReadPair[];
   /** The transaction whose lock blocks this stage. */
   readonly lockTs: number | null;
   readonly commitTs?: number;
   /** The primary's response to an `ask`. */
   answer: LoggedOf<'client/lock-settled'>['status'] | null;
-  /** `late` is a commit that needs a later timestamp, and `silence` is a request that has had no answer. */
+  /** `late` is a commit that needs a later timestamp, and `silence` is an unanswered request. */
   trouble: 'refused' | 'deadlock' | 'late' | 'silence' | null;
 }
 
@@ -68,7 +68,7 @@ export interface TxnStep {
   readTs?: number;
   /** The keys that the step asked to lock, and the timestamp at which it reads their values. */
   forUpdate?: Pick<LoggedOf<'client/txn-locking'>, 'keys' | 'forUpdateTs'>;
-  /** The step gets its keys' values from its transaction's locks. */
+  /** The step reads its keys by locking them. */
   isLocking?: true;
   readonly parts: StepPart[];
   /** The number of the record that ended the step, or null until the client has received the last response. */
@@ -120,6 +120,6 @@ export const newAttempt = (
   ...known,
 });
 
-/** Checks whether a transaction only prepares the keys. Lessons and challenges name those `setup…` or `reset…`. */
+/** Checks whether a transaction only sets up the initial data. Lessons and challenges name these `setup…` or `reset…`. */
 export const hasSetupName = ({ name }: { readonly name: string }): boolean =>
   name.startsWith('setup') || name.startsWith('reset');

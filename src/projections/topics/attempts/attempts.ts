@@ -22,11 +22,11 @@ import {
 } from './steps.ts';
 
 export interface TxnHistory {
-  /** The attempts in start order, without those that began before the start of the log. */
+  /** The attempts in start order, excluding those that began before the log did. */
   readonly attempts: TxnAttempt[];
   readonly keys: Map<Bytes, KeyHistory>;
   readonly incidents: TxnLogEntry<Incident>[];
-  /** The newest record in which keys lost all their versions. */
+  /** The number of the newest record in which keys lost all their versions. */
   erasedN?: number;
 }
 
@@ -246,7 +246,7 @@ function advance(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): 
   }
 }
 
-/** Infers the balance that a bank transfer read from the one that it writes, because a transfer does not report its reads. */
+/** Infers the balance that a bank transfer read from the balance that it writes, because transfers do not report their reads. */
 function readForMove(
   attempt: TxnAttempt,
   { from, amount }: MoveRequest,

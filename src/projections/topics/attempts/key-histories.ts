@@ -22,7 +22,7 @@ export interface HistoryLock {
   readonly startTs: number;
   primary: Bytes;
   isPrewritten: boolean;
-  /** The lock was acquired before the commit. */
+  /** The lock is pessimistic: it was acquired before the commit. */
   readonly isPessimistic?: boolean;
   value?: Bytes | null | undefined;
 }
@@ -72,8 +72,8 @@ function endLock(
   part: StepPart,
 ): void {
   if (lock) lock.endN = part.n;
-  // Find the owner's step that may have ended the lock. A one-phase commit, a rollback and a failed statement all release
-  // pessimistic locks without an earlier event.
+  // Find the owner's step that may have released the lock. A one-phase commit, a rollback and a failed statement all
+  // release pessimistic locks without announcing it in an earlier event.
   const own = owner?.steps.findLast(
     ({ does, forUpdate }) =>
       !lock?.isPessimistic ||
@@ -113,7 +113,10 @@ function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | 
   return encounters.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
-/** Credits a lock's removal to the client that did it. `endLock` can only guess, because several clients may have tried. */
+/**
+ * Attributes a lock's removal to the client that removed it. `endLock` can only guess, because several clients may have
+ * tried.
+ */
 export function creditRemover(
   attempts: readonly TxnAttempt[],
   at: Micros,
@@ -127,7 +130,7 @@ export function creditRemover(
     keys.includes(part.key) &&
     (part.type === 'committed' || part.type === 'unlocked');
   for (const attempt of attempts) {
-    // Leave the removal with the lock's owner if the owner sent the request, as it does to release its own pessimistic
+    // Keep attributing the removal to the lock's owner if it sent the request, as it does to release its pessimistic
     // locks.
     const isOwn = attempt.startTs === startTs && attempt.client === by;
     if (isOwn && resolver === undefined) continue;
@@ -151,7 +154,7 @@ export function eraseKeys(
   }
 }
 
-/** Extends the logged history with the older versions and lock that the key's leader has. */
+/** Extends the logged history with the older versions and the lock that are stored on the key's leader. */
 export function fullHistory(world: World, key: Bytes, logged: KeyHistory | undefined): KeyHistory {
   const { versions = [], locks = [] } = logged ?? {};
   const rows = versionsOfKey(world, key);

@@ -60,7 +60,7 @@ export function startStep(attempt: TxnAttempt, moment: LogPosition, queued: Queu
   describeStep(attempt, queued);
 }
 
-/** Adds a request's details to its step if the step has begun, even while the request is still queued. */
+/** Adds a request's details to its step if the step has begun, even if the request is still queued. */
 export function describeStep(
   { steps, mode }: TxnAttempt,
   { request, mark, press }: QueuedOp,

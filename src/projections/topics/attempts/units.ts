@@ -1,5 +1,5 @@
 // Groups transaction attempts into units of work, and finds the units that overlapped. A unit is one transaction, except
-// in the `none` mode, where it is all the steps up to a commit or rollback.
+// in "no transaction" mode (`none`), where it is all the steps up to a commit or rollback.
 
 import type { Mode } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -72,7 +72,8 @@ export function unitsOf(world: World): WorkUnit[] {
     if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')
       Object.assign(unit, { status: outcomeOf(world, attempt), endN: attempt.endN ?? Infinity });
   }
-  // Check separately for a client's death in the `none` mode, where no attempt is open between steps to record it.
+  // In "no transaction" mode, check separately whether the client died, because no attempt is open between steps to
+  // record it.
   for (const unit of units.filter(({ mode }) => mode === 'none')) {
     const death = incidents.find(
       ({ n, node, event }) =>

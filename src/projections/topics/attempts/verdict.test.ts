@@ -1,5 +1,5 @@
-// Tests each serializability verdict with the shortest steps that produce it, and how the Race figure describes those
-// steps.
+// Tests each serializability verdict with the shortest sequence of steps that produces it, and how the Race figure
+// describes those steps.
 
 import { expect, test } from 'vitest';
 import { byHand, tableOf } from '../../../testing/harness/drivers/by-hand.ts';

@@ -11,7 +11,7 @@ import { txnHistoryOf } from './attempts.ts';
 import { fullHistory } from './key-histories.ts';
 import { commitTsOf, newestOverlap, unitsOf, type WorkUnit } from './units.ts';
 
-/** The most transactions to check together. The check may try every order, and six transactions already have 720. */
+/** The maximum number of transactions to check together. The check may try every order, and six already have 720 orders. */
 export const JUDGED_MAX = 6;
 
 export type SerialVerdict = Readonly<
@@ -70,7 +70,7 @@ function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   const own = units.flatMap((unit) => unit.attempts);
   const from = own[0]?.from ?? 0;
   const firstTs = Math.min(...own.map(({ startTs }) => startTs ?? Infinity));
-  // Detect another transaction that committed during this period, as a dead client's delayed commit can.
+  // Detect another transaction that committed during this period, such as a dead client's delayed commit.
   const isLate = (other: TxnAttempt): boolean =>
     !own.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
   return (
@@ -85,7 +85,7 @@ function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   );
 }
 
-/** Returns a key's value at timestamp `ts`. A committed value counts even while it is still in its lock. */
+/** Returns a key's value at timestamp `ts`. A committed value counts even if its lock has not been resolved yet. */
 export function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
   const { attempts, keys } = txnHistoryOf(world);
   const written = attempts.flatMap((attempt) => {

@@ -1,4 +1,4 @@
-// Picks the transfer that the bank picture's captions describe, and how they refer to it.
+// Picks the transfer that the bank picture's captions describe, and the words that they use for it.
 
 import { transferOf } from './accounts.ts';
 import type { Bank } from './bank.ts';

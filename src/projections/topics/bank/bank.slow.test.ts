@@ -162,7 +162,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   const { lab, now, headline } = await bank(true);
   await runAll(lab, [`kill c1 at ${step}`, 'move 30 ann bob', 'wait 1500ms']);
   expect(headline()).toContain(says);
-  // The timeline marks the client's actual death, not only the click that scheduled it.
+  // The timeline marks when the client actually died, not just the click that scheduled its death.
   expect(lab.world.timeline.faults.at(-1)?.at).toBe(now().tellers[0]?.deadSince);
   const { accounts } = now();
   expect(accounts.map(({ state }) => state).join(' ')).toBe(left);
@@ -200,7 +200,7 @@ function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
   ].join('\n');
 }
 
-/** The list of events for these records. */
+/** Returns the event list's text for these records. */
 function linesOf(records: readonly JournalRecord[]): string {
   const world = newWorld();
   return records

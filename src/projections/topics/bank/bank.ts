@@ -35,7 +35,7 @@ export interface BankAccount {
   readonly txn: TrackedTxn | null;
   /** Depending on the state, the value pending in the lock, the value before the commit, or the value that was rolled back. */
   readonly other: Bytes | null;
-  /** The time from which others may remove the lock, or null if there is no lock. */
+  /** When others may start to remove the lock, or null if there is no lock. */
   readonly expiresAt: Micros | null;
 }
 
@@ -44,7 +44,7 @@ export interface Bank {
   /** The transfers that are in progress or have just ended, in start order. */
   readonly transfers: readonly TrackedTxn[];
   readonly tellers: readonly Teller[];
-  /** The totals of the stored balances and of what a read would return, or null if a value is not a number. */
+  /** The sum of the stored balances and the sum that a read would return, or null if a value is not a number. */
   readonly stored: number | null;
   readonly read: number | null;
   /** Why the result of a new read cannot be predicted, or null if it can. */
@@ -63,7 +63,7 @@ export type BankOutage =
   | { readonly type: 'pd' | 'race' }
   | { readonly type: 'region'; readonly key: Bytes };
 
-/** A client, as drawn in front of the accounts. */
+/** A client, drawn as a teller in front of the accounts. */
 export interface Teller {
   readonly client: NodeId;
   /** When the client died, or null if it is alive. */
@@ -93,8 +93,8 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
 function outageOf(world: World, keys: readonly Bytes[]): BankOutage | null {
   const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
   if (pdLeader(world) === null) return { type: 'pd' };
-  // Detect a race: a reader waits at each lock of an async commit, and unless it checks the primary, it acts on whichever
-  // lock expires first.
+  // Detect a race: a reader waits on each of an async commit's locks, and unless it checks the primary, it acts on
+  // whichever lock expires first.
   const isAwaited = (key: Bytes) => {
     const lock = versionsOfKey(world, key)?.lock;
     return (
@@ -169,7 +169,7 @@ function valueAt(versions: KeyVersions, ts: number, resolved: LockResolution | n
   return result.type === 'found' ? result.value : null;
 }
 
-/** Returns the latest transfer, and all those that overlapped it or have left locks. */
+/** Returns the latest transfer, and all those that overlapped it or have left locks behind. */
 function transfersOf(world: World, keys: readonly Bytes[]): TrackedTxn[] {
   const all = world.transactions.list.filter((txn) => isTransfer(txn, keys));
   const newest = all.at(-1);

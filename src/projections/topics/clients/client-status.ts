@@ -33,7 +33,7 @@ export function clientStatus(world: World, client: NodeId): ClientStatus {
 }
 
 /**
- * Checks whether the clients have come to rest, so that only the user's next step or a lock's expiry can change their
+ * Checks whether all clients are idle or blocked, so that only the user's next step or a lock's expiry can change their
  * results. Operations in `ignored` do not count.
  */
 export function isSettled(world: World, ignored: ReadonlySet<number> = NO_OPS): boolean {
@@ -92,10 +92,7 @@ export function hasWorkPending(
   return [...counted, ...sleeps].some(({ op }) => !ignored.has(op));
 }
 
-/**
- * Checks whether a waiter's next attempt would find the same lock still in force. As in the client, the primary's state
- * decides that.
- */
+/** Checks whether a waiter's next attempt would be blocked by the same lock. As in the client, the primary's state decides. */
 function blocks(world: World, { key, lockTs, found, by }: BlockingLock): boolean {
   const lock = versionsOfKey(world, key)?.lock;
   if (found === null || lock?.startTs !== lockTs || !isAlive(world, by.to)) return false;

@@ -167,8 +167,8 @@ export function callErrorWords(error: CallError): string {
 type StoreError = Extract<CallError, { type: 'refused' }>['error'];
 
 /**
- * A clause for each store error. The client sees only the error, so each must also hold for a transferring leader or a
- * starting store.
+ * A clause for each store error. The client sees only the error, so each clause must also be true of a leader that is
+ * transferring leadership or a store that is starting up.
  */
 const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
   NotLeader: () => t('it has found no leader that takes the request'),
@@ -200,7 +200,7 @@ const RETRIES: Readonly<Partial<Record<BackoffKind, () => string>>> = {
   txnRestart: () => t('retry: conflict'),
 };
 
-/** A label for a small card that says why a client waits: `retry: no answer`. */
+/** A short label that says why a client is waiting, for a small card: `retry: no answer`. */
 export function backOffShort(kind: BackoffKind, error: CallError): string {
   if (error.type === 'pd-refused') return t('retry: no route');
   if (error.type === 'refused' && error.error === 'RecoveryInProgress') return t('retry: recovery');

@@ -14,7 +14,7 @@ import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
 
-/** Returns the hidden cause of an outcome, if any. `world` is the state at the moment when the operation ends. */
+/** Returns the hidden cause of an outcome, if any. `world` is the state when the operation ends. */
 export function hiddenCauseOf(
   world: World,
   operation: Operation,
@@ -55,7 +55,7 @@ export function blockingCauseOf(
   const isReported = error?.type === 'refused' && error.error === 'RecoveryInProgress';
   if (run !== null && !isReported) {
     const isOver = !isRecovering(world.recovery);
-    // During a recovery, PD forgets the Regions that only failed stores knew.
+    // During a recovery, PD forgets the Regions that existed only on failed stores.
     const needsRecovery =
       known === undefined ? !isOver && error?.type === 'pd-refused' : !canElect(known, run.failed);
     const isFinished = run.stages.at(-1)?.stage === 'Finished';
@@ -125,7 +125,7 @@ function lostWriteOf(world: World, space: KeySpace, keys: readonly Bytes[]): Hid
   return null;
 }
 
-/** The last write of a key, if a recovery lost it. */
+/** The last write to a key, if an unsafe recovery lost it. */
 const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry | null =>
   lastIfLost(world, boundOf(space, key), ({ before, content }) =>
     space === 'raw'

@@ -8,7 +8,7 @@ import type { BlockingLock } from '../../state/clients.ts';
 import type { Flight } from '../../state/messages.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 
-/** The approximate number of one-way trips that it takes for a new or retried request to reach a lock queue. */
+/** The approximate number of one-way trips that a new or retried request needs to reach a lock queue. */
 const TRIPS_TO_QUEUE = 10;
 
 /** Checks that every waiter is queued, is known to the deadlock detector, and will stay queued until another step can arrive. */

@@ -1,4 +1,4 @@
-// Tests that the user is warned when a raw read asks for a key that transactions wrote, or the other way around.
+// Tests that the user is warned when a raw read asks for a key that transactions wrote, or vice versa.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

@@ -53,7 +53,7 @@ export function endedLine(client: string, ended: OperationResult): TextPart[] {
       });
 }
 
-/** Returns the text after the bold part of that line: the reason for a failure, or the notes on a success. */
+/** Returns the text that follows the bold part of an `endedLine`: the reason for a failure, or the notes on a success. */
 export function endedDetail(ended: OperationResult): string | null {
   const { request, outcome, unseen, isUnlocked = false, fallback, setback: cause = null } = ended;
   if (outcome.status === 'undetermined') return whyWords(outcome, cause);
@@ -114,10 +114,7 @@ function fallbackNote(request: ClientRequest, fallback: ReadFallback): string {
   return statements(note, rest);
 }
 
-/**
- * Warns that `--wait` or `--nowait` has no effect in an optimistic transaction, which is recognized by a lock result
- * without values.
- */
+/** Warns that `--wait` and `--nowait` have no effect in an optimistic transaction, whose lock results have no values. */
 function idleWaitNote(request: ClientRequest, result: ClientResult): string | null {
   if (request.type !== 'lock' || request.wait === null) return null;
   if (result.type !== 'lock' || result.values.length > 0) return null;
@@ -256,7 +253,7 @@ function lockedWords(
   );
 }
 
-/** The most keys or pairs to list in a sentence. The rest are only counted. */
+/** The maximum number of keys or pairs to list in a sentence. The rest are only counted. */
 const LISTED = 4;
 
 const foundWords = <Item>(found: readonly Item[], words: (item: Item) => string): string =>

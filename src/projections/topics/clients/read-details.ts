@@ -33,7 +33,7 @@ export function readDetailsOf(
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
       : keyReading(world, operation, moment.ts, [key, value]);
     if (read === null) return null;
-    // For a scan, skip keys that have long been absent, because the request never named them.
+    // For a scan, skip keys that have been absent for a long time, because the request did not ask for them by name.
     if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
   }
   keys.sort((a, b) => relevanceOf(b) - relevanceOf(a));

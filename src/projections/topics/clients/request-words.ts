@@ -100,7 +100,7 @@ export function firstFew<Item>(
     : first;
 }
 
-/** The maximum number of keys that a sentence lists. For more, it gives only the count. */
+/** The maximum number of keys that a sentence lists. Beyond that, it gives only the count. */
 const KEYS_LISTED = 4;
 
 export const keysOrCount = (keys: readonly Bytes[]): string =>

@@ -15,7 +15,7 @@ import { txnOf } from '../transactions/transaction.ts';
 export interface IssuedStep extends StepMark {
   /** The step's main request, such as the `put` in a write step. */
   readonly request: ClientRequest;
-  /** The operation that failed or is under way, or else the one that did the step's work on the stores. */
+  /** The operation that failed or is in progress, or else the one that did the step's work on the stores. */
   readonly asked: Operation;
 }
 
@@ -73,7 +73,7 @@ export function stepInCommands(
   return { does: step.does, request: purpose.request, client: purpose.client };
 }
 
-/** The operation that a command is about. For `continue`, that is the commit. */
+/** The operation that a command refers to. For the `continue` console command, that is the commit. */
 export function operationOfCommand(world: World, issued: UserCommand): Operation | null {
   if (issued.command.type !== 'continue-commit')
     return stepAround(world, issued.op)?.asked ?? operation(world, issued.op ?? -1);

@@ -1,4 +1,4 @@
-// Names and describes the event categories in the timeline's menu, from which the user picks an event to run to.
+// Names and describes the event categories in the timeline's menu, where the user picks an event to run until.
 
 import { t } from '../../../language/translate.ts';
 import type { EventCategory } from './event-category.ts';

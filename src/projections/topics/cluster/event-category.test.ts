@@ -41,7 +41,7 @@ test.each([
         expect(met).toEqual([]);
         return;
       }
-      // The result also includes the other records from the same simulation step.
+      // The run stops after a whole simulation step, so there may be several matches, all at the same instant.
       expect(met.length).toBeGreaterThan(0);
       const input = records.at(-1)?.at;
       expect(met.every(({ at }) => at === input)).toBe(true);

@@ -1,4 +1,4 @@
-// Looks up PD's members and their leader. A single PD counts as a group of one, which leads whenever it is running.
+// Looks up PD's members and their leader. A single PD counts as a group of one, and is the leader whenever it is running.
 
 import { PD_NODE, pdNodes, type NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';

@@ -8,7 +8,7 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 export const canTalk = ({ links }: StableWorld, a: NodeId, b: NodeId): boolean =>
   links[linkKey(a, b)]?.cut !== true && links[linkKey(b, a)]?.cut !== true;
 
-/** Returns the nodes that this node cannot reach, among the stores and PD's leader. */
+/** Returns the stores and the PD leader that this node cannot reach. */
 export const cutFrom = (world: StableWorld, node: NodeId): NodeId[] =>
   Object.values(world.nodes)
     .filter(({ id, kind }) => kind === 'store' || id === pdNode(world))

@@ -1,5 +1,5 @@
-// Maps the key space to Regions in key order, with each Region's stores, and checks which stores can reach a majority.
-// Only values derived from a Region's metadata alone are cached.
+// Maps the key space to Regions in key order, with each Region's stores, and checks which stores can reach a majority. A
+// value is cached only if it depends solely on Region metadata.
 
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -58,10 +58,7 @@ export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): stri
   return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
 }
 
-/**
- * Prefixes a Region boundary with its key space. When raw and transactional keys both exist, boundaries would otherwise
- * seem out of order.
- */
+/** Prefixes a Region boundary with its key space, so that a mix of raw and transactional boundaries does not look unsorted. */
 export function withKind(bound: Bytes, key: string | null): string | null {
   const space = keyOfBound(bound)?.space;
   if (key === null || space === undefined) return key;

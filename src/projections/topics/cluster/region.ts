@@ -7,7 +7,7 @@ import { mapped, type MappedRegion } from './region-map.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
-/** Returns a peer's store, or null if the Region has no such peer, as for the id 0. */
+/** Returns a peer's store, or null if the Region has no such peer (for example, peer id 0). */
 export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | null {
   const found = region?.peers.find(({ id }) => id === peer);
   return found === undefined ? null : storeNode(found.storeId);

@@ -1,6 +1,6 @@
 // Determines a store's state with respect to a Region. Explanations rely on this because request and error names can
-// mislead: a leader serves replica reads and returns NotLeader during a transfer, and a store returns RegionNotFound
-// until it has started.
+// mislead: a leader also serves replica reads, a leader returns NotLeader during a transfer, and a store returns
+// RegionNotFound until it has started.
 
 import type { Replica, ReplicaState, Role } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
@@ -50,7 +50,7 @@ export const isLeading = (state: ReplicaState | undefined): boolean =>
 
 export type ReadMethod = 'stale' | 'local' | 'confirmed' | 'follower' | 'learner';
 
-/** Returns how a store established that it could serve a read. */
+/** Returns how a store verified that it could serve a read. */
 export function readMethodOf(path: ServedPath, state: ReplicaState): ReadMethod {
   if (path === 'stale' || path === 'local') return path;
   if (path === 'read-index' || isLeading(state)) return 'confirmed';

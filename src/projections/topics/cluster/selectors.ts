@@ -91,7 +91,7 @@ export function membersIn(world: StableWorld, region: RegionId): RegionMembers {
   return known === undefined ? noMembers() : membersOf(known);
 }
 
-/** Whether the Region's voters on the stores that satisfy `has` form a majority, of both sets in a joint configuration. */
+/** Whether the voters on stores that satisfy `has` form a majority. A joint configuration needs one in both voter sets. */
 export function canDecide(
   world: StableWorld,
   region: RegionId,
@@ -172,7 +172,7 @@ export function heartbeatDue(world: World, replica: Replica): Micros | null {
   return since + tick * settings['raftstore.raft-heartbeat-ticks'] + slack;
 }
 
-/** The virtual instant at which the clock of a node shows `time`. */
+/** Returns the virtual time at which a node's clock reads `time`. */
 export function instantOn(world: World, node: NodeId, time: Micros): Micros {
   const { offset, ppm, since } = world.nodes[node]?.clock ?? { offset: 0, ppm: 0, since: 0 };
   return instantOf({ since, base: since + offset, ppm, shown: 0 }, time, 0);

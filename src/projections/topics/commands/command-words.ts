@@ -73,7 +73,7 @@ export function commandMark(command: Command, world: MarkFacts = LONE_PD): Comma
   return { text, kind: isPlan ? 'asked' : kind };
 }
 
-/** Labels a command that has already been applied to `world`, which is needed to tell a link repair from a fault. */
+/** Labels a command that was already applied. `world` is needed to tell whether it repaired a link or broke one. */
 export const earlierMark = (world: LaterWorld, at: Micros, command: Command): CommandMark =>
   commandMark(command, issuedEarlier(world, { at, command }));
 

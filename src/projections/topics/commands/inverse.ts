@@ -105,7 +105,7 @@ function earlierTraffic({ clients }: World, client: NodeId): Undo {
   return load?.kind === 'traffic' ? [{ type: 'load', client, load }] : null;
 }
 
-/** The links that the command acts on, in the order in which it declares them. */
+/** Returns the links that the command acts on, in the order that it lists them. */
 function linksOf(command: Command, { nodes, links }: World): LinkState[] {
   const fault = must(faultOf(command), 'the fault of a command for links');
   return linksAmong(fault, Object.keys(nodes)).flatMap(

@@ -29,7 +29,7 @@ export const issuedAlone = (command: Command, { settings }: WithPds = LONE_PD): 
 /** The parts of a world that `issuedEarlier` reads. */
 export type LaterWorld = WithPds & { readonly timeline: Pick<Timeline, 'faults'> };
 
-/** Rebuilds the facts of an earlier command from a later world, whose timeline records whether the command repaired links. */
+/** Reconstructs an earlier command's facts from a later world, using its timeline to tell if the command repaired links. */
 export function issuedEarlier(
   world: LaterWorld,
   { at, command }: Pick<FaultMark, 'at' | 'command'>,
@@ -40,7 +40,7 @@ export function issuedEarlier(
   return { ...issuedAlone(command, world), ...(restoresLinks && { restoresLinks }) };
 }
 
-/** Flags the command as issued by Loom if its mark says so. */
+/** Sets `isSetup` if the command's metadata (`mark`) says that Loom issued it as hidden setup or initial data. */
 export const withMark = (issued: IssuedCommand, { mark }: Marked): IssuedCommand =>
   isUnseen({ mark }) ? { ...issued, isSetup: true } : issued;
 

@@ -103,7 +103,7 @@ function brokenParts(rule: string, { actor, isRuleSecret }: LineFacts): TextPart
 
 export const ruleOffWords = (): string => t('One rule is switched off');
 
-/** A setting's value with its unit. */
+/** Formats a setting's value with its unit. */
 export function settingValue(name: SettingName, value: number | boolean): string {
   if (typeof value === 'boolean') return String(value);
   const { unit } = SETTINGS[name];

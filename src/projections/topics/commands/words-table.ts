@@ -40,10 +40,7 @@ export interface LineFacts extends Circumstances, CommandNames {
 /** The facts that a command's short label needs besides the command itself. */
 export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
 
-/**
- * A command's line in the event list. By default, its icon follows from the kind of fault, and its nodes are those that
- * the command names.
- */
+/** A command's line in the event list. The icon defaults to the fault's, and the nodes to those that the command names. */
 export type CommandLine = TextPart[] | (Partial<EventLine> & Pick<EventLine, 'parts'>);
 
 /** The icons of commands, in priority order. A button that issues several commands uses the first icon that applies. */
@@ -85,12 +82,9 @@ export interface CommandWords<C> {
   /** Two or three words, for the timeline and for diagrams. */
   readonly mark: (command: C, world: MarkFacts & CommandNames) => string;
   readonly icon: CommandIcon | ((command: C) => CommandIcon | null) | null;
-  /**
-   * How a “Why?” explanation names the command before stating its effect. `bold` uses the bold part of `line`, and null
-   * all of it.
-   */
+  /** The command's wording in a “Why?” explanation. `bold` uses the bold part of `line`, and null uses the whole line. */
   readonly clause: ((command: C, facts: LineFacts) => string | null) | 'bold' | null;
-  /** The label of the button that issues the command in a lesson generated from a run. If null, `mark` is used. */
+  /** The button label for this command in a lesson generated from a run. Defaults to `mark` if null. */
   readonly button: ((command: C, world: World, isOneOfSeveral: boolean) => string) | null;
   /** The wording for the “What if” view. If null, that view quotes the command in console syntax. */
   readonly whatIf: ((command: C, names: WhatIfActor & CommandNames) => WhatIfWords | null) | null;

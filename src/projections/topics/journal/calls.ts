@@ -11,7 +11,7 @@ export type SendRecord = RecordOf<'network/sent'>;
 
 export interface RpcCall {
   readonly sent: SendRecord;
-  /** Later copies of the same request. A client resends a request to PD when it learns that PD has another leader. */
+  /** Resent copies of the request. A client resends a request to PD when it learns that PD's leader has changed. */
   readonly repeats: SendRecord[];
   /** The record of the reply being sent, or null if none was. A reply that was sent may still be in flight, or lost. */
   reply: SendRecord | null;
@@ -64,8 +64,8 @@ export function deliveryOf(
 }
 
 /**
- * Finds the `client/routed` record of a call to a store. While a client handles one message, timer or command, it sends
- * its calls in the order in which it routed them, so the nth call belongs to the nth such record.
+ * Finds the `client/routed` record for a call to a store. Within one input (a message, timer or command), a client sends
+ * its calls in the order it routed them, so the nth call matches the nth record.
  */
 export function routeOf(query: Query, sent: SendRecord): RecordOf<'client/routed'> | null {
   const input = inputOf(query, sent);

@@ -19,7 +19,7 @@ const PINNED = readFileSync(
   .split(/\r?\n/)
   .map((line) => JSON.parse(line) as string);
 
-/** The engine's fixed texts that need no translation entry, grouped by reason. */
+/** Engine strings that need no translation entry, grouped by reason. */
 const WITHOUT_ENTRY: Readonly<Record<string, readonly string[]>> = {
   'It is a part of a sentence that has an entry.': [
     ' and ',

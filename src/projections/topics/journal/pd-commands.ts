@@ -5,7 +5,7 @@ import { listed } from '../../state/format.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 import { mayAdvise, advice } from '../wording/advice.ts';
 
-// Untranslated: The first text of each entry is the engine's.
+// Untranslated: each entry starts with the engine's own text.
 export const PD_COMMANDS = {
   // Stores and members
   'no-such-store': [
@@ -148,8 +148,8 @@ export const PD_COMMANDS = {
   ],
   'nothing-to-split': [
     'Name a Region or a key to split at.',
-    // The UI always supplies a key or a Region, so report the real cause. The engine's text cannot be changed, because
-    // saved journals contain it.
+    // The engine asks for a key or Region here, but the UI always supplies one, so report the real cause instead. The
+    // engine's text cannot be changed, because saved journals contain it.
     () => t('PD knows no Region for the key yet.'),
   ],
   'already-split': [

@@ -4,7 +4,7 @@
 import { t } from '../../../language/translate.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 
-// Untranslated: The first text of each entry is the engine's.
+// Untranslated: each entry starts with the engine's own text.
 export const PD_REASONS = {
   // Reasons why an operator cannot be planned
   'region-joint': [

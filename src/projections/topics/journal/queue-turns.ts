@@ -17,8 +17,8 @@ export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
   (a.cause === null || b.cause === null ? a.cause === b.cause : sameId(a.cause, b.cause));
 
 /**
- * Finds the queued request that a record belongs to by scanning backward. In one step, a store serves a request and may
- * then drop others, and it sends all its messages after all its events.
+ * Scans backward for the queued request that a record belongs to. In each step, a store serves one request and may then
+ * drop others. The messages that it sends are recorded after all of its events.
  */
 function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
   const own = record.event;
@@ -43,8 +43,8 @@ function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
 const requests = new WeakMap<QueueTurn, RecordId | null>();
 
 /**
- * Returns a record's `cause` or, for work on a queued request, that request's message. Returns null if the journal has
- * dropped its arrival.
+ * Returns a record's `cause`. For work on a queued request, returns the request's message instead, or null if that
+ * message's arrival is no longer in the journal.
  */
 export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
   const { id, cause } = record;

@@ -50,7 +50,7 @@ export const isOf =
   ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
     id.node === store && event.region === region;
 
-/** Returns a predicate for records whose event has these field values. With `node`, only that node's records match. */
+/** Returns a predicate that matches records whose event has these field values, optionally only on `node`. */
 export function having<const Fields extends object>(fields: Fields, node?: NodeId) {
   const names = Object.keys(fields) as (keyof Fields)[];
   return ({ id, event }: { id: RecordId; event: Record<keyof Fields, unknown> }): boolean =>
@@ -59,7 +59,7 @@ export function having<const Fields extends object>(fields: Fields, node?: NodeI
 
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;
 
-/** A time interval that includes both of its ends. */
+/** A time interval, inclusive at both ends. */
 export interface Interval {
   readonly from: Micros;
   readonly to: Micros;
@@ -116,7 +116,7 @@ export function during<T extends Type>(
   return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);
 }
 
-/** Returns the records of a node's deaths during this span, oldest first. */
+/** Returns the records of a node being killed, being destroyed or panicking during this span, oldest first. */
 export const deathsIn = (query: Query, node: NodeId, span: Interval): JournalRecord[] =>
   (['node/killed', 'node/destroyed', 'node/panicked'] as const)
     .flatMap((type) => during(query, type, span, ({ event }) => event.node === node))

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 
-// Untranslated: The first text of each entry is the engine's.
+// Untranslated: each entry starts with the engine's own text.
 export const STORE_REASONS = {
   // Reasons why a store cannot serve a request
   'disk-empty': [

@@ -1,4 +1,4 @@
-// Tests the description of each fault, and that its repair lines undo it completely.
+// Tests each fault's description, and that the console commands offered to repair it undo it completely.
 
 import { expect, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -17,7 +17,7 @@ async function cluster(): Promise<{ world: World; conductor: Conductor }> {
 
 const usual = { jitter: 10_000, duplicatePerMillion: 0, reorderPerMillion: 0 };
 
-/** Each fault, with a pattern for its description and the lines that repair it. */
+/** Each fault, a pattern that its description must match, and the console commands that repair it. */
 const FAULTS: readonly (readonly [Command, RegExp, readonly string[]])[] = [
   [{ type: 'kill', node: 's2' }, /S2.*down/, ['restart s2']],
   [{ type: 'destroy', node: 's2' }, /S2.*disk/, []],

@@ -1,4 +1,5 @@
-// Computes each cell (square) of the network links table: the state and message rate of one direction between two stores.
+// Computes the cells (squares) of the network links table. Each shows the state and message rate from one store to
+// another.
 
 import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
@@ -48,7 +49,7 @@ function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): nu
   return rateSecond === second - 1 ? rateNow : 0;
 }
 
-/** Whether the command gives its links their normal latency, and adds no jitter or other fault. */
+/** Whether the command restores its links' normal latency without adding jitter or any other fault. */
 export function isLinkRepair(world: World, command: Command): boolean {
   const fault = faultOf(command);
   if (fault?.timing === undefined) return false;

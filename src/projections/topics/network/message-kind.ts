@@ -43,7 +43,7 @@ export function traitsOf(message: NodeMessage): MessageTraits {
     }
     case 'kv-request':
     case 'txn-request':
-      // A request for the whole store has Region id 0.
+      // A store-wide request has Region id 0.
       return { ...DEFAULTS, kind: 'client', region: message.context.regionId || null };
     case 'deadlock-request':
       return { ...DEFAULTS, kind: 'client' };
@@ -177,9 +177,9 @@ export const isBackground = (message: NodeMessage): boolean =>
     ? isRoutineCall(message.id)
     : BACKGROUND.has(message.type);
 
-/** Checks for heartbeats, which are only counted. They are hidden at high speed, and never appear in the event list. */
+/** Checks for heartbeats. They are counted, but are hidden at high speed and never appear in the event list. */
 export const isHeartbeat = (kind: MessageKind): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-answer';
 
-/** Matches the types of the periodic calls to PD. */
+/** Matches the periodic calls to PD by type. */
 export const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;

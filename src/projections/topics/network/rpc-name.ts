@@ -1,4 +1,4 @@
-// Maps a message to its name in TiKV's sources: the raft-rs message type, or the kvproto RPC of a store or PD.
+// Maps a message to its name in TiKV's source code: a raft-rs message type, or a kvproto RPC to a store or PD.
 // (eraftpb.proto MessageType, tikvpb.proto service Tikv, pdpb.proto service PD)
 
 import { assertNever } from '../../../base/assert.ts';

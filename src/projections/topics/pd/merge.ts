@@ -6,7 +6,7 @@ import type { MergeMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped } from '../cluster/region-map.ts';
 
-/** The stores of the target that have applied CommitMerge, or a snapshot that contains it. */
+/** Returns the target Region's stores that have applied CommitMerge, or a snapshot that includes it. */
 export function mergedOn({ replicas }: StableWorld, mark: MergeMark): NodeId[] {
   if (mark.mergedAt === null) return [];
   const { source, target } = mark;

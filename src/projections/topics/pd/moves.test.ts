@@ -10,7 +10,7 @@ const settings = {
   'schedule.hot-region-schedule-limit': 0,
 };
 
-/** Runs a load and these lines on a cluster in which S1 leads the only Region, with PD's balancing off. */
+/** Runs a workload and these console lines on a cluster where S1 leads the only Region and PD's balancing is off. */
 async function after(load: string, lines: readonly string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { stores: 3, settings });
   await runAll(lab, ['wait 4s']);

@@ -8,11 +8,11 @@ import type { MoveMark, SplitMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
 
-/** The minimum number of seconds for which a move must have been measured, because a single second's count is mostly noise. */
+/** A move must be measured for at least this many seconds, because a one-second count is mostly noise. */
 const LEAST_SECONDS = 2;
 /** A move is significant if it carries this share of all requests, or half of an average Region's share if that is less. */
 const BUSY_SHARE = 0.08;
-/** The most moves to describe individually. With more, only their number is given. */
+/** The maximum number of moves to describe individually. Beyond that, only the count is given. */
 const MOST_NAMED = 2;
 
 const isMeasured = ({ seconds, allRequests }: MoveMark): boolean =>
@@ -26,7 +26,7 @@ export interface MoveCredits {
   readonly carried: readonly MoveMark[];
   /** The user's moves that shifted almost no load. */
   readonly idle: readonly MoveMark[];
-  /** The splits that made the Regions of the `carried` moves. */
+  /** The splits that created the Regions in the `carried` moves. */
   readonly splits: readonly SplitMark[];
 }
 
@@ -45,7 +45,7 @@ export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros)
   };
 }
 
-/** Adds a move to those still in effect. Consecutive moves by the same actor count as one, and a round trip as none. */
+/** Adds a move to those still in effect. Consecutive moves by the same actor are merged, and a round trip cancels out. */
 function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[] {
   const { part, from, region } = move;
   const before = held.findLast(

@@ -100,7 +100,7 @@ const rawEntries = ({ regions, samples }: World, id: RegionId): MapEntry[] =>
     .filter(([key]) => !samples.converted.includes(key))
     .map(([key, value]) => ({ space: 'raw', key, value, locked: false }));
 
-/** Lists the transactional keys. A sample key being converted from raw keeps its raw value until its first commit. */
+/** Lists the transactional keys. A sample key being converted from raw to transactional keeps its raw value until committed. */
 function txnEntries(world: World): MapEntry[] {
   const entries = new Map<Bytes, MapEntry>();
   const add = (key: Bytes, value: Bytes | null, locked: boolean): void => {

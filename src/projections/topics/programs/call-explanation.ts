@@ -177,7 +177,7 @@ function failureWords(world: World, log: CallLog, call: ApiCall): string {
   ]);
 }
 
-/** Claims "no error" only for transactions. In a raw call, the retry may have been the program's own, after an error. */
+/** Says "no error" only for transactions. With a raw call, the program may have gotten an error and retried on its own. */
 const delayWords = ({ startTs }: ApiCall, delay: Micros): string =>
   startTs === null
     ? t('Your program waited {time} longer.', { time: duration(delay) })

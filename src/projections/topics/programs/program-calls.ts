@@ -1,5 +1,5 @@
-// Groups the requests of external programs into the API calls that their authors wrote. Loom sees only the wire, so it
-// ties requests to a transaction by start timestamp, and treats a repeat of a failed request as its retry.
+// Groups an external program's requests into the API calls that it made. Loom sees only network traffic, so it matches
+// requests to a transaction by start timestamp, and treats a repeat of a failed request as a retry.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
@@ -37,7 +37,7 @@ const OTHERS_KEPT = 200;
 const SLOW: Micros = 50_000;
 /** After this long without a response, a repeat of the request counts as a retry. (client-java's timeout) */
 const CLIENT_TIMEOUT: Micros = 200_000;
-/** No client waits longer than this before it retries. (client-go: the cap of its longest backoff) */
+/** The longest that any client waits before retrying. (client-go's highest backoff cap) */
 const RETRY_WITHIN: Micros = 10_000_000;
 
 const NAMES: Readonly<Partial<Record<string, string>>> = {
@@ -82,7 +82,7 @@ type StoreMessage = Exclude<OutsideMessage, { type: 'pd-request' }>;
 export class CallLog {
   /** Sorted by the time of each call's first request. */
   items: CallItem[] = [];
-  /** The newest requests that belong to no call, or to none yet. */
+  /** The newest requests that have not been assigned to a call. */
   readonly others: CallRequest[] = [];
   calls = 0;
   /** Incremented on every change. */
@@ -100,7 +100,10 @@ export class CallLog {
   readonly #blocked = new Recent<number, ApiCall>();
   readonly #leaders = new Map<RegionId, NodeId>();
   readonly #killed = new Set<NodeId>();
-  /** PD lookups that named no live leader. A dead store's port is closed, so the lookup is all Loom sees of the attempt. */
+  /**
+   * PD lookups that returned no live leader. Loom never sees a request to a dead store's closed port, only the lookup
+   * before it.
+   */
   readonly #deadEnds = new WeakSet<CallRequest>();
   readonly #asked = new Map<RegionId, NodeId>();
 
@@ -187,7 +190,7 @@ export class CallLog {
     return { call, request };
   }
 
-  /** Adds to the call the PD lookup that led to this request, and any earlier failed lookups for the same keys. */
+  /** Attaches the PD lookup that led to this request to the call, along with earlier failed lookups for the same keys. */
   #claimLookups(call: ApiCall, next: ProgramRpc): void {
     let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
     if (later !== undefined) this.#claim(call, later);

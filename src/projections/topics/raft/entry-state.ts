@@ -1,4 +1,4 @@
-// Determines a log entry's state on a replica, from in memory to applied, and looks up its content.
+// Determines a log entry's state on a replica (in memory, on disk, committed or applied) and looks up its content.
 
 import { entryAt } from '../../state/log-window.ts';
 import { isAlive, replicasOf } from '../cluster/selectors.ts';

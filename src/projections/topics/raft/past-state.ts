@@ -37,7 +37,7 @@ export const lastStart = (
 const isAfter = (record: JournalRecord | null, ...others: (JournalRecord | null)[]): boolean =>
   record !== null && latest([record, ...others]) === record;
 
-/** Returns the Region's metadata as this store knew it at `limit`, or the current metadata if the records are gone. */
+/** Returns the Region's metadata as this store knew it at `limit`, or the current metadata if the records were discarded. */
 export function regionAt(query: Query, member: ReplicaRef, limit: Limit): Region | undefined {
   const known = latest(
     (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>

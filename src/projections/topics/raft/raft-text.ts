@@ -20,7 +20,7 @@ import { roleLabel } from './replica-words.ts';
 const unknown = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
 
-/** The output of `raft region REGION`: the group's state on every store, which tikv-ctl prints for a single store. */
+/** The output of `raft region REGION`: the Raft group's state on every store. tikv-ctl prints this for only one store. */
 export function raftRegionText(world: World, region: RegionId): string {
   const replicas = replicasOf(world, region);
   if (replicas.length === 0) return unknown(region);
@@ -133,7 +133,7 @@ function entryLines(world: World, replicas: readonly Replica[], index: number): 
 /** The number of recent operations that `history` lists. */
 const OPERATIONS_LISTED = 20;
 
-/** The output of `history [KEY]`: the clients' requests and results, in request order. */
+/** The output of `history [KEY]`: the clients' requests and their results, in the order they were made. */
 export function operationHistoryText(world: World, key: Bytes | null): string {
   const all = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])

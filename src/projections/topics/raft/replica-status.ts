@@ -4,7 +4,7 @@ import type { Replica, Role } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { storeStatus } from '../cluster/store-status.ts';
 
-/** How a replica is drawn. An `empty` one was created by a message and still waits for its first snapshot. */
+/** How a replica is drawn. An `empty` replica was created by an incoming message and is still waiting for its first snapshot. */
 export type ReplicaStatus = Role | 'learner' | 'empty' | 'down';
 
 /** Takes `alive` instead of a world, because the cluster picture calls this for thousands of replicas in every frame. */

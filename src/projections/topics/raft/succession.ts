@@ -9,8 +9,8 @@ import { termSpans } from '../cluster/selectors.ts';
 import { reachesMajority } from '../cluster/region-map.ts';
 
 /**
- * Returns the leaderless period that ends as `successor` takes over, or null if the old leader could have continued. Call
- * this just before the takeover.
+ * Returns the leaderless period that ends when `successor` takes over, or null if the old leader could have kept leading.
+ * Call this just before the takeover.
  */
 export function leaderGap(
   world: World,

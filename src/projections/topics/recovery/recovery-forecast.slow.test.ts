@@ -1,5 +1,5 @@
-// Tests that an unsafe recovery's forecast names what is still undecided, and that the invariant checkers excuse only
-// data that was really lost.
+// Tests that an unsafe recovery's forecast says which outcomes are still uncertain, and that the invariant checkers
+// tolerate missing data only if it was really lost.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -43,8 +43,8 @@ async function cluster(space: 'raw' | 'txn', broken: readonly string[] = []) {
 const WRITE = 'put kim 2; put tom 2; wait 200ms';
 
 test.each([
-  // The primary key is kim. An async commit can proceed without the primary's lock, but a two-phase commit only without
-  // the secondary's.
+  // The primary key is kim. The async commit loses the primary's lock and can still proceed. The two-phase commit needs
+  // that lock, so it loses the secondary's instead.
   ['begin async as T', 'cut s1 s3; cut s2 c1', ['kim', 'tom'], 'c2 read kim = 1, tom = 2'],
   ['begin as T', 'cut s2 s3; cut s1 c1', ['tom', 'kim'], 'c2 read kim = 2, tom = 1'],
 ])('an open commit that loses a lock is torn: %s', async (begin, cuts, [lost, other], after) => {
@@ -101,7 +101,7 @@ test.each([
   await run('split p --txn; wait 1s');
   const middle = Math.max(...Object.keys(lab.world.regions).map(Number));
   await run(`transfer-leader r${middle} s3; wait 1s; read kim nia tom; wait 1s`);
-  // The survivor has the lock of kim, the commit record of nia, and nothing of tom.
+  // The survivor has kim's lock and nia's commit record, but nothing for tom.
   await run(`begin async as T; put nia 2; ${WRITE}; cut s2 s3; hold kv-commit from c1 to s1`);
   await run(`commit; wait 600ms; kill c1; ${LOSE}`);
   expect((await forecast()).at(-1)).toContain(

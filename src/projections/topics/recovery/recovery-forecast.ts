@@ -23,9 +23,9 @@ export interface LostWrite {
   readonly value: Bytes | null;
   readonly client: NodeId;
   readonly confirmedAt: Micros;
-  /** The number of the client operation. Set only for raw writes. */
+  /** The client operation number. Set only for raw writes. */
   readonly op: number | null;
-  /** The name of the transaction. Set only for transactional writes. */
+  /** The transaction name. Set only for transactional writes. */
   readonly txn: string | null;
 }
 
@@ -38,7 +38,7 @@ export interface RegionForecast {
   readonly mergesInto: RegionId | null;
   /** True if only an outdated replica has these keys, so PD will create a new Region from that replica's data. */
   readonly isSalvaged: boolean;
-  /** A store that may still delete these keys, which makes the rest of the forecast uncertain. */
+  /** A store that may still delete these keys. If set, the rest of the forecast is uncertain. */
   readonly atRiskOn: NodeId | null;
   /** True if a surviving store may still receive some of the entries that it lacks. */
   readonly isCatchingUp: boolean;
@@ -68,7 +68,10 @@ export interface RecoveryForecast {
   readonly torn: readonly TornTxn[];
   /** Every transaction, open or finished, that will or may lose a write or a lock. */
   readonly transactions: readonly TxnForecast[];
-  /** Confirmed writes in Regions that keep their majority, lost because another Region loses their commit record. */
+  /**
+   * Confirmed writes that are lost even though their Region keeps its majority, because their commit record is in another
+   * Region that loses it.
+   */
   readonly lostElsewhere: readonly LostWrite[];
 }
 

@@ -1,5 +1,5 @@
 // Determines which surviving log each key range would continue from after an unsafe recovery. PD's own planner picks the
-// survivors. A forced leader commits its whole log, so its unapplied entries count too.
+// survivors. A force leader commits its whole log, so its unapplied entries count too.
 
 import { storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
 import { remnantsOf } from '../../../tikv/pd/recovery-remnants.ts';
@@ -95,7 +95,8 @@ function reportsOf(world: World, failed: readonly StoreId[]) {
     .map(({ number }) => number)
     .filter((store) => !failed.includes(store));
   const survivors = stores.flatMap((store) => survivorsOn(world, store));
-  // A voter with no replica of its Region has either been removed, or cannot get data because there is no leader.
+  // If a voter's store has no replica of the Region, the voter was either removed or cannot get its data without a
+  // leader.
   const tombstones = newestRegions(survivors).flatMap(({ id }) =>
     stores
       .filter((store) => world.replicas[storeNode(store)]?.[id] === undefined)
@@ -111,7 +112,7 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   const lost = lostRegions(reports);
   const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
   const chosen = newest.flatMap((region) => {
-    // If PD has already chosen the forced leader, keep that choice, even if another survivor's log has grown since.
+    // If PD has already chosen the force leader, keep that choice, even if another survivor's log has grown since.
     const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
     const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
     const best = bestSurvivor(region, candidates, world.broken);
@@ -137,7 +138,7 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
     const { region } = own;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
     if (target === undefined) return from(own, region, region);
-    // CommitMerge carries the source's log up to PrepareMerge. After that, the target's log governs its keys.
+    // CommitMerge carries the source's log up to PrepareMerge. After that, the source's keys depend on the target's log.
     const { id } = target.region;
     return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });

@@ -17,13 +17,16 @@ export interface TxnForecast {
   readonly name: string;
   readonly client: NodeId;
   readonly startTs: number;
-  /** `open` means that the commit has not begun, and `unconfirmed` that the client died or did not get "committed". */
+  /** `open` means that the commit has not begun. `unconfirmed` means that the client died or was never told that it committed. */
   readonly standing: 'open' | 'committing' | 'confirmed' | 'unconfirmed';
   /** The keys that will get the transaction's value, whatever happens next. */
   readonly kept: readonly Bytes[];
-  /** The keys whose write from this transaction is certain to be lost. */
+  /** The keys whose writes from this transaction will definitely be lost. */
   readonly lost: readonly Bytes[];
-  /** Keys whose write survives only if the transaction commits, or a client that knows of the commit gets there first. */
+  /**
+   * Keys whose write survives only if the transaction commits, or if a client that knows it committed resolves the lock
+   * first.
+   */
   readonly undecided: readonly Bytes[];
   /** Keys on which the transaction loses a pessimistic or prewrite lock. */
   readonly lostLocks: readonly Bytes[];
@@ -53,7 +56,7 @@ interface KeyState {
   readonly before: Mark;
   /** The key's state on the surviving replicas after the recovery. */
   readonly after: Mark;
-  /** True if the survivors never received the key's lock. A lock that their own log releases does not count. */
+  /** True if the survivors never received the key's lock. False if they received it and their log later releases it. */
   readonly lacksLock: boolean;
   /** True if GC has removed the key's commit record, so the key no longer shows that the transaction committed. */
   readonly isCollected: boolean;
@@ -169,7 +172,7 @@ function resolutionOf(
   return all.some(isRecorded) ? 'either' : 'rollback';
 }
 
-/** Returns whether a success response to the client's latest `does` request on this key has arrived or is on its way. */
+/** Returns whether the client's latest `does` request for this key has a success response, either received or in flight. */
 function answerTo(
   world: World,
   { client, calls }: TrackedTxn,
@@ -214,7 +217,7 @@ const STATUSES: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
 
 type WriteOutcome = 'kept' | 'lost' | 'undecided';
 
-/** Forecasts the damage to a transaction. Returns null if the recovery allows a normal outcome and loses no needed lock. */
+/** Forecasts the damage to a transaction. Returns null if it can still end normally and keeps every lock that it needs. */
 function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): TxnForecast | null {
   const { name, client, startTs, phase } = txn;
   const status = STATUSES[phase];

@@ -205,7 +205,7 @@ const regionsWords = (ids: readonly RegionId[]): string =>
     ids: listed(ids.map(String)),
   });
 
-/** Describes PD's recovery plan for one store, in sentences such as `S1 leads Regions 1 and 1001 by force.` */
+/** Describes PD's recovery plan for one store, such as the Regions for which it becomes the force leader. */
 export function planSentences(plan: StorePlan): string[] {
   const { force = [], demote = [], salvage = [], bury = [], create = [] } = plan;
   const store = nodeName(storeNode(plan.store));

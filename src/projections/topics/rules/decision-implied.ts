@@ -108,7 +108,7 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'pd/store-changed': (_, { event }) =>
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
   'client/routed': cachedRoute,
-  // In two-phase commit, the client asks once before any prewrite whether it may get its commit_ts, and is told no.
+  // In two-phase commit, the client evaluates this rule once before prewriting, when it may not fetch its commit_ts yet.
   'client/txn-prewriting': (asked, { n, event: { path, keys } }) =>
     path === '2pc' && overrideAt(asked, commitTsAfterPrewrite, n) === null
       ? no(commitTsAfterPrewrite.id, { prewritten: 0, keys: keys.length })
@@ -203,7 +203,7 @@ function tooFewCopies(query: Query, record: OfReplica, index: number): ImpliedVe
     return null;
   const voters = votersAt(query, record);
   if (voters === null) return null;
-  // If the leader may have counted its own copy before it was on disk, the journal does not determine the count.
+  // If the leader may have counted its own copy before it was on disk, the count cannot be inferred from the journal.
   const appended = last(
     query,
     'raft/appended',
@@ -319,7 +319,8 @@ function waitingSecondaries(
   if (during(query, 'client/txn-committing', lifetime, isOurs)[0]?.n !== record.n) return null;
   const prewritten = last(query, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
   const keys = prewritten.filter((key) => !batch.includes(key));
-  // An inserted and then deleted key is prewritten without a lock, so a deleted key is not necessarily a secondary.
+  // A key that is inserted and then deleted is prewritten without a lock, so a deleted key is not necessarily a
+  // secondary.
   const mayBeUnlocked = during(query, 'client/txn-buffered', lifetime, isOurs).some(
     ({ event }) => event.value === null && keys.includes(event.key),
   );
@@ -330,7 +331,7 @@ function waitingSecondaries(
 
 /**
  * Infers that the client found a key's Region in its cache. The journal does not record which key was looked up, so the
- * facts are known only for a raw operation on one key that is sent in the same step in which it starts.
+ * rule's inputs are known only for a single-key raw operation that is sent as soon as it starts.
  */
 function cachedRoute(query: Query, record: RecordOf<'client/routed'>): ImpliedVerdict | null {
   const { op, regionId, cached, attempt } = record.event;
@@ -385,8 +386,8 @@ function refusal(
     const currentVersion =
       error.currentRegions.find(({ id }) => id === region)?.epoch.version ?? version;
     if (currentVersion === version) return null;
-    // A write that was queued behind a split or a merge is refused when that change completes. No versions are compared
-    // in that case, so there are no facts to show.
+    // A write that was queued behind a split or a merge is refused when that change completes. No epoch versions are
+    // compared in that case, so there are no rule inputs to show.
     const proposals = during(query, 'raftstore/proposed', { from: sent.at, to: record.at });
     const wasCompared = isOnArrival || proposals.some(having({ client, request }));
     return no('raftstore/epoch-current', wasCompared ? { version, currentVersion } : null);

@@ -36,7 +36,7 @@ const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts |
       : { knownRegion: null, knownTerm: null, knownVersion: null, knownConfVer: null },
 };
 
-/** Returns the input values from which a rule reached this verdict, or null if a required value is unknown. */
+/** Returns the inputs that led a rule to this verdict, or null if a required one is unknown. */
 export function valuesOf({ rule, holds, facts }: Verdict): Facts | null {
   const missing = MISSING[rule]?.(facts, holds);
   const { broken: _broken, written: _written, ...recorded } = facts;

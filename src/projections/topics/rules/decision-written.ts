@@ -1,5 +1,5 @@
 // When a user's expression replaces a rule, the journal stores the expression's inputs and result in a separate record.
-// This file finds that record for a given verdict.
+// This file finds that record for a given verdict (the result of a rule check).
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
@@ -17,7 +17,7 @@ const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'commit-key': { lockStart: 'lockTs', myStart: 'startTs' },
 };
 
-/** Whether an evaluation of the user's expression matches a verdict in its result and in all shared inputs. */
+/** Whether an evaluation of the user's expression has the same result as a verdict, and agrees on every input they share. */
 const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
   said === verdict.holds &&
   Object.entries(facts).every(([name, value]) => {

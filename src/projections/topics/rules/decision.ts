@@ -14,7 +14,7 @@ export type RuleOverride =
 
 export interface Decision {
   readonly rule: string;
-  /** The number of the journal record that contains the decision, or null if the rule is shown without a decision. */
+  /** The number of the journal record that contains the decision, or null if only the rule itself is being shown. */
   readonly record: number | null;
   /** The override that applied at `record`, if any. Without a record, this is the override that applies now. */
   readonly override: RuleOverride | null;

@@ -71,7 +71,7 @@ function switchBehind(
   return typeof name === 'string' ? { type: 'switch', name } : null;
 }
 
-/** Returns no values (`{}`) if a switch made the rule constant, since it then has no inputs, and null (unknown) otherwise. */
+/** Returns `{}` if a switch made the rule's result constant, since it then needs no inputs. Otherwise returns null (unknown). */
 const noValuesNeeded = (rule: AnyRule, override: RuleOverride | null): Decision['values'] =>
   override?.type === 'switch' &&
   rule.holds !== undefined &&
@@ -96,8 +96,8 @@ function writtenDecision(
       .find((answers) => answers.length > 0) ?? [];
   if (answer === undefined)
     return override?.type === 'written' ? { ...decision, override, values: null } : null;
-  // If a rule is both rewritten and switched off, the node still evaluates the student's expression, but the switch
-  // determines the result.
+  // If a rule is both rewritten and switched off, the node still evaluates the student's expression, but ignores its
+  // result.
   if (answer.rule === rule.id && override?.type === 'switch') return null;
   return {
     ...decision,
@@ -125,7 +125,7 @@ export function decisionOfAnswer({ n, event }: RecordOf<'node/rule-asked'>): Dec
   return { rule, record: n, override: overrideBy(event), holds: event.said, values: event.facts };
 }
 
-/** Returns the decision that can be inferred from an event that records no verdict for it, or null if there is none. */
+/** Infers a decision from an event that does not record the rule's result. Returns null if none can be inferred. */
 export function impliedDecision(query: Query, record: JournalRecord): Decision | null {
   const implied = impliedVerdict(query, record);
   if (implied === null) return null;

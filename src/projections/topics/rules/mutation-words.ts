@@ -53,7 +53,7 @@ export const equivalentMutation = (id: string): string | undefined =>
 /** Returns the name that users type for a mutation or a rule, such as `M03` or `raft/vote-log`. */
 export const brokenName = (id: string): string => id.replace(/^mut:/, '');
 
-/** Describes how nodes misbehave while the rule or mutation `id` is broken. Falls back to quoting the ignored rule. */
+/** Describes how nodes misbehave while rule `id` is off or mutation `id` is on. Falls back to quoting the ignored rule. */
 export function brokenWords(id: string): string {
   const mutation = id in HARMLESS_ALONE ? undefined : equivalentMutation(id);
   const known = MUTATIONS[mutation ?? id];

@@ -1,4 +1,4 @@
-// Describes each of Raft's rules in a sentence, and what a check of that rule (a verdict) found.
+// Provides the text for each Raft rule: a one-sentence statement, and a description of each check's result (verdict).
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

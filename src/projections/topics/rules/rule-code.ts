@@ -27,7 +27,7 @@ export interface FactCode {
 }
 
 export interface RuleCode {
-  /** The path of the file that declares the rule, from the project's root. */
+  /** The path of the file that declares the rule, relative to the project root. */
   readonly file: string;
   /** The name under which that file exports the rule. */
   readonly name: string;
@@ -55,10 +55,7 @@ export interface ShownCode {
   readonly pieces: readonly CodePiece[];
   /** The recorded verdict, or null if this code did not run or its values are unknown. */
   readonly result: boolean | null;
-  /**
-   * Says whether timestamps are shown in full, or numbered in the order in which PD issued them. It is null if no
-   * timestamp is shown.
-   */
+  /** Whether timestamps are shown in full or numbered in the order PD issued them. Null if none are shown. */
   readonly timestamps: 'numbered' | 'full' | null;
 }
 

@@ -1,5 +1,5 @@
-// Explains why each rule exists, usually by saying what would go wrong without it. A rule is not listed if its own
-// sentence includes the reason. A rule that a lesson teaches must be listed, because lessons show the reason alone.
+// Explains why each rule exists, usually by saying what would go wrong without it. A rule whose statement already gives
+// the reason is omitted, unless a lesson teaches it: lessons show the reason on its own.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { ruleWords } from './rule-words.ts';

@@ -16,8 +16,8 @@ const ruleOff = (name: string): string => `rule ${name} off`;
 const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 
 /**
- * Lists the overridden rules first, and then every rule with its sentence. If `ids` names rules or mutations, only
- * those are listed, and a single one is described in full.
+ * Lists the overridden rules first, and then every rule with its description. If `ids` is given, lists only those rules
+ * or mutations. A single id is described in full.
  */
 export function rulesText(
   { broken, written }: World,

@@ -1,4 +1,4 @@
-// Describes each rule of the raftstore and PD in a sentence, and what a check of that rule (a verdict) found.
+// Provides the text for each raftstore and PD rule: a one-sentence statement, and a description of each check's result.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

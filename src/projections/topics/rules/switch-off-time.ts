@@ -12,10 +12,10 @@ import type { Decision } from './decision.ts';
 import { isRecordedLate } from './decisions.ts';
 
 /**
- * Returns the time at which to switch off the rule behind a decision. If that would reverse the decision, the time is
- * just before the decision. Otherwise it is just before the activity that led to the decision, because the rule had its
- * effect earlier. For example, the majority rule makes an entry wait before it finally allows the commit. If the
- * decision was not recorded, the time is the start of the run.
+ * Returns when to switch off the rule behind a decision. If switching it off would reverse the decision, this is just
+ * before the decision. Otherwise the rule had its effect earlier, so this is just before the activity that led up to it.
+ * For example, the majority rule makes an entry wait before it finally allows the commit. If the decision was not
+ * recorded, returns the start of the run.
  */
 export function switchOffTime(query: Query, { rule: id, record: n, holds }: Decision): Micros {
   const record = n === null || holds === null ? null : query.records.numbered(n);

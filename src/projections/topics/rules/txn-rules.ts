@@ -1,4 +1,5 @@
-// Describes each MVCC and transaction rule in a sentence, and what a check of that rule (a verdict) found.
+// Provides the text for each MVCC and transaction rule: a one-sentence statement, and a description of each check's
+// result.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

@@ -5,7 +5,7 @@ import type { Repository } from '../../../tikv/rules/rule.ts';
 interface Project {
   readonly name: string;
   readonly owner: string;
-  /** Without a revision, links lead to the project's newest code. */
+  /** If omitted, links point to the project's latest code. */
   readonly revision?: string;
 }
 

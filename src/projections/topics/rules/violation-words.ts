@@ -1,5 +1,5 @@
-// Describes a violation of each invariant in plain words, keyed by the name of its judge (invariant checker). Each text
-// must fit every possible violation, so the Raft ones say "entry": not every entry is a client's write.
+// Describes each invariant's violation in plain words, keyed by the name of its judge (invariant checker). Each text must
+// fit every possible violation, so the Raft ones say "entry" rather than "write": not all entries are client writes.
 
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../state/format.ts';

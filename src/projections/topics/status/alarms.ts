@@ -55,7 +55,7 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   return found.toSorted((a, b) => rank(a) - rank(b) || b.size - a.size);
 }
 
-/** Raft alarms do not depend on the clock, as lock alarms do, so they can be cached until the cluster state changes. */
+/** Unlike lock alarms, Raft alarms do not depend on the clock, so they can be cached until the cluster state changes. */
 const raftAlarms = untilChange((world) =>
   mapRegions(world).map((region) => ({ region: region.id, alarm: raftAlarm(world, region) })),
 );

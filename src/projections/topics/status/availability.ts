@@ -1,5 +1,5 @@
 // Determines which Regions can still commit a write, and which still could if one more store were lost. Only current
-// voters count, never learners, and a joint configuration needs a majority of both sets.
+// voters count, not learners. A joint configuration needs a majority of both the old and the new voters.
 
 import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { isQuorum, votersIn } from '../../state/membership.ts';
@@ -52,7 +52,7 @@ export interface Shortfalls {
   readonly reduced: readonly Availability[];
 }
 
-/** Caches each Region's availability, which changes only with its voters or the active faults, and so only rarely. */
+/** Caches each Region's availability. It rarely changes, since it depends only on the voters and the active faults. */
 const cache = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
 
 export const shortfallsOf = untilChange((world): Shortfalls => {
@@ -79,7 +79,7 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
   return found;
 });
 
-/** The effect on a Region of losing a store. `stopped` means that it already has no majority. */
+/** The effect of losing a store on a Region. `stopped` means that the Region has already lost its majority. */
 export type LossImpact = 'stops' | 'elects' | 'works' | 'stopped';
 
 export interface RegionCost {

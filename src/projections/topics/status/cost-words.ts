@@ -36,7 +36,7 @@ export interface LossCost {
   readonly note: string | null;
 }
 
-/** The effect of losing a node, however it is lost. `result` is the clause that ends the sentence. */
+/** The effect of losing a node, regardless of how. `result` is the clause that ends the preview sentence. */
 type Effect = Omit<LossCost, 'sentence'> & { readonly result: string };
 
 const TEMPLATES: Readonly<Record<NodeLoss, (node: string, result: string) => string>> = {

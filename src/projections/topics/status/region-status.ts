@@ -21,7 +21,7 @@ export type RegionStatus =
   | { readonly kind: 'starting' }
   /** The Region does not exist: it was merged away, lost in a recovery, or not created yet. */
   | { readonly kind: 'absent'; readonly mergedInto: RegionId | null }
-  /** An unsafe recovery has forced a leader, which needs no majority and serves no requests. */
+  /** An unsafe recovery has appointed a force leader, which needs no majority and serves no requests. */
   | { readonly kind: 'forced'; readonly leader: Replica }
   /** No store can reach a majority of working voters. A leader may not have noticed yet. */
   | {
@@ -120,7 +120,7 @@ function runningCandidates(world: StableWorld, region: RegionId): CandidateRepli
   );
 }
 
-/** Checks whether a candidate can unseat a healthy leader: it needs a real vote, a higher term and a reachable majority. */
+/** Whether a candidate can unseat a healthy leader. It must be past pre-vote, have a higher term and reach a majority. */
 const threatens = (world: StableWorld, candidate: CandidateReplica, leader: Replica): boolean =>
   candidate.campaign.kind === 'vote' &&
   candidate.campaign.term > leader.term &&

@@ -104,7 +104,7 @@ const wordingOf = ({ kind }: RegionStatus): Wording<RegionStatus> => WORDINGS[ki
 /** Returns a label such as `S1 leads`, `no leader` or `leader cut off`. */
 export const statusLabel = (status: RegionStatus): string => wordingOf(status).label(status);
 
-/** Returns a phrase such as `S1 has led term 6 for 3.2 s`. `at` must not precede the latest record. */
+/** Returns a phrase such as `S1 has led term 6 for 3.2 s`. `at` must not be earlier than the latest journal record. */
 export function statusPhrase(world: StableWorld, region: RegionId, at: Micros): string {
   const status = regionStatus(world, region);
   return wordingOf(status).phrase?.(status, { world, region, at }) ?? statusLabel(status);
@@ -125,7 +125,7 @@ function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): 
     : t('no leader for {time}, {state}', { time: duration(time), state });
 }
 
-/** Returns `2 of 3 disks are full` if that is the only problem. Those stores still vote, so “no majority” would mislead. */
+/** Returns `2 of 3 disks are full` if that is the only problem. Those stores still vote, so “no majority” would be misleading. */
 function fullDisks(
   { availability }: StatusOfKind<'no-majority'>,
   { world }: PhraseContext,

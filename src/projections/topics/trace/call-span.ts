@@ -58,8 +58,8 @@ function partsOfCall(
   to: Micros,
 ): TraceSpan[] {
   const reply = sentReply !== null && sentReply.at <= to ? sentReply : null;
-  // If the request was sent several times, the reply belongs to a copy that had reached the replying node. That need
-  // not be the last copy, which may still be on its way.
+  // If the request was sent several times, match the reply to a copy that actually reached the replying node. That may
+  // not be the last copy, which could still be in flight.
   const isAnswered = (each: SendRecord): boolean =>
     reply === null
       ? each.at <= to

@@ -91,7 +91,7 @@ export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath
   if (begun === undefined) return { queue, legs: [], others: [] };
 
   const walk = { asked: query, op, begun, calls, own };
-  // A client can be set up to be killed at a given step of its commit. In that case, the path ends at that step.
+  // A client can be set to die at a given commit step. In that case, the path ends at that step.
   const [trap = null] = during(query, 'client/trap-met', { from: to, to }, (each) =>
     isTagged(each, op),
   );
@@ -300,8 +300,8 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
       ? isCleanup(legBefore(walk, leg.start))
       : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
   const work = waiting.filter((leg) => !isCleanup(leg));
-  // Skip the PD calls of the lock's heartbeat, which the operation does not wait for. A heartbeat always sleeps first, so
-  // prefer a call or backoff that no such sleep led up to.
+  // Skip the PD calls made for the lock's heartbeat, because the operation does not wait for them. A heartbeat always
+  // starts with a sleep, so prefer a call or backoff that does not trace back to one.
   const isAwake = ({ start }: PathLeg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
@@ -317,8 +317,8 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
 }
 
 /**
- * Checks whether this is a PD call made for the operation. A queued operation may start without a record of its own, so a
- * call that traces back to the end of the previous operation counts too.
+ * Checks whether this is a PD call made for the operation. A queued operation may start without writing a record, so also
+ * accept a call that traces back to the end of the previous operation.
  */
 const isPdCallFor = ({ asked, op, begun }: Walk, { sent }: RpcCall): boolean =>
   isPdNode(sent.event.to) &&

@@ -43,7 +43,7 @@ export interface TracedWork {
 }
 
 /**
- * Returns the chain of messages and disk writes that led to the node step `end`, oldest first. The chain is followed
+ * Returns the chain of messages and disk writes that led to the records in `end`, oldest first. The chain is followed
  * backward until a hop does not belong to `work` or began before `since`.
  */
 export function hopsTo(

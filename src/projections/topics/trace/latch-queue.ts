@@ -24,8 +24,8 @@ export function writesAhead(query: Query, own: SendRecord, at: Micros): SendReco
   const answers = new Map<string, boolean>();
   const open: SendRecord[] = [];
   let since = booted;
-  // Search backward until one RPC timeout before the newest finished write. Latches are granted in arrival order, so
-  // older writes are done, but a write sent slightly earlier may have arrived later.
+  // Latches are granted in arrival order, so writes older than the newest finished one are done. Search one RPC timeout
+  // further back anyway, because a write that was sent slightly earlier may have arrived later.
   last(query, 'network/sent', at, (sent) => {
     const { from, to, message } = sent.event;
     if (from === store && message.type === 'kv-response')

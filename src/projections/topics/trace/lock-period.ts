@@ -8,8 +8,9 @@ import { locksIn, txnOf } from '../transactions/transaction.ts';
 import type { SpanFacts } from './trace.ts';
 
 /**
- * Returns the period in which the latest lock taken by `at` blocked the key. It ends once the transaction is decided or
- * its primary expires, because a client can then resolve the lock. Returns null if the transaction is no longer tracked.
+ * Returns the period during which the key was blocked by the last lock taken at or before `at`. It ends once the
+ * transaction is decided or its primary lock expires, because a client can then resolve the lock. Returns null if the
+ * transaction is no longer tracked.
  */
 export function blockingPeriodOf(
   world: World,

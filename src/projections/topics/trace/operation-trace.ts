@@ -156,8 +156,8 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
 }
 
 /**
- * Infers from the duration of an unanswered call whether it timed out or the store was unreachable. The journal does
- * not always say: a read that has used up its backoff tries the next replica without recording the failure.
+ * Infers from an unanswered call's duration whether it timed out or the store was unreachable. The journal does not
+ * always say, because a read that has exhausted its backoff budget tries the next replica without recording the failure.
  */
 function silenceOf(
   { world }: Query,
@@ -193,8 +193,8 @@ function labelTimestamp(query: Query, op: number, span: TraceSpan, { end }: Path
     return { ...span, label: t('Get a start timestamp') };
   if (recordsIn(end, 'client/read-ts-chosen').length > 0)
     return { ...span, label: t('Get a read timestamp') };
-  // Once a stale read has chosen its timestamp, it asks PD for another for only two reasons: to validate the chosen
-  // one, or to check a lock that it has run into.
+  // Once a stale read has chosen its timestamp, it asks PD for a new one only to validate that choice or to check a lock
+  // that it ran into.
   const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
     last(query, type, span.from, having({ op })) !== null;
   if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))

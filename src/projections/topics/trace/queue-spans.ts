@@ -12,7 +12,7 @@ import type { TraceSpan } from './trace.ts';
 
 export type QueuedRecord = RecordOf<'cpu/queued'>;
 
-/** Returns the record of the request leaving the queue, or null if it is still queued or was lost when its store died. */
+/** Returns the record of the request leaving the queue. Null if it is still queued, or if it was lost when its store died. */
 export function turnAfter(query: Query, queued: QueuedRecord): QueueTurn | null {
   const { client, request } = queued.event;
   const isOurs = having({ client, request }, queued.id.node);
@@ -27,8 +27,8 @@ export function frontOf(query: Query, queued: QueuedRecord): QueuedRecord | Queu
 }
 
 /**
- * Returns when the CPU started on the request. Before the request finishes, this is known only if there was no
- * replication backlog.
+ * Returns when the CPU started on the request. If the CPU had replication work to finish first, this is unknown (null)
+ * until the request is done.
  */
 export function serviceStartOf(query: Query, queued: QueuedRecord): Micros | null {
   const turn = turnAfter(query, queued);

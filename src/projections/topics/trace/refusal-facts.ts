@@ -13,9 +13,9 @@ type Refused = RecordOf<'raftstore/request-refused'>;
 export interface RefusalFacts {
   readonly was: PastState;
   /**
-   * The real cause, or null if the error's name already gives it. `lagging`: the client's Region info was newer than the
-   * store's. `crowded`: the queue was full. `expired`, `latched`: the deadline passed in the queue, or waiting for a
-   * latch.
+   * The real cause, or null if the error name says it all. `lagging`: the client's Region info was newer than the
+   * store's. `crowded`: the queue was full. `expired`: the deadline passed in the queue. `latched`: it passed during a
+   * latch wait.
    */
   readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | 'latched' | null;
 }

@@ -1,6 +1,6 @@
-// Builds the spans for a store's work on a call, from arrival to answer. The records that mention the call divide this
-// time into stages. In each stage, the messages and disk writes that led to its end get their own spans, and the time
-// before them counts as waiting.
+// Builds the spans for a store's work on a call, from arrival to reply. The records that mention the call divide this
+// time into stages. The messages and disk writes that complete a stage get their own spans, and the time before them
+// counts as waiting.
 
 import { t } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -35,14 +35,14 @@ export interface CallAtStore {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly begun: Timepoint;
-  /** The store's reply to the call, or null if it had not replied by the time `to`. */
+  /** The store's reply, or null if it had not replied by `to`. */
   readonly reply: SendRecord | null;
   readonly to: Micros;
 }
 
 interface Stage extends Interval {
   readonly begun: Timepoint;
-  /** The journal records of the node step that ended the stage, or null if the stage had not ended by the time `to`. */
+  /** The records that the node wrote when the stage ended, or null if it had not ended by `to`. */
   readonly end: InputRecords | null;
 }
 
@@ -92,7 +92,7 @@ const splitStage = (query: Query, stage: Stage, record: JournalRecord): [Stage, 
 const hopsOf = (query: Query, { end, from }: Stage, work: TracedWork): TraceSpan[] =>
   end === null ? [] : hopsTo(query, end, from, work);
 
-/** Shortens a stage so that it ends where the first of `hops`, its messages and disk writes, begins. */
+/** Shortens a stage so that it ends when its first hop (a message or disk write) begins. */
 const before = (hops: readonly Interval[], stage: Stage): Stage => ({
   ...stage,
   to: hops[0]?.from ?? stage.to,
@@ -121,8 +121,8 @@ const LEADERSHIP_CHANGES = [
 const PAUSE = ['node/paused', 'node/resumed'] as const;
 
 /**
- * Divides a leader's wait for its followers into periods, and returns the start of each. While the store is paused or
- * is no longer the leader, the time counts as `paused` or `deposed` instead.
+ * Splits a leader's wait for its followers into periods, and returns when each begins. Periods in which the store is
+ * paused or has lost leadership count as `paused` or `deposed`.
  */
 function turnsOf(
   query: Query,

@@ -32,7 +32,7 @@ export const partsText = (trace: Trace): string =>
     timedParts(trace).map(({ label, shown }) => t('{part} {time}', { part: label, time: shown })),
   );
 
-/** Returns a line per span, with its start, duration and label. A span off the critical path is collapsed and in parentheses. */
+/** Returns one line per span, with its start, duration and label. Spans off the critical path are collapsed and parenthesized. */
 export function traceLines(trace: Trace): string[] {
   const linesOf = (span: TraceSpan, depth: number): string[] => {
     const { label, where, isOpen, isDeciding, children } = span;

@@ -6,7 +6,7 @@ import type { ClusterLab } from '../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)} within 60s';
 
-/** Runs the script on a cluster in which S1 leads, and operations 1 to 4 have created two accounts. */
+/** Runs the script on a cluster where S1 is the leader and operations 1 to 4 have already created two accounts. */
 async function after(script: string): Promise<ClusterLab> {
   const settings = { 'schedule.leader-schedule-limit': 0 };
   const lab = await labOf(7, { settings });
@@ -16,7 +16,7 @@ async function after(script: string): Promise<ClusterLab> {
   return lab;
 }
 
-/** Returns a subject's trace, after checking that its spans cover its duration without gaps. */
+/** Returns the trace of an operation or transaction, after checking that its spans cover its duration without gaps. */
 async function traceOf(lab: ClusterLab, subject: string) {
   const answer = await lab.run(`trace ${subject}`);
   if (!answer.ok || answer.kind !== 'text' || answer.look?.type !== 'trace')

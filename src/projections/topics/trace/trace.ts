@@ -87,7 +87,7 @@ export interface TraceSpan {
   readonly label: string;
   /** The location, such as `S3 to S4`. May be empty. */
   readonly where: string;
-  /** A remark on how real TiKV behaves differently in this span. */
+  /** A note on how real TiKV would behave differently here. */
   readonly note?: string;
   readonly from: Micros;
   /** The span's end time or, if it is still open, the time at which the trace was built. */
@@ -97,7 +97,7 @@ export interface TraceSpan {
   readonly isDeciding: boolean;
   /** The cost category of the whole span. If null, its children on the critical path are counted instead. */
   readonly cost: SpanCost | null;
-  /** The number of the journal record with which the span begins. */
+  /** The number of the span's first journal record. */
   readonly n: number;
   /** The nodes involved. For a message, the sender comes first and the receiver second. */
   readonly nodes: readonly NodeId[];
@@ -113,7 +113,7 @@ export interface SpanFacts {
   /** The operation that this span represents or waited for. */
   readonly op?: number;
   readonly lock?: { readonly key: Bytes; readonly startTs: number };
-  /** The error that failed the call or caused the backoff: a TiKV error name, `timed-out` or `unreachable`. */
+  /** The error that caused the call to fail or the client to back off: a TiKV error name, `timed-out` or `unreachable`. */
   readonly error?: string;
   /** The record number of the message in transit, the failed call, or the first encounter with a lock. */
   readonly record?: number;
@@ -144,7 +144,7 @@ export interface Trace {
   /** Oldest first. Spans off the critical path, such as background work, may extend beyond `to`. */
   readonly spans: readonly TraceSpan[];
   readonly marks: readonly TraceMark[];
-  /** When the last wait or slow hop ended. Set only on traces for a “Why?” question, which know which spans are slow. */
+  /** When the last wait or slow message or disk write ended. Set only for “Why?” traces, which identify the slow spans. */
   readonly delayedUntil?: Micros;
 }
 

@@ -32,8 +32,8 @@ export interface PathRow {
 const BASE_COSTS: readonly (SpanCost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
 /**
- * Returns a copy of the span in which network, disk, CPU and backoff time is reclassified as `cost`. So is time in the
- * category `also`, if given. Time that is already attributed to any other wait is unchanged.
+ * Returns a copy of the span with its network, disk, CPU and backoff time, plus any time in the category `also`,
+ * reclassified as `cost`. Time attributed to other waits is unchanged.
  */
 function attributeTo(
   span: TraceSpan,
@@ -138,7 +138,8 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
       // Another error is on its way. Check the reason again, because the Region may have lost its leader by now.
       else if (coming && reason?.wait === 'route')
         reason = reasonFor(query, { ...span, facts: { ...span.facts, error: coming } }, reason);
-      // No reason is known if the client was paused after its call failed, which leaves that call in an earlier group.
+      // The reason is unknown if the client was paused after its call failed, because that call is then in an earlier
+      // group.
       if (reason === null) return span;
       // If a Region lookup had to wait for PD, keep that attribution instead of blaming the earlier failed call.
       if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
@@ -200,8 +201,8 @@ function reasonFor(
 }
 
 /**
- * Returns the record number of the call's entry into a store's queue, if queuing took most of its time (excluding lock
- * waits).
+ * If the call spent most of its time (excluding lock waits) in a store's queue, returns the number of its `cpu/queued`
+ * record.
  */
 function queueOutlasted(call: TraceSpan): number | undefined {
   const stay = call.children.filter(({ facts }) => facts.queued !== undefined);
@@ -294,7 +295,7 @@ const isBusyWait = ({ cost, facts }: TraceSpan): boolean =>
   cost === 'busy' || cost === 'room' || (cost === 'answer' && facts.queued !== undefined);
 
 /**
- * Blames time spent at busy stores on a lock instead, for as long as that lock blocked the operation. Even with an idle
+ * Reattributes time spent at busy stores to a lock, for as long as that lock blocked the operation. Even at an idle
  * store, the request would have spent that time waiting for the lock.
  */
 function withBusyStores(

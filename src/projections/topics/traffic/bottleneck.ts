@@ -1,5 +1,5 @@
-// Diagnoses the bottleneck that limits the running workloads. It measures over the last five seconds to smooth out random
-// queues, but only since the user's last change. It runs inside the fold (the reducer that builds `World` from the
+// Diagnoses the bottleneck that limits the running workloads. It averages over five seconds to smooth out random queuing,
+// but ignores anything before the user's last change. It runs inside the fold (the reducer that builds `World` from the
 // journal), so it produces no text and cannot use `untilChange`.
 
 import { microsOf } from '../../../tikv/config.ts';
@@ -20,10 +20,10 @@ import { isWorking, silentStores, stalledRegions } from './outage.ts';
 import { waitShares } from './wait-shares.ts';
 
 const WINDOW = { least: 2, most: 5 };
-/** How long to ignore after a change, because the first responses still belong to requests sent before it. */
+/** Measurements skip this much time after a change, because the first responses belong to requests sent before it. */
 const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
-/** How long PD may take to start balancing uneven stores. Its schedulers run less often while they are idle. */
+/** How long PD may take to start balancing unevenly loaded stores. Its schedulers run less often while they are idle. */
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** The cluster keeps up if it completes this share of the requested operations. */
 const KEEP_UP_SHARE = 0.95;
@@ -58,12 +58,12 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
   const isMoving = moved > whole.at - whole.seconds * SECOND;
   if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
-  // Measure only since the last replica move or election, because earlier data describes different leaders.
+  // Measure only since the last replica move or election, because the leaders were different before that.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
   if (reading.seconds < WINDOW.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
-  // Report uneven stores only after PD has had time to balance them.
+  // Report uneven load only after PD has had time to balance the stores.
   if (limit.type === 'uneven') {
     const pause = moved > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
     if (isMoving || (pause > 0 && whole.at - moved < PD_ACTS_WITHIN + pause))
@@ -99,7 +99,7 @@ function drainedAt(world: StableWorld): Micros {
   return change + Math.max(0, Math.min(median ?? 0, DRAINS_WITHIN) - SETTLING);
 }
 
-/** Checks whether throughput matches demand. One missing request is tolerated, since at low rates it exceeds the margin. */
+/** Checks whether throughput matches demand. Tolerates one missing request, which at low rates can be more than 5%. */
 const keepsUp = ({ wanted, done, seconds }: TrafficReading): boolean =>
   done > 0 && (done >= wanted * KEEP_UP_SHARE || Math.round((wanted - done) * seconds) <= 1);
 

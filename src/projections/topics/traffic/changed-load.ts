@@ -3,7 +3,7 @@
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 
-/** Applies `change` to a workload that runs until stopped. Default options are omitted to keep its console command short. */
+/** Returns the workload with `change` applied, set to run until stopped. Omits default options to keep its command short. */
 export function changedLoad(load: Load, change: Partial<Load>): Load {
   const { reads, keys, path } = trafficOptions({ ...load, ...change });
   return {

@@ -1,5 +1,5 @@
-// Determines what each pending operation of a raw workload is waiting for right now. Tracing gives the same result from
-// the journal, but is too slow to run for every request, and the records are soon dropped.
+// Determines what each pending operation of a raw workload is waiting for right now. A trace would give the same result,
+// but it is too slow to build for every request, and the journal records that it needs are soon dropped.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
@@ -129,8 +129,8 @@ const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
   only(persistedIndex < commit ? 'disk' : 'apply', store);
 
 /**
- * Determines what a read is waiting for: the leader's read index check, and then the apply. One round of that check
- * serves many reads, so the read's progress is estimated from `elapsed`.
+ * Determines whether a read is waiting for the leader's read index check or for the log to be applied. One check serves
+ * many reads, so this read's progress is estimated from `elapsed`.
  */
 function readWaits(
   world: StableWorld,

@@ -15,11 +15,11 @@ import { SLOWED, slowedWaits, slowParts } from './slow-parts.ts';
 import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
 
 /**
- * The share of time spent queuing for a CPU or latch at which it counts as the bottleneck, even if another wait is
- * longer. Both serve one request at a time, so shortening the other waits would only lengthen their queue.
+ * A CPU or latch counts as the bottleneck once requests spend this share of their time queuing for it, even if another
+ * wait is longer. Both serve one request at a time, so shortening the other waits would only lengthen the queue.
  */
 export const QUEUED = 0.2;
-/** Thresholds for CPU use, for one Region's share of a store's work, and for its share of all requests, respectively. */
+/** The thresholds for a nearly full CPU, a Region that causes most of a store's work, and one that gets nearly all requests. */
 export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
@@ -86,14 +86,15 @@ function processorLimit(
   const keys = keyPatternOf(world);
   const isLeader = leaderOf(world, region)?.store === store;
 
-  // Trust the key pattern over the counters, because each split moves ascending keys to a new Region and divides the
-  // counts.
+  // Trust the key pattern over the counters. With ascending keys, each split moves the load to a new Region, so no single
+  // Region's count stands out.
   if (keys !== 'all' || total(servedBy) >= served * NEARLY_ALL) {
     const servers = stores.filter((each) => servedBy(each) > 0);
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
-    // With reads spread over the replicas and no writes, nothing explains why the leader is busier than its followers.
+    // If reads are spread across the replicas and there are no writes, the leader has no reason to be busier than its
+    // followers.
     if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
       return { type: 'unexplained' };
     const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];

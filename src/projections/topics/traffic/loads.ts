@@ -4,7 +4,7 @@ import type { Load } from '../../../tikv/client/load.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** The rate, in operations per second, from which individual messages are too many to follow on screen. */
+/** At or above this rate, in operations per second, there are too many messages to follow on screen. */
 export const HEAVY_RATE = 30;
 
 export interface TrafficLoad {

@@ -33,7 +33,7 @@ export interface StoreMeasure extends ReplicaCounts {
   readonly queue: number;
   /** The mean queuing time of the requests that left the queue. */
   readonly waited: Micros | null;
-  /** Requests that got `ServerIsBusy`, and those among them that had waited past their deadline. */
+  /** The requests that got `ServerIsBusy`. `expired` counts those that had waited past their deadline. */
   readonly refused: number;
   readonly expired: number;
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
@@ -97,7 +97,8 @@ function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMea
   });
   const replicas = counts.map((each) => each.replicas);
   const work = total('serving') + total('copying');
-  // Cap CPU use at 100%. Work is counted in the second when it is recorded, so a saturated second can slightly overflow.
+  // Cap CPU use at 100%. Work counts toward the second in which it is recorded, so a saturated second can go slightly
+  // over.
   const time = Math.max(seconds * SECOND, work);
   return {
     serving: total('serving') / time,

@@ -14,13 +14,13 @@ export interface NextLimits {
   readonly processors: readonly NodeId[];
   /** Whether writes to the workload's single key are already queuing for its latch. */
   readonly isLatchBusy: boolean;
-  /** Whether clients also lose significant time to a queue that rejects them. */
+  /** Whether clients also lose significant time because a store's queue rejects their requests. */
   readonly isQueueShort: boolean;
   /** The slow disks and links that hold up writes at a contended latch, or cause timeouts on top of a full queue. */
   readonly faults: SlowParts | null;
 }
 
-/** The share of time at which, on average, more than one of a client's 32 concurrent requests is waiting for the latch. */
+/** At this share of request time, an average of more than one of a client's 32 concurrent requests is waiting for the latch. */
 const LATCH_BUSY = 0.04;
 
 const NOT_PROCESSORS: readonly RateLimit['type'][] = [
@@ -48,7 +48,10 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
   };
 }
 
-/** Looks for slow disks and links among the replication waits alone, which are a tiny share when few writes get that far. */
+/**
+ * Looks for slow disks and links in the replication waits only. If few writes reach replication, those waits are too
+ * small a share of the total to stand out.
+ */
 function slowCommits(world: StableWorld, { waits, stores }: Bottleneck): SlowParts | null {
   const replication = waitsFor(waits, 'disk', 'network').filter(({ nodes }) =>
     nodes.every((node) => stores.includes(node)),

@@ -5,7 +5,7 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { busyCluster } from '../../../testing/harness/drivers/busy-cluster.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 
-/** Sets up five writes queued at the leader, which takes half a second for each. */
+/** Queues five writes at a leader that takes half a second per write. */
 async function withQueue() {
   const records: JournalRecord[] = [];
   const lab = await busyCluster(3, { onRecords: (more) => void records.push(...more) });

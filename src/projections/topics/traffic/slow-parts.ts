@@ -7,7 +7,7 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/selectors.ts';
 import { ranked, totalShare, waitsFor } from './wait-shares.ts';
 
-/** The share of request time that faults must take in total to be reported. Each fault must take a tenth of this. */
+/** Faults are reported if together they take this share of request time. A fault is named if it takes a tenth of that. */
 export const SLOWED = 0.3;
 
 /** The kinds of wait whose `nodes` are the two ends of a network link. */
@@ -24,7 +24,7 @@ export const slowedWaits = (
       : ON_LINKS.includes(cost) && links[linkKey(from, to)]?.changed === true,
   );
 
-/** Returns the faulty disks and links that take much of the requests' time, even if they are not the bottleneck. */
+/** Returns the faulty disks and links that take up a large share of request time, even if they are not the bottleneck. */
 export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowParts | null {
   const slowed = slowedWaits(world, all);
   if (totalShare(slowed) < SLOWED) return null;

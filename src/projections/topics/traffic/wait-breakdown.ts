@@ -18,7 +18,7 @@ export interface BreakdownPart {
 /** The maximum number of stores that a segment's label lists by name. */
 const NAMED_MAX = 3;
 
-/** Returns the parts of at least 1%, largest first. The largest absorbs the rounding error, so that they add up to 100. */
+/** Returns the parts that are at least 1%, largest first. The largest absorbs the rounding error, so the total is 100. */
 export function breakdownOf(waits: readonly WaitShare[]): BreakdownPart[] {
   const [largest, ...others] = ranked(waits, ({ cost }) => cost)
     .map(({ key: cost, share }) => ({

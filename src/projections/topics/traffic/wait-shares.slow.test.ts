@@ -35,7 +35,7 @@ test.each([
   await runAll(lab, [...lines, 'wait 9s']);
   const sampled = ranked(waitShares(lab.world, MEASURED), ({ cost }) => cost);
   const to = lab.world.traffic.current.second * SECOND;
-  // Let all operations finish, because the trace of an open one cannot yet attribute its wait.
+  // Let all operations finish, because a trace cannot tell what an unfinished one is waiting for.
   await runAll(lab, ['load stop', 'wait 8s']);
 
   const asked = { world: lab.world, records: recordsOf(records) };

@@ -14,7 +14,7 @@ export type ConflictCause =
   | 'written'
   /** The other transaction committed a Lock record on the key without changing its value. */
   | 'only-locked'
-  /** Either `written` or `only-locked`, but the commit record is no longer available to tell which. */
+  /** Either `written` or `only-locked`. The commit record that would tell which is no longer available. */
   | 'committed'
   | 'rolled-back'
   /** The other transaction had locked the key, and had not committed it. */

@@ -21,7 +21,7 @@ export function leaderOfKey(world: World, key: Bytes): NodeId | null {
   return home === null ? null : (leaderOf(world, home)?.store ?? null);
 }
 
-/** Returns the store to read a key's versions from, or null if its Region has no leader and no store has any. */
+/** Returns the store to read a key's versions from, or null if its Region has no leader and no store has the key. */
 export function storeOfKey(world: World, key: Bytes): NodeId | null {
   const leader = leaderOfKey(world, key);
   if (leader !== null) return leader;
@@ -39,7 +39,7 @@ export function versionsOfKey(world: World, key: Bytes): KeyVersions | null {
 
 const allVersions = untilChange((world) => findVersions(world, null));
 
-/** Returns the versions of every key in one Region or in all, in key order, as each Region's leader has them. */
+/** Returns each key's versions as its Region's leader has them, in key order. `only` limits this to one Region. */
 export const versionsNow = (world: World, only: RegionId | null = null): readonly KeyVersions[] =>
   only === null ? allVersions(world) : findVersions(world, only);
 

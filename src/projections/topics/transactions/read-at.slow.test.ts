@@ -60,7 +60,7 @@ test('a real read returns what the bank says, whatever rule is off and wherever 
   for (let seed = 0; seed < SEEDS; seed++) {
     const rng = newRng(seed, 'reads');
     const lab = await bank(seed, below(rng, 4) > 0);
-    // Give half of the runs to M20 and M23, the two injected bugs that change what a reader does.
+    // Use M20 or M23 in half of the runs. They are the two injected bugs that change what a reader does.
     const rule = seed % 2 === 0 ? pick(rng, ['M20', 'M23']) : RULES[(seed >> 1) % RULES.length]!;
     const lines = interruptedTransfers(rng, rule);
     await runAll(lab, lines);

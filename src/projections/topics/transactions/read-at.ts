@@ -69,7 +69,7 @@ const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
     return lock?.startTs === startTs && skipsPrimary(world, key, lock);
   });
 
-/** Whether a new read would ignore the key's lock, which would block it if no rule were switched off. */
+/** Whether a switched-off rule makes a new read ignore a lock that would normally block it. */
 export function ignoresLocks(world: World, key: Bytes): boolean {
   const versions = versionsOfKey(world, key);
   if (versions === null) return false;

@@ -1,4 +1,5 @@
-// Explains why a store rejected a transaction's step. Each clause states only what the error and its reason prove.
+// Explains why a store rejected a transaction's step. Each clause says only what can be known from the error and its
+// reason.
 
 import { t } from '../../../language/translate.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv/txn/error.ts';

@@ -1,5 +1,5 @@
-// Summarizes a transaction's progress as at most five consecutive stages. A statement counts as done once its client has
-// the response, and a commit stage once a store has applied it, since that stands even if the client dies.
+// Summarizes a transaction's progress as at most five consecutive stages. A statement is done once its client has the
+// response. A commit stage is done once a store has applied it, because it then holds even if the client dies.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -42,7 +42,10 @@ const NAMES: Readonly<Record<StageKind, (keys: string) => readonly [string, stri
   rollback: () => [t('roll back'), t('roll back')],
 };
 
-/** Returns a stage's long and short labels. An optimistic prewrite is labeled "Lock", because that is when it locks. */
+/**
+ * Returns a stage's long and short labels. An optimistic prewrite is labeled "Lock", because that is when its keys are
+ * locked.
+ */
 export function stageNames(
   kind: StageKind,
   isPessimistic: boolean,
@@ -76,7 +79,7 @@ export function txnStages(world: World, txn: TrackedTxn): TxnStage[] {
   const last = operation(world, txn.lastOp);
   const pending = last?.outcome?.status === 'ok' ? undefined : last?.request;
   const written = txn.buffer.map(([key]) => key);
-  // A commit also prewrites the keys that were only locked.
+  // A commit also prewrites the keys that were locked but not written.
   const locked = hasBegunCommit(txn) ? (txn.asked.at(-1)?.keys ?? []) : [];
   const isWithdrawn =
     txn.phase === 'rolled-back' || (pending?.type === 'rollback' && last?.outcome === null);

@@ -71,8 +71,8 @@ export const keysEnded = ({ keys }: TrackedTxn, end: TxnKey['end']): Bytes[] =>
   keys.filter((row) => row.end === end).map(({ key }) => key);
 
 /**
- * Whether the transaction has lost its atomicity: one key is committed, although another is rolled back or the
- * transaction has not reached its commit point. This can happen only if a rule is off.
+ * Whether the transaction has lost atomicity: one key is committed, but another is rolled back or the commit point has
+ * not been reached. This can happen only if a rule is off.
  */
 export const isTorn = (txn: TrackedTxn): boolean =>
   keysEnded(txn, 'committed').length > 0 &&
@@ -110,8 +110,8 @@ export function heldLocks(world: World): LockedKey[] {
 }
 
 /**
- * Returns when a lock's TTL runs out. The TTL is compared with PD's timestamps, so this depends on PD's clock.
- * Timestamps never decrease, so once one has passed the TTL, the lock stays expired even if that clock is set back.
+ * Returns when a lock's TTL runs out. This depends on PD's clock, because the TTL is compared with PD's timestamps. Those
+ * never decrease, so an expired lock stays expired even if the clock is set back.
  */
 export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Micros {
   const dueMs = physicalOf(tsOf(startTs)) + Number(ttl);

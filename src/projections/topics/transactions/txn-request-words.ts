@@ -7,7 +7,7 @@ import type { TxnRequest } from '../../../tikv/txn/request.ts';
 export type ActionTone = 'muted' | 'lock' | 'commit' | 'fault';
 
 export interface RequestAction {
-  /** Returns a label such as `lock ann`. If the request names no keys, `keys` is empty, which leaves a space at one end. */
+  /** Returns a label such as `lock ann`. If `keys` is empty, the label has a stray leading or trailing space. */
   readonly label: (keys: string) => string;
   readonly tone: ActionTone;
 }

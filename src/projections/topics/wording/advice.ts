@@ -1,5 +1,5 @@
 // Restricts which commands Loom's hints may suggest. Each hint names the console verb that it needs, and is omitted if
-// the current challenge forbids that verb. The restriction is global to the thread, like the UI language.
+// the current challenge forbids that verb. Like the UI language, the restriction applies to the whole thread.
 
 /** The commands that a challenge allows the user to run. */
 export interface Permit {
@@ -27,8 +27,8 @@ export function limitAdvice(permit: Permit | null): void {
 }
 
 /**
- * Restricts suggestions only while `work` runs. The cluster's thread cannot stay restricted, because external programs
- * may issue any command.
+ * Restricts suggestions only while `work` runs. A permanent restriction on the cluster's thread would also affect
+ * external programs, which may issue any command.
  */
 export function advisingWithin<T>(permit: Permit | undefined, work: () => Promise<T>): Promise<T> {
   if (permit === undefined) return work();

@@ -1,4 +1,4 @@
-// Quotes bytes as a single word of a console command, for commands and for sentences that cite one.
+// Quotes bytes as a single console argument, for use in commands and in sentences that cite them.
 // `lab/syntax/line-tokens.ts` parses it back.
 
 import { bytesOf, textOf, type Bytes } from '../../../base/bytes.ts';
@@ -8,7 +8,7 @@ import { printable } from '../../../base/printable.ts';
 const UNQUOTED = /^[A-Za-z0-9_][A-Za-z0-9_./@+-]*$/;
 /** These words are keywords wherever a key or a value is expected. */
 const RESERVED: readonly string[] = ['to', 'limit', 'from', 'at'];
-/** Both match a backslash, a quote or non-printable data. The first takes one byte, the second one UTF-8 character. */
+/** Both match a backslash, a quote or non-printable data. One works byte by byte, and the other by UTF-8 character. */
 const SPECIAL_BYTE = /[\\']|[^ -~]/g;
 const SPECIAL_CHARACTER = /[\\']|[^ -~][\x80-\xbf]*/g;
 const ESCAPES: Readonly<Record<string, string>> = {

@@ -22,7 +22,7 @@ export interface EventLine {
 
 export interface Sending {
   readonly from: NodeId;
-  /** The first and the last entry of an append. A vote request has none. */
+  /** The first and last entry indexes of an append. Null for a vote request. */
   readonly entries: readonly [first: number, last: number] | null;
 }
 

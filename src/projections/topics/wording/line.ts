@@ -58,7 +58,7 @@ export interface ListLine {
   readonly act: RecordedAct | null;
 }
 
-/** Returns a unique key. It includes the glyph, because one record can also produce a line about an overdue heartbeat. */
+/** Returns a unique key. It includes the icon, because one record can produce a second line, about an overdue heartbeat. */
 export const lineKey = (line: ListLine): string => `${line.n} ${line.glyph}`;
 
 export const textOfParts = (parts: readonly TextPart[]): string =>

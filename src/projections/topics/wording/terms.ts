@@ -4,7 +4,7 @@
 import { perLanguage, t } from '../../../language/translate.ts';
 
 interface Term {
-  /** The words that link to this term, with `|` between them. Case does not matter. */
+  /** The words that link to this term, separated by `|`. Matching is case-insensitive. */
   readonly forms?: string;
   /** Extra forms that link to this term only in diagram labels, because in prose they are everyday words. */
   readonly labelForms?: string;
@@ -12,7 +12,7 @@ interface Term {
   readonly why: string;
 }
 
-// Untranslated: the keys are ids, and the manual's glossary has them as its headings.
+// Untranslated: the keys are ids, which the manual's glossary uses as its headings.
 export const TERMS: Readonly<Record<string, () => Term>> = {
   store: () => ({
     forms: t('store|stores'),
@@ -453,7 +453,7 @@ interface Finder {
   readonly termByForm: ReadonlyMap<string, string>;
 }
 
-/** Only a form in Latin letters needs a word boundary. Chinese has no spaces between its words. */
+/** Only Latin-script forms need word boundaries, because Chinese has no spaces between words. */
 function patternOf(form: string): string {
   const before = /^\w/.test(form) ? '(?<![\\w-])' : '';
   const after = /[\w.]$/.test(form) ? '(?![\\w-])' : '';

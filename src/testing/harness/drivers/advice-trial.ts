@@ -143,7 +143,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
 }
 
 const UNDECIDED = ['measuring', 'moving'];
-/** Seconds to wait for a remedy to take effect. A suggested step gets longer, because PD may have to move Regions. */
+/** Seconds to wait for a remedy to take effect. A suggested step gets more time, because PD may have to move Regions. */
 const SETTLES = { removal: 6, step: 20 };
 const MEASURED = 8;
 /** A change helps if the cluster then keeps up, or if its throughput grows by this factor. */

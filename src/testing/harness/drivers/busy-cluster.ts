@@ -34,7 +34,7 @@ export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<
   return lab;
 }
 
-/** Starts traffic with these options, lets the queues fill, and measures 15 seconds. */
+/** Starts traffic with these options, lets the queues fill, and then measures for 15 seconds. */
 export async function underTraffic(lab: ClusterLab, options: string): Promise<TrafficMeasure> {
   await runAll(lab, [`load traffic ${options}`, 'wait 20s']);
   return measureTraffic(lab.world, 15);

@@ -344,7 +344,7 @@ export class ClientHarness {
       .map(({ request }) => request as Extract<TxnRequest, { type: T }>);
   }
 
-  /** Keys that are locked now, with the primary that their locks name. */
+  /** The keys that are currently locked, each with its lock's primary key. */
   locks(): Record<string, string> {
     const all = { type: 'scan-lock', maxTs: 'max', startKey: '', endKey: null, limit: 0 } as const;
     const response = this.store.ask(all);
@@ -362,7 +362,7 @@ export class ClientHarness {
   }
 }
 
-/** Limits a scan to the end of its Region. */
+/** Clips a scan so that it stops at the end of its Region. */
 function clipped(request: TxnRequest, { endKey }: Region): TxnRequest {
   if (request.type !== 'scan' && request.type !== 'scan-lock') return request;
   if (endKey === '' || endKey >= TXN_RANGE.to) return request;

@@ -82,7 +82,10 @@ export const playTry = async (scene: Scene, step: number, moves: readonly Handle
 /** Above this many combinations of control positions, a “Try it” step is tested by moving only one or two controls at a time. */
 const COMBINATIONS_MAX = 150;
 
-/** Lists every combination of positions, up to `COMBINATIONS_MAX`. Cumulative moves are tried alone and in every pair. */
+/**
+ * Lists every combination of control positions. If there are more than `COMBINATIONS_MAX`, or if moves are cumulative, it
+ * lists only single moves and pairs.
+ */
 export function movesOf(tried: StepTry): HandleMove[][] {
   const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
   const single = each.flat();
@@ -101,7 +104,7 @@ export function movesOf(tried: StepTry): HandleMove[][] {
 /** The maximum number of positions per “Try it” step that are also replayed from scratch, to compare journal hashes. */
 const REPLAYED = 3;
 
-/** Calls `visit` for each position of the figure's handles. */
+/** Calls `visit` for each position of the diagram's draggable controls. */
 export async function atEachMove(
   scene: Scene,
   name: FigureName,

@@ -10,7 +10,7 @@ export type { ClusterLab };
 /** A console line, or a wait in seconds. */
 export type ScriptStep = string | number;
 
-/** Runs the steps in a cluster that S1 leads, and in which PD balances nothing. */
+/** Runs the steps in a cluster where S1 is the leader and PD's balancing is off. */
 export async function labAfter(
   steps: readonly ScriptStep[],
   broken: readonly string[],
@@ -24,7 +24,7 @@ export async function labAfter(
     ...more,
   };
   const lab = await labOf(1, { stores, settings, broken });
-  // A PD group has to elect its leader before the first Region can exist.
+  // A multi-member PD has to elect a leader before the first Region can exist.
   const startup =
     (more['pd.members'] ?? 1) > 1 ? "wait until {count('raftstore/peer-started') >= 3}" : 0.2;
   for (const step of [startup, 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 2.5, ...steps])
@@ -33,7 +33,7 @@ export async function labAfter(
   return lab;
 }
 
-/** The Region's members in the order of their stores, such as `1V 2V 4L`. */
+/** The Region's members, sorted by store, such as `1V 2V 4L`. */
 export const membersOf = ({ world }: ClusterLab, region = 1): string =>
   (world.regions[region]?.region.peers ?? [])
     .map(({ storeId, role }) => `${storeId}${role[0]}`)

@@ -1,4 +1,4 @@
-// Starts a cluster with an elected leader, which most whole-store tests begin with.
+// Starts a cluster with an elected leader, the starting point for most whole-store tests.
 
 import { NO_SPLITS, QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';

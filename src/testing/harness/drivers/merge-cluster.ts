@@ -36,7 +36,7 @@ export class MergeCluster {
     this.violated = violated;
   }
 
-  /** Starts a cluster in which S1 leads both Regions, which hold `a` and `z`. Log compaction is off by default. */
+  /** Starts a cluster with two Regions, both led by S1, that hold the keys `a` and `z`. Log compaction is off by default. */
   static async start(
     options: ClusterOptions = {},
     space: 'raw' | 'txn' = 'raw',
@@ -95,7 +95,10 @@ export class MergeCluster {
     await this.w.run(100);
   }
 
-  /** Stalls the merge after PrepareMerge. The target's leader, S3, never receives it, so nobody proposes CommitMerge. */
+  /**
+   * Stalls the merge after PrepareMerge. S3, which leads the target, never receives that entry, so nobody proposes
+   * CommitMerge.
+   */
   async freeze(): Promise<void> {
     await this.hand(TARGET, 3);
     this.w.lose = (_from, to, message) => to === 's3' && isOf(SOURCE, message);

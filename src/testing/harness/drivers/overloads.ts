@@ -57,8 +57,8 @@ export function overloadOf(seed: number): Overload {
 }
 
 /**
- * Runs the overload for `seconds`, and returns how many operations succeed in each of the 20 seconds after its end. With
- * 0 seconds, that is the cluster's usual throughput.
+ * Runs the overload for `seconds`, and returns how many operations succeed in each of the next 20 seconds. Pass 0 seconds
+ * to get the cluster's normal throughput.
  */
 export async function successesAfter(
   { seed, settings, start, end }: Overload,

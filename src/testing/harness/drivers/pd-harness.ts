@@ -57,7 +57,7 @@ export class PdHarness {
   copiesTakeTime = false;
   /** Chooses extra peers to report as lagging behind the leader's log. */
   lags = (_peer: Peer, _region: RegionId): boolean => false;
-  /** The number of snapshots that a store is handling, and its free bytes out of a million. */
+  /** The number of snapshots that a store is handling, and its free space in bytes (its capacity is one million). */
   snapshots = (_store: StoreId): number => 0;
   free = (_store: StoreId): number => 900_000;
   orders: PdOrder[] = [];
@@ -136,7 +136,7 @@ export class PdHarness {
     this.#take();
   }
 
-  /** Starts the stores, with one Region on the first of them. */
+  /** Starts the stores, with one Region whose replicas are on the first `replicas` stores. */
   begin(stores: number, replicas = Math.min(3, stores)): void {
     const region = firstRegion(replicas);
     this.call({ type: 'bootstrap', store: 1, region });
@@ -272,7 +272,7 @@ export class PdHarness {
     if (this.obeys) for (const order of orders) this.#obey(order);
   }
 
-  /** As in TiKV, the leader obeys an order only if its epoch matches and it is valid. */
+  /** As in TiKV, the leader obeys an order only if the order is valid and its epoch matches. */
   #obey({ regionId, regionEpoch, targetPeer, order }: PdOrder): void {
     const hand = this.regions.get(regionId);
     if (hand === undefined || hand.leader.id !== targetPeer.id) return;

@@ -1,4 +1,5 @@
-// Setup helpers for PD tests: a harness with idle schedulers, Regions split and led as needed, and PD's results.
+// Helpers for PD tests. They create a harness with idle schedulers, split Regions, choose their leaders, and read PD's
+// results.
 
 import type { SettingChanges } from '../../../tikv/config.ts';
 import type { RegionId, StoreId } from '../../../tikv/ids.ts';

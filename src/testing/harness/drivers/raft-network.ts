@@ -50,7 +50,7 @@ export const entry = (term: number, index: number, text = ''): Entry => ({
   data: bytesOf(text),
 });
 
-/** Entries with these terms, from `first` on. */
+/** Builds entries with these terms, starting at index `first`. */
 export const entries = (terms: readonly number[], first = 1): Entry[] =>
   terms.map((term, i) => entry(term, first + i));
 
@@ -156,7 +156,7 @@ export class BenchNode {
     return this.store.initialState().hardState;
   }
 
-  /** The terms of the whole log. */
+  /** The term of each entry in the log. */
   get terms(): number[] {
     const { log } = this.raw.raft;
     const found: number[] = [];
@@ -181,7 +181,7 @@ export class BenchNode {
     return progress;
   }
 
-  /** Steps a message, and returns the messages that the node sends in response. */
+  /** Passes a message to the node's `step`, and returns the messages that it sends in response. */
   step(msg: Message): Message[] {
     this.raw.step(msg);
     return this.handle();
@@ -224,7 +224,7 @@ export class BenchNode {
     return this.step(message('MsgAppendResponse', { from, to, term, index }));
   }
 
-  /** Handles every Ready: stores, applies, and returns all messages. */
+  /** Handles every Ready by persisting and applying its entries, and returns all outgoing messages. */
   handle(): Message[] {
     const out: Message[] = [];
     while (this.raw.hasReady()) out.push(...this.handleOne());

@@ -42,7 +42,7 @@ export async function inCuts(
   return conductor.hash();
 }
 
-/** At random events, and at the interval `every`, serializes the simulation to JSON and continues from a new copy. */
+/** Serializes the simulation to JSON and continues from a fresh copy, both at random events and at intervals of `every`. */
 export async function withSaves(
   recording: Recording,
   seed: number,

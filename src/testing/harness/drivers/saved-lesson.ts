@@ -17,7 +17,7 @@ interface SavedLesson {
   readonly buttons: readonly string[];
   /** Each step's title and text. */
   readonly slides: readonly string[];
-  /** The table of steps at the lesson's end. */
+  /** The table of transaction steps at the end of the lesson. */
   readonly table: string;
 }
 

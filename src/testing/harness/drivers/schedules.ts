@@ -142,7 +142,7 @@ const PLAIN: Ingredients = {
 /** Schedules with few keys, so that their transactions conflict. */
 export const smallSchedules: fc.Arbitrary<Schedule> = schedules(PLAIN);
 
-/** Schedules that reach every size limit at once. */
+/** Schedules that are at every size limit at once. */
 export const largestSchedules: fc.Arbitrary<Schedule> = schedules({
   ...PLAIN,
   keys: fc.constant(KEYS),

@@ -58,8 +58,8 @@ export class StepsUser {
         visit.truth = new StepsTruth();
         monitor = new InvariantMonitor();
       }
-      // Expect a missing-lock violation after console commands, which let a pessimistic transaction commit a key that it
-      // never locked.
+      // Tolerate a missing-lock violation if console commands were typed, because they let a pessimistic transaction
+      // commit a key that it never locked.
       const isExpected = ({ facts }: { facts: object }): boolean =>
         'missingLock' in facts &&
         visit.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));

@@ -1,5 +1,5 @@
-// An in-memory cluster for testing nodes. It uses the real simulator, and adds what no command can do: dropping messages
-// by any predicate, wiping a disk, and injecting an input into a node.
+// An in-memory cluster for testing nodes. It uses the real simulator, and can also do things that no command can: drop
+// messages that match any predicate, wipe a disk, and inject an input into a node.
 
 import { refusalWords } from '../../../projections/topics/commands/refusal-words.ts';
 import { Conductor } from '../../../sim/conductor.ts';
@@ -40,9 +40,9 @@ const EVEN = {
 
 export class TestCluster {
   readonly emitted: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
-  /** Messages that match are dropped. */
+  /** Matching messages are dropped. */
   lose: (from: NodeId, to: NodeId, message: NodeMessage) => boolean = () => false;
-  /** Messages that match are held until they are released. */
+  /** Matching messages are held until they are released. */
   holdBack: (from: NodeId, to: NodeId, message: NodeMessage) => boolean = () => false;
   /** Called for every node event. */
   listen: (node: NodeId, event: TikvEvent) => void = () => undefined;
@@ -173,7 +173,7 @@ export class TestCluster {
     await this.campaign(store);
   }
 
-  /** Runs an operation to its end. */
+  /** Runs an operation to completion. */
   async do(request: ClientRequest, client: NodeId = 'c1'): Promise<ClientOutcome> {
     const op = await this.request(request, client);
     await this.until(() => this.outcome(op) !== null, 120_000);

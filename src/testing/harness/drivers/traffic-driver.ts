@@ -139,8 +139,8 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
 }
 
 /**
- * Checks a diagnosis's wording. Each number must match one of its claims, rounded to the nearest 1 or 5, or derive from
- * the cost of a request.
+ * Checks a diagnosis's wording. Each number in the text must come from the diagnosis's data, rounded to the nearest 1 or
+ * 5, or be derived from the CPU cost of a request.
  */
 function wrongWords({ settings }: World, now: TimedNarration): string[] {
   const text = narrationText(now);

@@ -12,7 +12,7 @@ import { labOf } from './lab-of.ts';
 const RAW_KEYS = ['ann', 'bob', 'eve', 'kim', 'zed'];
 const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
 const ROUNDS = 12;
-/** From this seed on, runs have stale reads, and two in three have zones. */
+/** From this seed on, runs include stale reads, and two out of three runs have zones. */
 export const FIRST_STALE_SEED = 100_000;
 /** From this seed on, runs also have replica reads, learners, clock skew, stalled transfers, restarts and split votes. */
 export const FIRST_ROLE_SEED = 200_000;
@@ -30,7 +30,7 @@ interface Draw {
   readonly wait: (from: number, to: number) => string;
 }
 
-/** Three different clients, two different transactional keys, and the leader and another store of one Region. */
+/** Three distinct clients, two distinct transactional keys, and a Region with its leader and its other stores. */
 type Actors = Readonly<
   Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third' | 'region', string>
 >;
@@ -114,7 +114,7 @@ const REQUESTS: readonly Lines[] = [
   (_, { a }) => by(a, 'load names 3/s for 2s --txn'),
 ];
 
-/** These change the cluster without being faults. */
+/** Cluster changes that are not faults. */
 const CHANGES: readonly Lines[] = [
   ({ raw }) => [`split ${raw()}`],
   ({ txn }) => [`split ${txn()} --txn`],
@@ -223,7 +223,10 @@ const replicaRead: Lines = ({ of, raw, store }, { a, x, y }) => [
 
 const LEARNER = ['join s6 zone=east', 'config placement-rules set l learner=1 zone=east'];
 
-/** Faults under which a store's role cannot be inferred from the request or error type. The last line of each is the repair. */
+/**
+ * Faults that make it impossible to infer a store's role from the request or error type. Each script's last line undoes
+ * the fault.
+ */
 const ROLE_FAULTS: readonly Lines[] = [
   ({ of, wait }, { a, x }, node = of(a, 'pd1')) => [
     `skew ${node} ${of('2s', '20s', '-2s', '-20s', '0s drift 100000')}`,
@@ -370,7 +373,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
 }
 
 /**
- * Lists the subjects to ask “Why?” about, with their console lines: every key, Region and node, the newest entries and
+ * Lists everything to ask “Why?” about, each with its console line: every key, Region and node, the newest entries and
  * votes, and the operations and transactions that had not ended by `since`.
  */
 export function subjectsOf({ journal, world }: ClusterLab, since: number): [string, WhySubject][] {

@@ -10,8 +10,8 @@ import type { FakeTab } from './fake-tabs.ts';
 export type FakePage = Awaited<ReturnType<typeof fakePage>>;
 
 /**
- * Opens the last cluster, or creates the first one. Time advances only on request. With a `tab`, checkpoints are taken
- * frequently.
+ * Reopens the most recent cluster, or creates one if there is none. Time advances only on request. With a `tab`,
+ * checkpoints are taken frequently.
  */
 export async function fakePage(
   request: Partial<OpenRequest> = {},

@@ -1,4 +1,4 @@
-// The globals that the page's stores need in Node.
+// The globals that the page's state stores need in Node.
 
 /** Builds the fake globals. As in a browser, the items in `localStorage` are own properties of that object. */
 export function pageGlobals(

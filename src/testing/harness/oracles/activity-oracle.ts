@@ -318,6 +318,6 @@ const PAST: Claims = [
   ],
 ];
 
-/** Checks whether a line of the activity log was true at the time that it shows. */
+/** Checks whether an activity log line was true at the time that it shows. */
 export const isTrueLine = (facts: JournalFacts, text: string, at: number): boolean =>
   verdict(PAST, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;

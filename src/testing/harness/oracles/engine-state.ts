@@ -34,13 +34,13 @@ export interface EngineReplicaState {
   readonly isInstalling: boolean;
   /** Whether everything that the replica applied is on disk, either in the data or in the log. */
   readonly isDurable: boolean;
-  /** The newest logged but unapplied write to each encoded key. */
+  /** For each encoded key, the newest write that is in the log but not yet applied. */
   readonly pending: ReadonlyMap<Bytes, EngineWriteState>;
 }
 
 export interface EngineStoreState {
   readonly replicas: ReadonlyMap<RegionId, EngineReplicaState>;
-  /** The source Regions of merges whose write has not reached the disk yet. */
+  /** The source Regions of merges that have not been written to disk yet. */
   readonly leaving: readonly RegionId[];
   /** Indexed by encoded key. */
   readonly keys: ReadonlyMap<Bytes, EngineKeyState>;
@@ -140,7 +140,7 @@ function writesOf(
     }
     for (const [bound, { next }] of versionsIn(eventsOfBatch(ops))) {
       const known = writes.get(bound);
-      // An entry that only renews a lock does not repeat a long value.
+      // An entry that only renews a lock omits a long value, so keep the value that is already known.
       const isRenewal =
         next === null &&
         eventsOfBatch(ops).some(

@@ -10,7 +10,7 @@ export interface SeenEvent<Event = LoomEvent> {
   readonly at: number;
   readonly node: string;
   readonly event: Event;
-  /** Groups events by user interaction. It increases with each user action and each response to the user. */
+  /** Identifies the user interaction that the event belongs to. It increases with each user action and each response. */
   readonly chapter: number;
 }
 
@@ -19,7 +19,7 @@ export const isOfLoad = (op: number): boolean => op > 1e9;
 export class JournalFacts {
   readonly status = new Map<string, 'up' | 'down' | 'paused'>();
   readonly regions = new Map<number, Region>();
-  /** The role and term of each replica that leads or campaigns, keyed by store and Region, as in `s1 5`. */
+  /** The role and term of each leader or candidate, keyed by store and Region, as in `s1 5`. */
   readonly roles = new Map<string, { role: string; term: number }>();
   readonly operators = new Map<number, OperatorPlan>();
   readonly plans = new Map<number, OperatorPlan>();
@@ -32,9 +32,9 @@ export class JournalFacts {
   /** Each merge and split is listed once, with the resulting number of Regions. */
   readonly merges: (SeenEvent<unknown> & { region: number; source: number; after: number })[] = [];
   readonly splits: (SeenEvent & { region: number; before: number; after: number })[] = [];
-  /** Each finished operator, with the replicas on each store at that moment. */
+  /** Each finished operator, with every store's replica count at that moment. */
   readonly moves: (SeenEvent & { plan: OperatorPlan; counts: number[] })[] = [];
-  /** The member of a PD group that was elected last, until it steps down or dies. */
+  /** The most recently elected PD leader, until it steps down or dies. */
   #elected: string | null = null;
   readonly #cut = new Set<string>();
   readonly #seen = new Map<string, SeenEvent[]>();
@@ -44,7 +44,7 @@ export class JournalFacts {
     return (this.#seen.get(type) ?? []) as SeenEvent<JournalEventOf<Type>>[];
   }
 
-  /** The member that serves as PD now, or null. */
+  /** Returns the node that is currently serving as PD, or null. */
   pd(): string | null {
     const member = this.status.has('pd2') ? this.#elected : 'pd1';
     return this.status.get(member ?? '') === 'up' ? member : null;
@@ -209,7 +209,7 @@ export class JournalFacts {
 
   stopped = (): number[] => this.ids().filter((id) => !this.works(id));
 
-  /** Returns the store that leads the Region in the highest term. */
+  /** Returns the store that is the Region's leader with the highest term. */
   leader(region: number): string | undefined {
     const leaders = [...this.status.keys()].flatMap((store) => {
       const known = this.roles.get(`${store} ${region}`);

@@ -1,6 +1,6 @@
-// An oracle for which load-generated writes are waiting for a key's latch. Unlike the projection, which tracks each
-// write's stage, it models the latch from the journal: a write waits while an earlier write to its key is pending at the
-// same store.
+// Independently determines which load-generated writes are waiting for a key's latch. The projection tracks each write's
+// stage, whereas this models the latch from the journal: a write waits while an earlier write to its key is pending at
+// the same store.
 
 import { sameId } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -13,7 +13,7 @@ interface Write {
   readonly key: string;
   /** When the store began to work on the write, or Infinity if it is still queued or was lost. */
   startsAt: number;
-  /** The id of the load's operation that is waiting for this write, or null if none is. */
+  /** The id of the load operation that is waiting for this write, or null if there is none. */
   op: number | null;
 }
 

@@ -1,5 +1,5 @@
-// Proofreads lessons. It checks their claims against the cluster on screen, and that linked terms have the intended
-// meaning.
+// Proofreads lessons. It checks that their statements match the cluster on screen, and that glossary links point to the
+// intended meaning.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { versionsNow } from '../../../projections/topics/transactions/key-lookup.ts';

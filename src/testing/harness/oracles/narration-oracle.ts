@@ -1,5 +1,5 @@
-// Verifies the claims behind the narrator's headlines against the journal. To stay independent, it imports only types
-// from `projections`.
+// Verifies the facts that the narrator's headlines assert (their `claims`) against the journal. To stay independent, it
+// imports only types from `projections`.
 
 import type {
   Claim,
@@ -128,8 +128,8 @@ function isCommitted(facts: Evidence, startTs: number): boolean {
 }
 
 /**
- * Checks that a transaction keeps the total, by comparing each version that it wrote with the previous one. This also
- * catches lost updates.
+ * Checks that a transaction preserves the total balance, by comparing each version that it wrote with the previous one.
+ * This also catches lost updates.
  */
 function isBalanced(facts: Evidence, startTs: number): boolean {
   const versions = facts
@@ -298,7 +298,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
   }
 }
 
-/** Checks what the kind of headline implies, beyond its individual claims. */
+/** Checks the facts implied by the headline's kind, beyond those that it asserts explicitly. */
 function fitsKind(facts: Evidence, { kind, claims }: Narration): boolean {
   const stages = claims.flatMap((claim) => (claim.type === 'key' ? claim.is : []));
   const isDecided = claims.some((claim) => claim.type === 'txn' && claim.is === 'committed');

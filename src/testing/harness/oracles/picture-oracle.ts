@@ -215,8 +215,8 @@ class Moment {
   }
 
   /**
-   * Checks a key's tile against the other stores. A value shown as decided must be applied there, and a key shown as
-   * missing must exist there.
+   * Checks a key's tile against the other stores. A value shown as decided must be applied on one of them, and a key
+   * shown as missing must exist on one of them.
    */
   #compareOutcome(seen: Seen, { bound, state, outcome, next, instead, lock }: TileModel): void {
     const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));

@@ -38,7 +38,7 @@ interface Txn {
   readonly id: number;
   startTs: number;
   readonly buffer: ModelValues;
-  /** An optimistic commit checks that nobody has touched these keys, and that the inserted ones are missing. */
+  /** An optimistic commit checks that nobody has touched these keys, and that the inserted ones do not exist yet. */
   readonly checked: Set<Bytes>;
   readonly inserted: Set<Bytes>;
   readonly names: ModelValues;
@@ -51,9 +51,9 @@ export class ScheduleModel {
   /** Indexed by step. */
   readonly steps: (ModelStep | undefined)[];
   /**
-   * Set when the model gives up because message timing decides who gets a lock. That happens when a scan releases its new
-   * locks after a wait while others want them, or when the first waiter is a rejected insert, which wakes all the others
-   * at once.
+   * Set when the model gives up because message timing decides who gets a lock. That happens when a scan that had to wait
+   * releases its new locks while others want them, or when the first waiter is a rejected insert, which wakes all the
+   * others at once.
    */
   isRace = false;
   readonly #schedule: Schedule;
@@ -195,7 +195,8 @@ export class ScheduleModel {
       if (takesLocks) yield* this.#lock(txn, [key]);
       if (does === 'insert' && !takesLocks && !txn.buffer.has(key)) txn.inserted.add(key);
       else if (does === 'insert' && seen(Infinity).get(key) !== null) {
-        // A refused insert takes no lock, but its transaction is about to give up all its locks anyway.
+        // A rejected insert really takes no lock. The model keeps it, which is harmless because the transaction is about
+        // to release all its locks.
         at.failure = 'exists';
         return;
       }

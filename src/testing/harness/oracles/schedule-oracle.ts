@@ -1,4 +1,4 @@
-// Checks a schedule's run, its headline and its crashes against the model of locks and versions.
+// Checks a transaction schedule's run, headline and crash results against the reference model in schedule-model.ts.
 
 import { expect } from 'vitest';
 import { isChange, isEnding, keysOf, type Schedule } from '../../../schedules/notation/schedule.ts';

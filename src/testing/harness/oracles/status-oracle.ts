@@ -28,7 +28,7 @@ type SeenStore = WorldNode & { readonly saved: { readonly node: SavedStore } | n
 
 type Row = RegionLocalState & { readonly store: NodeId };
 
-/** A replica in the memory of a store that has power. */
+/** A replica in a running store's memory. */
 interface LivePeer {
   readonly store: NodeId;
   readonly id: number;
@@ -40,21 +40,21 @@ interface LivePeer {
 export interface OracleStatus {
   /** The status kind. If the leader is impaired, a slash and the reason follow. */
   readonly kind: string;
-  /** The stores that are leaders in the highest term with a leader. */
+  /** The stores that are leaders in the highest term that has one. */
   readonly leaders: readonly NodeId[];
 }
 
 const byEpoch = (a: Region, b: Region): number =>
   a.epoch.version + a.epoch.confVer - b.epoch.version - b.epoch.confVer;
 
-/** Checks whether a store has prepared the bootstrap Region, which exists only once PD has accepted it. */
+/** Checks whether a store has prepared the bootstrap Region. That Region does not exist until PD accepts it. */
 const isOffering = ({ meta = [] }: DiskImage): boolean =>
   meta.some(([name]) => name === 'prepareBootstrap');
 
 export class StatusOracle {
   #stores: readonly SeenStore[] = [];
   readonly #cuts = new Set<string>();
-  /** For each Region, the description with the highest epoch on any disk, or a later one from a destroyed disk. */
+  /** Each Region's metadata with the highest epoch seen on any disk, including disks that have since been destroyed. */
   readonly #newest = new Map<RegionId, Region>();
   /** Whether any store has started a replica. */
   #hasStarted = false;
@@ -158,7 +158,7 @@ export class StatusOracle {
     return rival === undefined ? 'led' : 'rivals';
   }
 
-  /** Whether Regions of later versions hold all of this Region's keys. */
+  /** Whether all of this Region's keys now belong to Regions with a higher version. */
   #isSwallowed({ id, startKey, endKey, epoch }: Region): boolean {
     const later = [...this.#newest.values()].filter(
       (other) => other.id !== id && other.epoch.version > epoch.version,

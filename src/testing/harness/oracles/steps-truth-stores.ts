@@ -1,4 +1,4 @@
-// Derives from the journal alone what the stores did to transactional keys, and for which client.
+// Uses only the journal to derive what the stores did to transactional keys, and for which client.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 

@@ -14,7 +14,7 @@ export interface OracleStatement {
   readonly n: number;
   endN: number;
   keys: readonly string[];
-  /** Set once the write has reached the buffer. */
+  /** Set once the client has buffered the write. */
   written?: string | null;
   got?: Map<string, string | null> | undefined;
   readTs?: number;
@@ -71,7 +71,7 @@ export class StepsTruth {
   readonly txns: Txn[] = [];
   readonly stored = new StoredTruth();
   readonly deaths: { readonly n: number; readonly client: string }[] = [];
-  /** The records of commands, and of requests that encountered a lock. */
+  /** The journal records for commands, and for requests that encountered a lock. */
   readonly commands: JournalRecord[] = [];
   readonly meetings: JournalRecord[] = [];
   readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
@@ -183,8 +183,8 @@ export class StepsTruth {
   }
 
   /**
-   * Tracks a transfer. Its reads come from the stores' events, as an independent check on the table, which infers them
-   * from its writes.
+   * Tracks a transfer. Its reads are taken from the stores' events, as an independent check on the table of steps, which
+   * infers them from the transfer's writes.
    */
   #move(txn: Txn, call: Call, n: number, event: JournalRecord['event']): void {
     const first = txn.statements[0]!;
@@ -202,8 +202,8 @@ export class StepsTruth {
   }
 
   /**
-   * Returns the versions that a read saw, or none if it read its own write. Concurrent standalone reads by one client may
-   * yield several.
+   * Returns the versions that a read saw, or none if it read its own write. There may be several if one client ran
+   * concurrent reads outside a transaction.
    */
   sourcesOf(statement: OracleStatement, key: string): ReturnType<StoredTruth['visible']>[] {
     const { txn, n, endN, calls, keys } = statement;

@@ -40,7 +40,7 @@ export const total = (values: readonly number[]): number => values.reduce((a, b)
 const amounts = (notes: readonly Note[], what: Note['what']): number[] =>
   notes.filter((note) => note.what === what).map(({ amount }) => amount);
 
-/** Returns how much of the span lies between `from` and `to`. Both bounds and the result are in seconds. */
+/** Returns how much of the span lies between `from` and `to`. `from`, `to` and the result are in seconds. */
 const overlap = (span: Span, from: number, to: number): number =>
   Math.max(0, Math.min(span.to, to * SECOND) - Math.max(span.from, from * SECOND)) / SECOND;
 
@@ -136,7 +136,7 @@ export class TrafficCounts {
     return { second, wanted, done, failed, median, p99, slowest: slowest?.id ?? null };
   }
 
-  /** Measures the traffic in the window that is `seconds` long and ends when second `to` begins. */
+  /** Measures the traffic during the `seconds` seconds before second `to`. */
   measure(to: number, seconds: number): TrafficMeasure {
     const from = to - seconds;
     const notes = this.#notes.slice(from, to).flat();

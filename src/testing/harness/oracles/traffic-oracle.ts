@@ -244,7 +244,7 @@ export class TrafficOracle {
     return problems;
   }
 
-  /** Checks whether the store averaged about one uncommitted Raft proposal during this interval. */
+  /** Checks whether the store had about one uncommitted Raft proposal, on average, during this interval. */
   #inRaft(store: string, from: number, to: number): boolean {
     const commits = this.#facts
       .all('raft/committed')

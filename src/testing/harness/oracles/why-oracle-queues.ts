@@ -89,7 +89,7 @@ export const isStayOf = ({ request: { sent } }: OracleCall, { queued: { event } 
 const callsTo = ({ operations }: GroundTruth, store: string | undefined): OracleCall[] =>
   [...operations.values()].flatMap(({ calls }) => calls.filter((call) => call.store === store));
 
-/** Returns the journal index of the `load` command that generated this call. */
+/** Returns the journal index of the `load` console command that generated this call. */
 const loadOf = ({ op }: OracleCall, truth: GroundTruth): number | undefined =>
   truth
     .all('command/given')

@@ -1,11 +1,11 @@
-// Verifies what “Why?” explanations claim about store roles, election winners and who served a read, and that every such
-// sentence is backed by a claim.
+// Verifies what “Why?” explanations say about store roles, election winners and who served a read. Every such sentence
+// must be backed by a claim (a machine-checkable assertion).
 
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
 import type { Checks, OracleCall, OracleOp, GroundTruth } from './why-oracle-truth.ts';
 
-/** The keys that a call reads, or the key at which it begins to scan. */
+/** The keys that a call reads, or a scan's start key. */
 function keysRead({
   request: {
     sent: { message },
@@ -124,7 +124,10 @@ const is =
   (claim: WhyClaim): boolean =>
     roles.includes(roleIn(claim));
 
-/** Phrases that describe the store last named in a sentence, each with a predicate for the claims that would support it. */
+/**
+ * Phrases that describe the most recently named store in a sentence, each with a predicate that matches the claims
+ * (machine-checkable assertions) that would support it.
+ */
 const PHRASES: readonly (readonly [RegExp, (claim: WhyClaim) => boolean])[] = [
   [
     /(?:,|is|was|as|been|became|become|still|already) the (?:new )?leader(?! must| knew)|its leadership|stopped leading|^ led |it leads/,

@@ -76,8 +76,8 @@ export function safeTsChecks(
 }
 
 /**
- * Returns bounds on how much later a stale read's timestamp is than requested, based on when PD issued the neighboring
- * timestamps.
+ * Returns bounds on how far a stale read's timestamp is ahead of the requested time, based on when PD issued the
+ * neighboring timestamps.
  */
 function shiftIn(
   chosen: JournalRecord | undefined,

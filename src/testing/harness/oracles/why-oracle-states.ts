@@ -4,7 +4,7 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
-/** The state of one replica. `seat` is its membership status, which applies only while `raftRole` is null. */
+/** The state of one replica. `seat` is its membership status, which is reported only while `raftRole` is null. */
 interface Place {
   readonly seat: 'absent' | 'empty' | 'learner' | 'follower';
   readonly raftRole: 'candidate' | 'leader' | 'transferring' | null;

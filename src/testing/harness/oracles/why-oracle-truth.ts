@@ -80,7 +80,7 @@ export interface LeaderPeriod extends OracleSpan {
 interface Session {
   running: OracleOp | null;
   readonly queue: OracleOp[];
-  /** The operations whose requests are about to be sent, in that order. */
+  /** The operations whose requests are about to be sent, in send order. */
   readonly routed: OracleOp[];
   startTs: number | null;
 }
@@ -101,7 +101,7 @@ export class GroundTruth {
   readonly operations = new Map<number, OracleOp>();
   /** Keyed by the id of the record that sent the message. */
   readonly hops = new Map<string, Hop>();
-  /** The lock periods of each key. A period continues when the transaction prewrites or renews its lock. */
+  /** The periods during which each key was locked. Prewriting or renewing a lock does not start a new period. */
   readonly locks = new Map<string, LockPeriod[]>();
   readonly reigns = new Map<number, LeaderPeriod[]>();
   readonly states = new States();
@@ -121,7 +121,7 @@ export class GroundTruth {
   readonly #contents = new Map<string, EntryContent>();
   readonly #proposers = new Map<string, OracleCall>();
   readonly #applied = new Set<string>();
-  /** The changes of the entry that each store is applying. */
+  /** For each store, the changes made by the entry that it is applying. */
   readonly #changes = new Map<string, LoomEvent[]>();
   /**
    * Every applied write, oldest first. Each has a `covers` predicate instead of a key, because range deletions affect
@@ -242,7 +242,7 @@ export class GroundTruth {
     }
     if (event.type === 'raftstore/read-served')
       this.#lastServed.set(id.node, this.#calls.get(`${event.client} ${event.request}`));
-    // Attribute the wait to the call that the store just served, because it may also have older calls for the same lock.
+    // Attribute the wait to the call that the store just served, because older calls may be waiting for the same lock.
     if (event.type === 'txn/lock-wait-started') {
       const block = { ...event, ...open(at) };
       const calls = this.#lockingCalls(id.node, event);

@@ -33,7 +33,7 @@ const atStore = (waited: Waited): OracleCall[] =>
 const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
   waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
 
-/** The operation's calls that a store in this state refused with this error. */
+/** The operation's calls that were refused with this error by a store in this state. */
 const refusedAs = ({ op }: Waited, error: string, state: string): OracleCall[] =>
   op.calls.filter((call) => call.error === error && call.refusedAs === state);
 
@@ -124,7 +124,7 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
   },
   idle: () => ({ 'an operation is never idle': false }),
   leader: (waited, truth) => {
-    // Count a failed call and its backoff in full if the Region had no leader during any part of them.
+    // Count a failed call and its backoff in full if the Region was leaderless at any point during either.
     const { op } = waited;
     const since = op.backoffs.find((backoff) => overlap(backoff, waited))?.from ?? Infinity;
     const intervals = [
@@ -152,8 +152,8 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
     ];
     if (callsIn(waited).some((call) => call.from === waited.from && right.includes(call)))
       return { 'it had found the right store': false };
-    // Also check PD's responses, because a client that targets a specific replica does not back off when PD knows no
-    // Region.
+    // Also check PD's responses. If PD knows no Region for the key, a client that targets a specific replica records no
+    // backoff.
     const isUnknown =
       waited.op.backoffs.some(({ error }) => error.type === 'pd-refused') ||
       truth

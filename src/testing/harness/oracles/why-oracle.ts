@@ -1,6 +1,6 @@
 // Verifies a “Why?” explanation against the complete journal: its claims (machine-checkable assertions), steps and trace.
 // It imports only types from `projections`. A missing claim is an error too: for example, a sentence may not call a store
-// the leader without one. A new kind of claim does not compile until it is checked here.
+// the leader without one. Adding a kind of claim is a compile error until it is checked here.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
@@ -51,7 +51,7 @@ function calmChecks(op: OracleOp, truth: GroundTruth, now: number): Checks {
   };
 }
 
-/** Runs the checks on the operation that a claim names. */
+/** Runs the checks on operation `op`, and fails if there is no such operation. */
 const onOperation = (truth: GroundTruth, op: number, check: (op: OracleOp) => Checks): Checks => {
   const found = truth.operations.get(op);
   return found === undefined ? { 'there is no such operation': false } : check(found);
@@ -85,7 +85,7 @@ const isLockedInMemory = (
       return isOfKey && to <= at && checkedSince(truth, key, at) <= (answer?.from ?? Infinity);
     });
 
-/** How far the journal must extend past a question before a prediction of PD's next step can be refuted. */
+/** A prediction of PD's next step can be refuted only once the journal extends this far past the “Why?” question. */
 export const PD_DUE_WITHIN = 15_000_000;
 const PD_CHANGES = [
   'command/given',
@@ -105,10 +105,7 @@ const nextAtPd = (truth: GroundTruth, now: number) =>
       truth.all(type).find(({ at }) => at > now || (at === now && type === 'command/given')) ?? [],
   ).toSorted((a, b) => a.n - b.n)[0];
 
-/**
- * Returns when the leadership vacancy caused by a fault ends. That takes a new election, not just a restart of the old
- * leader.
- */
+/** Returns when the leaderless period caused by a fault ends. That takes a new election, not just a restart of the old leader. */
 function vacantUntil(
   truth: GroundTruth,
   { on, from }: OracleSpan & { readonly on: string },
@@ -132,7 +129,7 @@ function collectedOf(key: string, truth: GroundTruth): boolean[] {
   return [...gone.values()];
 }
 
-/** Checks whether the explanation fails to blame a fault, even though this replica's snapshot has been held back for a second. */
+/** Checks whether the explanation overlooks the fault that has held back this replica's snapshot for a second. */
 function isSnapshotOverlooked(
   { store, region, at, hold }: ClaimOf<'safe-ts'>,
   { blamed }: Asserted,
@@ -208,7 +205,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
   holds: ({ key, startTs, op, at }, truth) => {
     const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
     if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
-    // A follower that has not yet applied the lock's removal still blocks a read with it.
+    // A follower that has not yet applied a lock's removal can still block a read on that lock.
     const isMet = truth
       .all('mvcc/read-blocked')
       .some(({ at: then, event }) => then === at && event.key === key && event.lockTs === startTs);
@@ -275,7 +272,8 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
         ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
       ) || [...truth.outages.keys()].some((on) => on.startsWith('hold '));
     const reigns = (truth.reigns.get(claim.region) ?? []).filter((reign) => overlap(reign, claim));
-    // Ignore deposed leaders. One that resumes from a pause counts its old acknowledgments, but commits nothing new.
+    // Ignore deposed leaders. One that resumes from a pause may still process old acknowledgments, but commits nothing
+    // new.
     const isReplaced = (term: number) =>
       truth.reigns.get(claim.region)?.some((each) => each.term > term && each.from <= claim.from);
     return {
@@ -378,7 +376,7 @@ export const flawsOfClaim = (claim: WhyClaim, truth: GroundTruth, now: number): 
     (flaw) => `${claim.type}: ${flaw} (${JSON.stringify(claim)})`,
   );
 
-/** The parts of an answer that assert something. */
+/** The parts of a “Why?” explanation that assert something. */
 export interface Asserted {
   readonly claims: readonly WhyClaim[];
   /** The journal indexes of the commands that the explanation cites as causes, in its summary, steps or causal chain. */
@@ -407,7 +405,7 @@ const isOwnFailure = ({ op }: OracleOp, truth: GroundTruth): boolean => {
   return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
 };
 
-/** Checks that an explanation addresses its question, and does not account for only part of a wait. */
+/** Checks that an explanation addresses its question, and accounts for the whole of any wait. */
 function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundTruth): Checks {
   const has = (...types: WhyClaim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
@@ -467,8 +465,8 @@ function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: GroundT
 }
 
 /**
- * Checks that no blamed command came after the subject ended. A transaction stays active, holding locks, between its
- * operations.
+ * Checks that every blamed command came before the operation or transaction in question ended. A transaction has not
+ * ended between its operations, since it still holds locks.
  */
 function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: GroundTruth): boolean {
   const ops = operationsOf(subject, truth);
@@ -483,8 +481,8 @@ function isBlameInTime(subject: WhySubject, { blamed }: Asserted, truth: GroundT
 }
 
 /**
- * Checks whether the explanation missed a lock. In a fault-free run, an operation that mostly waited for locks, directly
- * or behind another, must blame a request.
+ * Checks whether the explanation missed a lock. In a fault-free run, if an operation spent most of its time waiting for
+ * locks, or queued behind one that did, the explanation must blame a client request or load.
  */
 function isLockOverlooked(op: OracleOp, blamed: number, truth: GroundTruth, now: number): boolean {
   const command = truth.records[blamed]?.event;

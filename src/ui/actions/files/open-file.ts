@@ -46,7 +46,10 @@ const openSceneText: Opener = async (text) => {
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
 
-/** Picks the opener for a file. The order of the checks matters, because an earlier type can embed a later one. */
+/**
+ * Picks the opener for a file. The order of the checks matters, because a file type checked earlier can embed one checked
+ * later.
+ */
 function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;

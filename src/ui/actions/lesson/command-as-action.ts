@@ -22,7 +22,8 @@ export function withCommandAsAction(
   const isWatching = (): boolean =>
     playing() !== null || actionAwaited(threadState(thread)) !== null;
   const takes = async (given: Command | string): Promise<boolean> => {
-    // One gesture may issue several of the step's commands, and the first one has already started them all.
+    // One gesture may issue several of the step's commands. The first one already started the step, which issues them
+    // all.
     const started = playing();
     if (started !== null) return started(given);
     const { scene, steps } = threadState(thread);
@@ -43,8 +44,8 @@ export function withCommandAsAction(
       isWatching() && (await takes(line))
         ? { ok: true, kind: 'nothing', at: thread.left.at }
         : session.run(line),
-    // Ignore `play` while such a step runs. Callers resume time after a command, which would be too early for the step's
-    // commands.
+    // Ignore `play` while a step started by the student's command is running. Callers resume the clock after a command,
+    // which would let time pass before the step has issued its commands.
     play: () => (playing() === null ? session.play() : undefined),
     stop() {
       taken = null;

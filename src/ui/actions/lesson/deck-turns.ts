@@ -1,4 +1,4 @@
-// Decides whether a press of a presentation clicker advances the lesson embedded in a slide, or the slide deck around it.
+// Decides whether a presentation clicker press advances the lesson embedded in a slide, or the slide deck itself.
 
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';

@@ -12,7 +12,7 @@ import { nextStep, playScene } from './scene-player.ts';
 import { hasFailed, step } from './presentation-steps.ts';
 import { toggleBlack, usePresentation } from './presentation.ts';
 
-/** A screen that handles its own steps, because it shows no live cluster. */
+/** A screen that handles stepping forward and back itself, because it shows no live cluster. */
 interface SteppedScreen {
   /** Whether the screen is still loading and cannot handle a press yet. */
   readonly isComing: boolean;
@@ -33,7 +33,7 @@ let hasDeck = false;
 /** Whether to show the lesson's first or last step, as the deck requested. It is kept until the lesson has loaded. */
 let entry: 'first' | 'last' | null = null;
 let hasPlayed = false;
-/** A press that the deck sent before it received `ready`. The lesson was already visible, so the press counts. */
+/** A key press that the deck forwarded before it received `ready`. The lesson was already visible, so the press counts. */
 let earlyPress: DeckDirection | null = null;
 
 /** Posts to the parent page. Any origin is allowed, because these messages contain nothing sensitive. */
@@ -49,7 +49,7 @@ export function stayInDeck(): void {
   hasDeck = true;
 }
 
-/** Connects the frame's content, or null for an error, to the parent slide deck. Call it before the content becomes visible. */
+/** Connects the frame's content (null if it is an error) to the parent slide deck. Call it before the content becomes visible. */
 export function joinDeck(next: Live | SteppedScreen | null): void {
   const hasJoined = shown !== undefined;
   shown = next;
@@ -95,7 +95,7 @@ function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | 
   }
 }
 
-/** While this is true, the deck gets no reply, so that it can move past a lesson that never loads. */
+/** While the lesson is loading, the deck gets no reply, so that it can move past a lesson that never loads. */
 function isLoading(): boolean {
   const { scene, phase } = useScene.getState();
   return steppedScreen()?.isComing ?? (scene !== null && phase === 'coming');
@@ -104,7 +104,7 @@ function isLoading(): boolean {
 /** Replies to the deck, and moves the lesson to its first or last step as the deck requested. */
 function settle(): void {
   const own = steppedScreen();
-  // Jump to the requested end even while loading, so that the audience does not glimpse the ending.
+  // Jump to the requested first or last step even while loading, so that the audience does not glimpse the ending.
   if (own !== null && entry !== null) {
     own.enter(entry);
     entry = null;
@@ -138,7 +138,10 @@ function take(live: Live | SteppedScreen, direction: DeckDirection): boolean {
   return true;
 }
 
-/** Handles a press in an embedded run that has no lesson steps: the first starts playback, and the next leaves the slide. */
+/**
+ * Handles a key press in an embedded run that has no lesson steps. The first press starts playback, and the next leaves
+ * the slide.
+ */
 function takeInMoment({ session, source }: Live, direction: DeckDirection): boolean {
   source.lookBack.backToNow();
   if (direction === 'prev' || hasPlayed || session.state().playing) {

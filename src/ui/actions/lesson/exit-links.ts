@@ -25,7 +25,7 @@ export const linkTo = (words: string, route: Route): NavLink => ({
 
 export const toTeachers = (): NavLink => linkTo(t('For teachers'), { screen: 'teachers' });
 
-/** Whether a custom lesson's back link leads to the course, as it does outside the editor in a build packaged for a class. */
+/** Whether a custom lesson's back link leads to the course. It does in a build packaged for a class, except in the editor. */
 export const isFromTeacher = (screen: Route['screen']): boolean =>
   screen !== 'editor' && !offersTeaching();
 
@@ -45,7 +45,10 @@ export function openFromTour(stop: string): void {
 export const backToTour = (place: ItemPlace | null): NavLink | null =>
   place?.id === stopOfTour ? linkTo(t('Your cluster'), { screen: 'first' }) : null;
 
-/** Returns a link to the list that contains this item. `place` is null for a custom item, which the teachers' page lists. */
+/**
+ * Returns a link to the list that contains this item. `place` is null for a custom item, which is listed on the teachers'
+ * page.
+ */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): NavLink {
   if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
   if (place === null)
@@ -55,7 +58,7 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   return linkTo(t('Course'), { screen: 'course', fold });
 }
 
-/** The link shown at the end of an assignment's task, or null outside a task. */
+/** The link shown at the end of an assignment task, or null if no task is open. */
 export function useLinkAfterTask(): NavLink | null {
   const onward = useOpenTask((task) => task?.onward);
   return onward === undefined ? null : { words: onward.words(), go: onward.go };

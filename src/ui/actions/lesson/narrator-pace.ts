@@ -27,12 +27,12 @@ const FASTEST: Micros = 2_000_000;
  */
 const WHILE_READ: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
-/** The delay after a sentence's reading time before the speed starts doubling every second. */
+/** How long to wait, after a sentence has been read, before the speed starts doubling every second. */
 const OLD_MS = 1500;
-/** After this long on one sentence, the wait may never end, so the normal speed is restored. */
+/** Restore the normal speed if one sentence stays up this long, because the wait may never end. */
 const ENDLESS_MS = 25_000;
 
-/** The longest that a replay takes to reach the next sentence once the current one has been read. */
+/** The maximum time that a replay takes to reach the next sentence once the current one has been read. */
 const REPLAY_ON_MS = 2000;
 /** A replay continues this long after an action ends, so that its last messages arrive. */
 const AFTERMATH: Micros = 60_000;

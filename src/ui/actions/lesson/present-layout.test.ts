@@ -1,5 +1,5 @@
-// Checks that a presentation is readable from the back row: all lesson text fits on a slide at a font size of at least
-// 26, for a height of 720.
+// Checks that a presentation is readable from the back row: all lesson text must fit on a slide 720 units high, at a font
+// size of at least 26.
 
 import { expect, test } from 'vitest';
 import { renderSceneText } from '../../../scenes/scene-words.ts';
@@ -54,7 +54,7 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
       head: text(ask.question),
       lines: optionLines({ options: options as never }),
     };
-    // A question must fit beside two pictures: the previous step's, where it opens, and its own step's.
+    // A question opens beside the previous step's picture and stays beside its own, so it must fit next to both.
     return [...said, ...tooLong(question, i - 1), ...tooLong(question, i)];
   });
   expect(found).toEqual([]);

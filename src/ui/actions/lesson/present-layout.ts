@@ -39,7 +39,7 @@ export function arrangeKeys(screen: Size) {
   return { words, left, picture: { width, height: screen.height / scale, scale } };
 }
 
-/** The scale of lesson diagrams. They use font size 12, and need nearly as many units of height as on a phone. */
+/** The scale of lesson diagrams. They use font size 12, and need to be nearly as many units high as on a phone. */
 const FIGURE_SCALE = 1.6;
 
 /** Lays out text on the left and a figure, in its own units, on the right. */
@@ -52,7 +52,7 @@ export function arrangeFigure(screen: Size) {
 
 /** The text shown at one time: a headline, with sentences or answers below it. */
 export interface SlideText {
-  /** The same text as the only entry in `lines`, split into segments with their markup. */
+  /** The text of the only entry in `lines`, split into spans that keep their markup. */
   readonly stretches?: readonly SceneTextSpan[];
   readonly head: string | null;
   readonly lines: readonly string[];

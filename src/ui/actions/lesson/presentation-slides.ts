@@ -17,7 +17,7 @@ export function presentReview(assignment: string): void {
 }
 
 /**
- * Goes to a slide without adding a browser history entry. It still counts as a new visit, so that each lesson gets its
+ * Goes to a slide without adding a browser history entry. It still counts as a navigation, so that each lesson gets its
  * own worker.
  */
 export function showSlide(slide: string, place?: SceneAnchor): void {

@@ -70,7 +70,7 @@ export const toggleBlack = (): void =>
 export const toggleSpotlight = (): void =>
   setPresentation({ spot: !usePresentation.getState().spot });
 
-/** Toggles the class's choice. The answer is revealed on the next step forward. */
+/** Selects or deselects an option as the class's choice. The next step forward reveals the answer. */
 export function chooseOption(option: string): void {
   const { asking, predicted } = useScene.getState();
   if (asking && !predicted)

@@ -18,8 +18,8 @@ export function refereedSession(thread: Refereed): Session {
   const { session } = thread.on;
   let turn: Promise<unknown> = Promise.resolve();
   /**
-   * Runs actions one at a time, because each may use up the challenge's budget. `records` is the journal position of an
-   * action in the past.
+   * Runs actions one at a time, because each may use up the challenge's budget. For an action taken in the past,
+   * `records` is its journal position.
    */
   function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();

@@ -26,7 +26,7 @@ async function visit(seed: number, ...lines: string[]) {
   return { lab, all, open };
 }
 
-/** Returns the instant of every frame, and how long each headline was shown. */
+/** Returns the virtual time of every frame, and how long each headline was shown. */
 function watch(live: Live) {
   const { lookBack } = live.source;
   const instants: number[] = [];

@@ -25,9 +25,9 @@ export interface ReplayPlan {
 
 /** The replay opens on a nearly frozen view of the cluster just before the first action. */
 const LEAD_IN = { micros: 1000, wallMs: 1500 };
-/** The longest that one headline is shown during a client load, which otherwise plays in real time. */
+/** The maximum time that a headline is shown while clients generate load, which otherwise plays in real time. */
 const LOAD_MS_MAX = 6000;
-/** The sampling interval grows by one record per this many records, because headlines change mostly right after an action. */
+/** Headlines change mostly right after an action, so sampling skips one more record for every this many records read. */
 const THINNING = 200;
 
 interface Headline {
@@ -36,7 +36,7 @@ interface Headline {
   readonly isLoaded: boolean;
 }
 
-/** Whether the run's last action is still under way, or a load is running. */
+/** Whether the run's last action is still under way, or clients are generating load. */
 export const isUnfinished = ({ source }: Live): boolean =>
   hasLoad(source.live) || narration(source.live, source.liveAt()).pace !== 'rest';
 

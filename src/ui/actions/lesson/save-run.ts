@@ -89,7 +89,7 @@ export function saveAsLesson(live: Live): Promise<void> {
       signal,
     );
     if (!made?.ok) return made;
-    // The id is chosen only now, because another tab may have taken one during the replay.
+    // Choose the id only now, because another tab may have used a free id during the replay.
     const scene = storeScene({ ...made.scene, id: freeSceneId(ID_STEM) });
     // If the user has moved on to another screen, do not navigate away from it.
     if (isCurrent(visit)) await openSaved(scene);

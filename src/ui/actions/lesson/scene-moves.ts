@@ -56,7 +56,7 @@ export function toggleHandle(
   moveHandle({ name, value: isOn ? off : on });
 }
 
-/** Keeps playing the latest moves until there are no newer ones. Intermediate handle positions are skipped. */
+/** Simulates the latest handle position, and repeats until no newer one is waiting. Positions in between are skipped. */
 async function follow(handle: string): Promise<void> {
   const thread = shownThread();
   const { scene, steps } = useScene.getState();

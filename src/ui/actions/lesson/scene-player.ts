@@ -118,8 +118,8 @@ function liveOf(thread: Thread): Live {
     },
   });
   /**
-   * Counts the user's pending commands. A command's record arrives before its result, so the newest one seen meanwhile is
-   * the user's.
+   * Counts the user's pending commands. A command's journal record arrives before its result, so the newest command
+   * recorded while one is pending is the user's.
    */
   const asUser = <T>(acting: Promise<T>): Promise<T> => {
     acts += 1;

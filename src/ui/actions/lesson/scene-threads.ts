@@ -52,7 +52,7 @@ let home: Live | null = null;
 let isHomeDrawn = false;
 let stopFrames = (): void => undefined;
 let releaseLab = (): void => undefined;
-/** The newest request for a thread, while that thread starts. */
+/** The latest request for a thread, kept while that thread is starting. */
 let starting: { readonly visit: string } | null = null;
 
 export const shownThread = (): Thread | null => shown;
@@ -111,8 +111,7 @@ function pause(): void {
   setScene(NO_SCENE);
   const hasFailed = useViewer.getState().failure !== null;
   setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
-  // Close the worker if it failed or is still replaying toward a step, since it holds no user work and may stay busy for
-  // long.
+  // Close the worker if it failed or is still replaying toward a step. It holds no user work and may be busy for a while.
   const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
   if (isLost || thread.paused.phase === 'coming') end(thread);
   else thread.on.session.setVisible(false);
@@ -195,7 +194,7 @@ export function drawClusters(own: Live): void {
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
     const kind = routeKindOf(routeNow());
-    // Pause the user's cluster during a lesson, and behind any other page if it runs traffic, which is expensive.
+    // Pause the user's cluster during a lesson. On other pages, pause it only if it runs traffic, which is expensive.
     const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
     const isHome = thread === undefined && !rests;
     if (isHome && isHomeDrawn) return;

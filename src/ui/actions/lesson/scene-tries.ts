@@ -36,7 +36,7 @@ function newTries(scene: Scene, step: number): Tries {
     call,
     before: await call.startTry(scene, step),
   }));
-  // Only reset the cache on failure. The first `play` call awaits the same promise and reports the error.
+  // On failure, just reset the cache. The first `play` call awaits the same promise and reports the error.
   started.catch(() => (thread = current = null));
   const kept = new Map<string, Promise<TryResult>>();
   let turn = 0;

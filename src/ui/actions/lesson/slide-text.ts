@@ -21,8 +21,8 @@ const isCounted = (options: SceneQuestion['options']): boolean =>
   options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
 
 /**
- * Returns each option's keyboard shortcut. A store uses its number and a lone other option uses 0. With several other
- * options, all are numbered in order.
+ * Returns each option's keyboard shortcut: a store's number, or 0 for the option that is not a store. If several are not
+ * stores, all options are numbered in order.
  */
 export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[] {
   return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));

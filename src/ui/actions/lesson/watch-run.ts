@@ -31,16 +31,13 @@ interface RunToWatch {
   readonly at?: Micros | undefined;
 }
 
-/** The approximate minimum time for playing the rest of a run, so that even a 50 ms write can be followed. */
+/** The rest of a run takes roughly this long or longer to play, so that the user can follow even a 50 ms write. */
 const PLAY_SECONDS = 4;
 
 /** The timeline's labels are at least a tenth of a second apart, so a shorter span would have too few. */
 const SPAN_MIN: Micros = 500_000;
 
-/**
- * Returns twice the run's remaining time, so that the playhead is visible although the timeline keeps the present in its
- * right half.
- */
+/** The timeline keeps the present in its right half, so it must span twice the remaining time to show the playhead. */
 const spanFor = ({ recording: { end }, at }: RunToWatch): Micros =>
   at === undefined || !end ? Infinity : Math.ceil((2 * (end.at - at) + 1) / SPAN_MIN) * SPAN_MIN;
 
@@ -73,7 +70,7 @@ function cue({ on: { session }, source }: Thread, at: Micros): void {
   source.lookBack.to(at);
 }
 
-/** Opens the run in the workbench. Both the browser's Back button and the workbench's own lead back to the current screen. */
+/** Opens the run in the workbench. The browser's and the workbench's Back buttons both return to the current screen. */
 export async function watchRun(run: RunToWatch): Promise<void> {
   const { recording, name, actor, at } = run;
   const chart = useNavigation.getState();

@@ -123,7 +123,7 @@ const everyAction = (live: Live): Action[] => [
 const repeated = (words: readonly (string | undefined)[]) =>
   words.filter((word, i) => word !== undefined && words.indexOf(word) !== i);
 
-/** Walks a menu and its submenus, and checks that each is short and has no two entries alike. */
+/** Walks a menu and its submenus, and checks that each is short and has no duplicate entries. */
 function reached(actions: readonly Action[], path: readonly string[] = []): Action[] {
   const entries = menuLevel(actions, path).flat();
   const labels = entries.map(({ action, submenu }) => submenu ?? action.label);

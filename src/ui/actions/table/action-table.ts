@@ -213,7 +213,7 @@ export function actionByShortcut(live: Live, shortcut: string): Action | undefin
     find(entity === null ? [] : everyActionOn(live, entity)) ??
     find(everyGeneralAction(live)) ??
     find(everyActionOn(live, { type: 'region', region: regionNow(live) }));
-  // Explain the ban, because a key that silently did nothing would leave the user guessing.
+  // Say why the challenge forbids the action, because a key that silently did nothing would leave the user guessing.
   const ban = action && challengeBan(live.source.world, action);
   return action && ban ? { ...action, unavailable: ban } : action;
 }

@@ -6,7 +6,7 @@ import type { IconName } from '../../components/icon.tsx';
 import { showStatus, type Entity, type Tool } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 
-/** The menus that are not tied to an entity. `page` holds actions that have their own button in a wide window. */
+/** The menus that are not tied to an entity. `page` holds actions that get their own button when the window is wide. */
 export type MenuName = 'cluster' | 'share' | 'speed' | 'views' | 'page';
 
 export interface Action {
@@ -28,7 +28,7 @@ export interface Action {
   readonly heading?: string | undefined;
   /** The submenus that lead to the action, outermost first, such as “Replicas”, “Region 1”. */
   readonly under?: readonly string[];
-  /** The icon of those submenus, if not that of their first action. */
+  /** The icon for the submenus in `under`. Defaults to their first action's icon. */
   readonly underIcon?: IconName;
   readonly entity?: Entity;
   /** Actions that share this value are collapsed into one button on the action bar, such as “Merge into…”. */
@@ -49,13 +49,13 @@ export interface Action {
   readonly line?: string;
   /** The console verbs that the action will use, so that a challenge can forbid it even without `commands` or `line`. */
   readonly verbs?: readonly string[];
-  /** The reason why the action is currently unavailable. */
+  /** Why the action is currently unavailable. */
   readonly unavailable?: string | undefined;
   /** For a choice or a switch, whether it is on. */
   readonly isOn?: boolean;
   /** Keeps the menu open afterward, so that the user sees the switch change. */
   readonly staysOpen?: boolean;
-  /** Returns what the action would cost the cluster. It is called lazily, when the action is hovered or listed. */
+  /** Returns the action's impact on the cluster. It is called only when the action is hovered over or listed. */
   readonly cost?: () => LossCost | null;
   readonly run: (live: Live) => void;
 }

@@ -29,7 +29,7 @@ export function clusterActions({ session, source }: Live): Action[] {
     ...(scene?.challenge ? [] : [presentAction()]),
     ...clusterChanges(source.world, scene !== null),
     settings,
-    // Offer cluster management only for the user's own clusters, not for those of lessons or charts.
+    // Offer cluster management only for the user's own clusters, not for ones opened by a lesson or chart.
     ...(scene === null && watched === null
       ? [
           trafficAction(session.state()),

@@ -117,7 +117,7 @@ function collect(world: StableWorld): Availability {
     return {
       unavailable: t('No key has an old version. Transactions leave them: move some money first.'),
     };
-  // Without an explicit safe point, GC keeps the last 20 seconds and spares every open transaction.
+  // If a transaction is open, omit the safe point, so that GC keeps the last 20 seconds and spares open transactions.
   const isOpen = world.transactions.list.some(
     ({ endedAt, phase }) => endedAt === null && phase !== 'abandoned',
   );

@@ -1,4 +1,4 @@
-// Builds the actions for an entity (a node, link, key and so on), including the two that all share: “Why?” and “Details”.
+// Builds the actions for an entity (a node, link, key and so on), including the two common ones: “Why?” and “Details”.
 
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';

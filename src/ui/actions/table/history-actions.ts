@@ -1,4 +1,4 @@
-// Defines the actions on a cluster's histories (alternative timelines). Their menu appears once there are two.
+// Defines the actions on a cluster's histories (alternative timelines). The menu appears once it has two histories.
 
 import { historyName } from '../../../lab/histories/history.ts';
 import { t } from '../../../language/translate.ts';

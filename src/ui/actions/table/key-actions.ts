@@ -132,8 +132,8 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
 }
 
 /**
- * Reads the key when no client is running. It prefers adding a client, because the point may be to run into a dead
- * client's locks.
+ * Reads the key when no client is running. It adds a client rather than restarting one if it can, because the user may
+ * want the read to hit a dead client's locks.
  */
 function byNewReader({ clients }: World, request: ClientRequest): Pick<ActionDef, 'run' | 'verbs'> {
   const added = nextClient(Object.keys(clients));
@@ -188,7 +188,7 @@ export function staleReadActions(world: World, entity: KeyEntity): Action[] {
       verbs: ['read'],
       icon: 'filter',
       run: () =>
-        // Untranslated: a verb is a word of the console.
+        // Untranslated: it is a console command.
         openForm(client, 'read --stale', {
           key,
           value: valueIn(world, space ?? 'txn', key) ?? '',
@@ -257,7 +257,8 @@ function splitEntry(world: World, entity: KeyEntity): ActionDef {
     keys: [key],
     space,
   } as const;
-  // Use a direct PD command for a raw key that shares a transactional key's name, because `try` would pick the latter.
+  // If a raw key shares a transactional key's name, ask PD directly, because the `try` console command would pick the
+  // latter.
   const isRawDuplicate = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,

@@ -37,13 +37,13 @@ interface Subject {
   readonly entity: NodeEntity;
   readonly state: NodeState;
   readonly name: string;
-  /** Why actions that need a running node are unavailable, if they are. */
+  /** Why actions that need a running node are unavailable, or undefined if they are available. */
   readonly ifDown: string | undefined;
-  /** Why actions that need a disk are unavailable, if they are. */
+  /** Why actions that need a disk are unavailable, or undefined if they are available. */
   readonly ifGone: string | undefined;
 }
 
-/** Returns a node's actions. A store gets actions for each of `regions`, and shortcuts apply to the first that it hosts. */
+/** Returns a node's actions. A store gets actions for each of `regions`, with shortcuts for the first Region it hosts. */
 export function nodeActions(
   world: World,
   node: NodeId,
@@ -293,7 +293,7 @@ const repairDisk = (name: string) => ({
 function linkEntries({ entity, name }: Subject): ActionDefs {
   const toOther = (tool: Tool, label: string, title: string): ActionDef => {
     const { icon, key } = toolKind(tool);
-    // Omit the cut tool's shortcut here, because on a node it cuts all links rather than one.
+    // Omit the cut tool's shortcut here, because pressing it on a node cuts all of the node's links rather than one.
     const shortcut = tool === 'cut' ? undefined : key;
     return {
       label,

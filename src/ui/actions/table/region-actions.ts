@@ -44,7 +44,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
         title: t('Split Region {region} at a key…', { region }),
         icon: 'cut',
         unavailable: ifNoPd,
-        // Untranslated: it begins a console line.
+        // Untranslated: it is the start of a console line.
         run: () => openPalette('try split '),
       },
     }),

@@ -10,7 +10,7 @@ import type { Action } from './action.ts';
 
 export const findTheHarm = (): void => useRuleTools.setState({ isFinding: true });
 
-/** Returns the rule actions. `off` lists the disabled rules, which no action names while `isSecret` is set. */
+/** Returns the rule actions. `off` lists the disabled rules. While `isSecret` is set, no action reveals their names. */
 export const ruleActions = (off: readonly string[], isSecret: boolean): Action[] => [
   {
     id: 'break-a-rule',

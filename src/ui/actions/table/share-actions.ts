@@ -71,7 +71,7 @@ export const shareActions = (live: Live): Action[] => [
     label: t('Export…'),
     icon: 'upload',
     hint: t('Saves a picture, a diagram or a trace for other programs.'),
-    // Untranslated: these are names of formats.
+    // Untranslated: these are file format names.
     keywords: ['SVG', 'Mermaid', 'Perfetto'],
     run: () => openDialog('export'),
   },

@@ -1,4 +1,4 @@
-// Defines the actions that have no fixed target: tools that ask for one, and the keys that select an entity.
+// Defines the actions that have no fixed target: tools that ask for one, and shortcuts that select an entity.
 
 import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
@@ -155,7 +155,7 @@ function cycleRegion({ source }: Live, by: 1 | -1): void {
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
-/** The action that opens manual transactions. The palette also searches its heading. */
+/** The action that opens manual transactions. Palette searches also match its heading. */
 const byHand = (): Action => ({
   ...OWN,
   id: 'transactions-by-hand',
@@ -172,8 +172,8 @@ function requestActions({ source }: Live): Action[] {
   const entity = barEntity();
   const nearest =
     clients.find((each) => entity?.type === 'node' && entity.node === each) ?? clients[0];
-  // If no accounts are pinned, let `try` choose them. Outside the workbench the action is unavailable, so that a lesson's
-  // keys stay unchanged.
+  // If no accounts are pinned, let the `try` console command choose them. Outside the workbench, disable the action
+  // instead, so that a lesson's keys stay unchanged.
   const unlessPinned = (type: 'move' | 'conflict'): Partial<Action> => {
     if (pinsNow().length >= 2) return {};
     return isOnBench(routeNow())

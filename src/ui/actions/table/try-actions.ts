@@ -14,7 +14,7 @@ import { runLine } from '../tools.ts';
 import { TRY_ICONS } from '../try-icons.ts';
 import type { Action } from './action.ts';
 
-/** Returns what a control needs to run a `try` request. */
+/** Returns what a control needs to run the `try` console command. */
 export function tryEntry(
   world: World,
   request: TryRequest,

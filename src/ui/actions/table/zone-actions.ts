@@ -22,7 +22,7 @@ import { inNextTask } from '../../clock/timers.ts';
 import { tryEntry } from './try-actions.ts';
 
 const LATENCIES = [1000, 20_000, 80_000, 150_000];
-/** The zone names to suggest until the cluster has two zones. */
+/** The zone names to suggest while the cluster has fewer than two zones. */
 const SUGGESTED = ['west', 'east'];
 
 /** Makes an action that opens the palette prefilled with `start`, once the current menu has closed. */
@@ -55,7 +55,7 @@ function cutEntry(world: World, a: string, b: string | null): ActionDef {
   };
 }
 
-/** If `a` equals `b`, the actions apply to the links within that zone. Null means the nodes in no zone. */
+/** If `a` equals `b`, the actions apply to the links within that zone. Null stands for the nodes that have no zone. */
 export function distanceActions(world: World, a: string, b: string | null): Action[] {
   const action = (section: string, entry: ActionDef, id = section): Action => ({
     id: `${id}:zones:${a}:${b ?? ''}`,

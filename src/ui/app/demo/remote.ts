@@ -100,8 +100,7 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
-  // Let the page pick the view when keys are pinned or the cards are plain. A demo view with a `topic` needs its view set
-  // explicitly.
+  // Let the page pick the view if this demo view pins keys, or uses plain cards and has no `topic`.
   const chosen = pins !== undefined || (isPlain && topic === undefined) ? null : view;
   setViewer({ view: chosen, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;

@@ -22,7 +22,7 @@ import { settled } from '../../state/settled.ts';
 const DEMO_SPEED: Micros = 100_000;
 /** After this many seconds of video in one wait, the speed starts doubling every two seconds. */
 const RAMP_AFTER_SECONDS = 6;
-/** The seconds of idle time to play before speeding up, when the speed is slow enough that heartbeats may be the subject. */
+/** At speeds slow enough to watch heartbeats, play this many seconds of idle time before speeding up. */
 const HEARTBEATS_WATCHED = 1.5;
 /** The per-frame growth of the time step while the cluster is idle, chosen so that an election timeout takes about a second. */
 const LULL_GROWTH = 1.15;
@@ -92,7 +92,7 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const by = Math.ceil((speed * factor) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
-  // Keep going until virtual time moves, so that a lesson step's work between two conditions uses up no video frames.
+  // Keep going until virtual time moves, so that what a lesson step does between two waits uses no video frames.
   while (session.shownAt() === start) {
     if (!hasGoal()) return false;
     ({ ended } = await pump({ by, idleBy: by }, true));

@@ -31,7 +31,7 @@ export function glossarySource({ title, sections }: Page): string {
   return [`# ${translatedTitle(title)}`, ...entries].join('\n\n');
 }
 
-/** The comma-separated names by which the term at this anchor can be searched. */
+/** Returns the comma-separated search names for the term at this anchor. */
 export function namesAt(anchor: string): string {
   const term = Object.keys(TERMS).find((each) => each.replaceAll(' ', '-') === anchor);
   return term === undefined ? '' : [term, ...formsOf(term)].join();

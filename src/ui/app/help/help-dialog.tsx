@@ -30,7 +30,7 @@ const beginSearch: KeyboardEventHandler = (event) => {
   else field.focus();
 };
 
-/** If the user presses slash, a simple input collects the query until the real search has loaded. */
+/** If the user presses the slash key, a simple input collects the query until the real search has loaded. */
 function WhileLoading(): ReactNode {
   const earlyQuery = useReader((reader) => reader.earlyQuery);
   return (

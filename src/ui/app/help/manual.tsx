@@ -35,7 +35,7 @@ import { placeFor, type HelpContext } from './screen-place.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
-/** Handles clicks on links in pages, the contents and search results, which all keep their destination in `data-place`. */
+/** Handles link clicks in pages, the table of contents and search results. Each link's destination is in `data-place`. */
 function follow(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
   if (link === null) return;

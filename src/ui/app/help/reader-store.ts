@@ -42,13 +42,13 @@ export const noteScroll = (top: number): void => void (scrollTop = top);
 /** The default manual location for the screen on which Help was last opened. */
 let screenPlace = '';
 
-/** Opens the location that the URL names. Without one, Help resumes where it was closed, unless the screen has changed. */
+/** Opens the location in the URL. If there is none, Help resumes where it was closed, unless the screen has changed. */
 export function enterManual(named: string, forScreen: string): void {
   const { visit, query } = useReader.getState();
   const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
   screenPlace = forScreen;
   if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
-  // Clear a query that came from outside Help, so that it highlights its match but Back does not return to its results.
+  // Clear a query that came from outside Help. Its match is still highlighted, but Back will not lead to search results.
   useReader.setState({ query: '' });
   return goTo(named === '' ? forScreen : named, query);
 }

@@ -23,7 +23,7 @@ const WEIGHTS: Readonly<Record<string, number>> = {
   'workbench.md': 2,
 };
 
-/** Returns extra search terms outside English: a page's English title, or every name of a glossary term. */
+/** Returns extra search terms for languages other than English: a page's English title, or a glossary term's names. */
 function otherNames({ name }: Page, { anchor, level, heading }: PageSection): string {
   if (languageNow() === ENGLISH) return '';
   if (level === 1) return heading;

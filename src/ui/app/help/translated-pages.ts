@@ -2,7 +2,7 @@
 
 import { readPage, type Page } from './markdown.ts';
 
-/** A link to a heading of the same page, or to a translated page such as `teaching.zh.md`. */
+/** Matches a link to a heading on the same page, or to a translated page such as `teaching.zh.md`. */
 const LINK = /\]\((?:([\w-]+)\.[\w-]+\.md)?(?:#([^)]*))?\)/g;
 
 /** `sources` is keyed by English page name. Each heading gets the anchor of the English one in the same position. */

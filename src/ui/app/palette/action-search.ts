@@ -10,13 +10,13 @@ import { actionRow, linesOfAction, type PaletteSection } from './row.ts';
 export interface FoundAction {
   readonly action: Action;
   /**
-   * Whether the query spells out the action's name, including its verb, with only the last word unfinished. Enter runs
-   * only such an action by default.
+   * Whether the query spells out the action's name, including its verb. The last word may be unfinished. Only such an
+   * action can be the default that Enter runs.
    */
   readonly isNamed: boolean;
 }
 
-/** The actions of these menus only change what is shown. */
+/** The menus whose actions only change what is shown. */
 const DISPLAY_MENUS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
 /** The cluster's zoom levels have no tabs, but count as views here. */
@@ -91,7 +91,7 @@ function groupOf(action: Action): string {
   }
 }
 
-/** Groups the selection's actions first, then the general ones, then those of each entity. */
+/** Groups the actions: first the selection's, then the general ones, then each entity's. */
 export function actionGroups(
   actions: readonly Action[],
   selected: readonly Action[],

@@ -1,5 +1,5 @@
-// Captures typing between opening the palette and its code loading. It uses a real input, so that pasting and IME
-// composition work, and a phone shows its keyboard while the tap still allows that.
+// Captures what the user types before the palette's code has loaded. It uses a real input, so that pasting and IME
+// composition work, and because a phone shows its keyboard only in direct response to a tap.
 
 import { t } from '../../../language/translate.ts';
 

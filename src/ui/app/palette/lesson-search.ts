@@ -30,8 +30,8 @@ export interface Lesson extends Searchable {
 
 type Words = Pick<Searchable, 'title' | 'text'>;
 
-/** The fields of a scene that people read. All others hold ids, expressions and console lines. */
-// Untranslated: these are names of fields.
+/** The scene fields that hold text for readers. All others hold ids, expressions and console lines. */
+// Untranslated: these are field names.
 const READ = new Set(
   'title say question text note why rule tag name task solved because hints'.split(' '),
 );

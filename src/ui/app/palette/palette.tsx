@@ -164,7 +164,7 @@ function keyAction(event: KeyboardEvent, at: KeyContext): (() => void) | 'native
     case 'Home':
     case 'End':
       return 'native';
-    // Ignore the key that opens the palette, so that it does not start the line.
+    // Ignore a leading slash, because it is the key that opens the palette.
     case '/':
       return text === '' ? () => undefined : null;
     default:

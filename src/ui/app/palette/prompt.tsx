@@ -1,4 +1,5 @@
-// Renders the palette's input. A copy of the text behind it shows the error highlight and the rest of the verb's usage.
+// Renders the palette's input. A copy of the text sits behind it, to highlight errors and show the verb's remaining
+// arguments.
 
 import type { UseComboboxReturnValue } from 'downshift';
 import { useRef, type ClipboardEvent, type KeyboardEventHandler, type ReactNode } from 'react';

@@ -17,7 +17,7 @@ interface Props {
   readonly onTake: (row: PaletteRow, stays: boolean) => void;
 }
 
-/** The number of rows rendered beyond the last one reached. */
+/** The number of extra rows rendered past the furthest one that the user has reached. */
 const OVERSCAN = 40;
 /** Only this many rows, plus the highlighted one, show their action's impact, because computing it scans every Region. */
 const COST_ROWS = 12;

@@ -18,7 +18,7 @@ export type RowEffect =
   | { readonly type: 'more'; readonly section: string; readonly next: string };
 
 export interface PaletteRow {
-  /** Stable while the cluster runs, so that the highlight stays on its row. */
+  /** The id does not change while the cluster runs, so that the highlight stays on its row. */
   readonly id: string;
   readonly icon: IconName;
   readonly title: string;

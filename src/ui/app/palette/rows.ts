@@ -151,7 +151,7 @@ export const isPlainlyLine = (text: string, world: World | null): boolean =>
   (world !== null && looksLikeLine(text) && readLine(text, namesOf(world)).ok);
 
 interface Matches {
-  /** The typed line as a row, or null without a cluster. */
+  /** The typed line as a row, or null if there is no cluster. */
   readonly line: PaletteRow | null;
   readonly read: LineRead | null;
   readonly actions: ReturnType<typeof searchActions>;
@@ -161,10 +161,7 @@ interface Matches {
   readonly sections: readonly SearchHit<ManualSection>[];
 }
 
-/**
- * Sorts the actions so that those on the selection come first, then those on the leader, since a bare verb most likely
- * means one of them.
- */
+/** Sorts the selection's actions first and the leader's next, because a bare verb most likely refers to one of those. */
 function likeliestFirst({ actions, selected, world }: PaletteQuery): Action[] {
   const ids = new Set(selected.map(({ id }) => id));
   const leader = world === null ? undefined : leaderOf(world, 1)?.store;
@@ -194,7 +191,7 @@ function matchesFor(query: PaletteQuery): Matches {
   };
 }
 
-/** Whether the action is one way to finish a verb, as “Kill S3” is for `kill`. */
+/** Whether the action is one way to complete a command, as “Kill S3” completes `kill`. */
 function finishes({ title, action }: PaletteRow, { verb }: LineVerb): boolean {
   const [line] = action === undefined ? [] : linesOfAction(action);
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);

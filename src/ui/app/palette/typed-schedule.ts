@@ -8,7 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { LINE_BREAK } from './early-line.ts';
 import type { PaletteRow } from './row.ts';
 
-/** Flattens pasted text to one line. A schedule keeps its line breaks as markers, and a command is simply joined. */
+/** Flattens pasted text to one line. A schedule keeps its line breaks as markers, and a command's lines are just joined. */
 export const pastedLine = (pasted: string): string =>
   looksLikeSchedule(pasted)
     ? pasted.trimEnd().replace(/\r?\n/g, LINE_BREAK)

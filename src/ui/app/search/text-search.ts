@@ -1,4 +1,4 @@
-// Full-text search for the palette and Help, built on MiniSearch. A matching name outranks any score.
+// Full-text search for the palette and Help, built on MiniSearch. A name match always ranks first, whatever its score.
 
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import {
@@ -21,15 +21,18 @@ export interface Searchable {
   readonly keywords: string;
   readonly text: string;
   /**
-   * The name of the item's parent, such as its page. It may match some query words, as in “console kill”, but not all of
-   * them.
+   * The name of the item's parent, such as its page. It can match part of a query, as in “console kill”, but a match here
+   * alone is not enough.
    */
   readonly context: string;
   /** A multiplier for the score. */
   readonly weight: number;
 }
 
-/** Match quality, best first: the query is the item's name, or its words are in the title, title and keywords, or anywhere. */
+/**
+ * Match quality, best first: the query is the item's name, its words are all in the title, they are all in the title or
+ * keywords, or they appear anywhere.
+ */
 const FITS = ['name', 'title', 'keywords', 'text'] as const;
 
 export type Fit = (typeof FITS)[number];
@@ -47,7 +50,10 @@ const BOOST = { title: 4, keywords: 3, context: 0.5 };
 const CHUNK = 25;
 const WORDS_MAX = 12;
 const PAIRS_MAX = 40;
-/** The share of a Chinese query's character pairs that a result must contain. It is low because about half straddle two words. */
+/**
+ * The fraction of a Chinese query's character pairs that a result must contain. It is low because about half of the pairs
+ * straddle two words.
+ */
 const SHARE_MIN = 1 / 4;
 
 /** Joins the stems with spaces, so that a phrase can be found as a substring. */
@@ -80,8 +86,8 @@ export class TextIndex<Item extends Searchable> {
   }
 
   /**
-   * Returns the items that contain every word of the query, best first. If there are none, each long word may have a
-   * typo, and a Chinese query may match only some of its words.
+   * Returns the items that contain every word of the query, best first. If there are none, it tolerates a typo in each
+   * long word, and partial matches for a Chinese query.
    */
   search(query: string): SearchHit<Item>[] {
     const words = queryWords(query).slice(0, WORDS_MAX);
@@ -96,7 +102,7 @@ export class TextIndex<Item extends Searchable> {
         if (item === undefined || fields.every((field) => field === 'context')) return [];
         const id = result.id as number;
         const name = nameIndex(item, words);
-        // Among items with the same name, text length must not affect the ranking.
+        // Ignore MiniSearch's score for a name match, so that text length does not affect its ranking.
         if (name >= 0) return { item, id, fit: 'name', score: item.weight + 2 / (1 + name) };
         const isPhrase = words.length > 1 && this.#phrase(item).includes(phrase);
         const score = result.score * item.weight * (isPhrase ? 3 : 1);
@@ -140,7 +146,7 @@ export class TextIndex<Item extends Searchable> {
   }
 }
 
-/** Returns the query words that the item's `context` does not contain, or all of them if it contains every one. */
+/** Returns the query words that are not in the item's `context`. If that leaves none, returns all the words. */
 function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
   const around = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
   const own = words.filter((word) => !around.includes(stemOf(word)));

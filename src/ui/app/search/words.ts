@@ -1,6 +1,6 @@
 // Tokenizes and stems text for every search on the page.
-// Untranslated file: these are the endings and stop words of English, in which the lessons and the manual are written,
-// and the stop words of Chinese.
+// Untranslated file: it lists English word endings and stop words (the lessons and the manual are written in English),
+// and Chinese stop words.
 
 import { toHalfWidth } from '../../../base/full-width.ts';
 
@@ -88,7 +88,7 @@ export function formsOf(word: string): string[] {
 
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
-/** Returns the query's words without stop words, unless it has no others. */
+/** Removes the stop words from a query, unless they are its only words. */
 function significantWords(query: string, divide: (run: string) => string[]): string[] {
   const wordsIn = (text: string): string[] =>
     (text.match(WORD) ?? []).flatMap((word) =>
@@ -112,7 +112,10 @@ export function isProse(text: string): boolean {
   return STOP_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
-/** Checks whether a word may match as a prefix. Numbers and single letters may not, or `s1` would find S10 and `a` everything. */
+/**
+ * Checks whether a word may match as a prefix. Numbers and single letters may not, or else `s1` would match S10 and `a`
+ * would match everything.
+ */
 export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.test(word);
 
 /** Whether any of these word forms matches a query word. */

@@ -183,7 +183,7 @@ function rowAcrossMenu(item: Element | null): DOMRect {
   return new DOMRect(menu?.x, row?.y, menu?.width, row?.height);
 }
 
-// Untranslated: these are names of keyboard keys.
+// Untranslated: these are key names.
 const KeyCap = ({ shortcut }: { readonly shortcut: string }) => (
   <kbd className="key">
     {shortcut.startsWith('Ctrl ') ? withCommandKey(shortcut.slice('Ctrl '.length)) : shortcut}

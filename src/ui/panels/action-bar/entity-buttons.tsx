@@ -78,7 +78,7 @@ function BarButton({ action, asking }: { readonly action: Action; readonly askin
       {...asking.pointing(action)}
       onClick={() => asking.press(action)}
     >
-      {/* Keep the label, because different text could move the button to another row between the two taps. */}
+      {/* Do not change the label after the first tap, because the button could wrap to another row before the second. */}
       {label}
     </Toolbar.Button>
   );

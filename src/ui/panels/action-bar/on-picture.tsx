@@ -24,7 +24,7 @@ export function OnPicture(): ReactNode {
   );
 }
 
-/** Keeps a sample key selected when it is converted from raw to transactional, or the user rewinds to before that. */
+/** Keeps a sample key selected when it is converted from raw to transactional, or when the user rewinds past that point. */
 function useSampleStaysSelected(entity: Entity | null): void {
   const moved = useModel(
     (world) => {

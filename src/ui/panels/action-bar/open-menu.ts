@@ -18,7 +18,7 @@ export function restoreFocus(): void {
   returnTo = null;
 }
 
-/** Opens a menu, or the settings of a link, beside an element or at a point. */
+/** Opens a menu or a link's settings, either beside an element or at a point. */
 export function openAt(
   live: Live,
   opened: Pick<OpenPopup, 'what' | 'target'>,
@@ -34,7 +34,7 @@ export function openAt(
   setViewer({ opened: { ...opened, at: { x: box.left + box.width / 2, y: box.bottom } } });
 }
 
-/** The position to open at. Without an explicit point, it is at the entity, or else in the middle of the window. */
+/** Returns where to open the popup: at the given point, else at the entity, else in the middle of the window. */
 export function pointOf({ at, target }: OpenPopup): {
   readonly left: number;
   readonly top: number;

@@ -96,9 +96,10 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
     useFormRequest.setState({ pair: undefined });
-    // An open transaction needs further requests, so the form stays until it ends.
+    // Keep the form open until an open transaction ends, because it needs more requests.
     const keepsSelection = isInTransaction(source.world, client);
-    // Bypass `try` when editing a raw key, because it would pick a transactional key of the same name.
+    // Bypass the `try` console command when editing a raw key, because it would pick a transactional key of the same
+    // name.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&

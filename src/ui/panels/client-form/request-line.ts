@@ -30,7 +30,7 @@ const REQUIRED: Readonly<Record<FormVerb, readonly string[]>> = {
   move: ['amount', 'payer', 'payee'],
 };
 
-/** Bytes as the text of a field. Fields are trimmed, so a space at either end is escaped too. */
+/** Formats bytes as text for a form field. Fields are trimmed, so a leading or trailing space is escaped too. */
 export const fieldText = (bytes: Bytes): string =>
   printable(bytes).replace(/^\s|\s$/g, (space) => hexOf(bytesOf(space)).replace(/../g, '\\x$&'));
 

@@ -1,5 +1,5 @@
-// Renders the pages shown while no cluster runs, because it is starting, locked by another tab, saved by a newer Loom, or
-// out of storage. Each explains what happened and whether data is safe, and offers a way to continue.
+// Renders the pages shown while the cluster is not running: it is starting, is locked by another tab, was saved by a
+// newer Loom, or is out of storage. Each explains what happened and whether data is safe, and offers a way to continue.
 
 import { useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';

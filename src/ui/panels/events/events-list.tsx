@@ -184,9 +184,7 @@ interface HeadProps {
   readonly onChoose: (families: readonly LineFamily[] | null) => void;
 }
 
-/**
- * The header is memoized, because its menu and tooltip are dozens of components that need not render for each event.
- */
+/** The header is memoized, because its menu and tooltip involve dozens of components that need not rerender on each event. */
 const Head = memo(function Head({ families, onChoose }: HeadProps) {
   const { phone } = useScreenKind();
   return (

@@ -1,5 +1,5 @@
-// Recycles list rows by giving new lines the React keys of lines that have gone. Otherwise a fast-moving list would
-// recreate all its rows twelve times a second. A line keeps its row for as long as it is shown.
+// Recycles list rows by giving new lines the React keys of removed ones. Otherwise a fast-moving list would recreate all
+// its rows twelve times a second. A line keeps its row for as long as it is shown.
 
 export class Slots {
   #slots = new Map<string, number>();

@@ -1,5 +1,5 @@
-// Shows glossary definitions in popovers. Terms in a sentence open by mouse, touch or keyboard, and terms in a diagram on
-// hover.
+// Shows glossary definitions in popovers. In a sentence, they open by mouse, touch or keyboard. In a diagram, they open
+// on hover.
 
 import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
@@ -17,8 +17,8 @@ const HOVER_MS = 450;
 /** Matches a command-line flag such as `--dry-run`, so that it can be kept from wrapping at a hyphen. */
 const FLAG = /(--[a-z][\w-]*)/;
 /**
- * Matches the number and punctuation after a term. They are grouped with its button, after which a browser may otherwise
- * wrap.
+ * Matches the number and punctuation after a term. They are grouped with its button so that the line cannot wrap between
+ * them.
  */
 const TRAILING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
 const OPENING = /[“(（《]*$/;

@@ -10,7 +10,7 @@ export interface LegendMark {
   /** The values of `data-mark` that this entry explains. The first is its id. */
   readonly names: readonly string[];
   readonly words: string;
-  /** Drawn in a box of 32 by 22. */
+  /** The drawing fits a 32 by 22 box. */
   readonly drawing: ReactNode;
 }
 

@@ -100,7 +100,7 @@ const Sample = ({ mark }: { readonly mark: LegendMark }) => (
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Lists the symbols currently drawn. The pointer, a tap or the arrow keys choose one to highlight. */
+/** Lists the symbols currently drawn. The user highlights one by hovering, tapping or using the arrow keys. */
 function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
   const [name, point] = useState<string | undefined>();
   const under = useMarkUnderPointer();

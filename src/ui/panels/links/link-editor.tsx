@@ -164,7 +164,7 @@ interface SliderFieldProps {
   readonly value: number;
   readonly least: number;
   readonly most: number;
-  /** The number of steps per unit that the typed value may use. The slider moves in whole units. */
+  /** The typed value is rounded to this many steps per unit. The slider moves in whole units. */
   readonly parts?: number;
   readonly onChange: (value: number) => void;
 }

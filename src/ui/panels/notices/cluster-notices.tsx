@@ -1,4 +1,4 @@
-// Declares a cluster's persistent notices, each for as long as its condition holds. They render nothing here, because the
+// Declares a cluster's persistent notices, each shown while its condition holds. They render nothing here, because the
 // notice bar shows them.
 
 import { useEffect } from 'react';
@@ -41,8 +41,8 @@ export function ClusterNotices() {
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
   // Warn about in-memory clusters only where users expect persistence, so not in an embed, playground or presentation.
   const expectsStorage = playground === null && !isPresenting && !isEmbedded();
-  // Do not blame an old engine version for a failed check if the lesson was written for that version and fails it on
-  // purpose.
+  // Do not blame an old engine version for a failed check if the lesson uses that version on purpose to make the check
+  // fail.
   const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
   const lacks = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
   return (
@@ -81,7 +81,7 @@ export function ClusterNotices() {
   );
 }
 
-/** Only a power cut this recent can have been caused by loading the page. */
+/** A power cut older than this cannot have been caused by loading the page. */
 const JUST_NOW = 5_000_000;
 let isFirstCluster = true;
 
@@ -183,8 +183,8 @@ const recoveryOf = (world: World) =>
   isRecovering(world.recovery) ? 'running' : recoveryWithout(world, ['destroyed']);
 
 /**
- * Shows a notice when a Region has permanently lost its majority, which only an unsafe recovery can fix, and while that
- * recovery runs, because PD schedules nothing meanwhile. Lessons explain this themselves.
+ * Shows a notice when a Region has permanently lost its majority, which only unsafe recovery can fix. Another is shown
+ * during the recovery, because PD schedules nothing meanwhile. Lessons explain this themselves.
  */
 function Recovery() {
   const recovery = useModel(recoveryOf);

@@ -23,7 +23,7 @@ export function useOwnNoticeBar(): void {
   }, []);
 }
 
-/** The button that lists the persistent notices, unless the bar is showing the only one. */
+/** The button that lists the persistent notices. It is hidden if the bar already shows the only one. */
 function OtherNotices({ shown }: { readonly shown: PageNotice | undefined }) {
   const persistent = useNotices(({ notices }) => notices).filter(
     ({ topic }) => topic !== undefined,
@@ -59,7 +59,7 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
   </section>
 );
 
-/** Closes the transient notice when the user navigates, unless both screens show their own cluster. */
+/** Closes the transient notice when the user navigates, unless both screens show the user's own cluster. */
 const closeOnLeaving = (): (() => void) =>
   useNavigation.subscribe(({ route, visit }, before) => {
     const staysInCluster =

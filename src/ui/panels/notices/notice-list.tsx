@@ -1,4 +1,4 @@
-// A button that lists the persistent notices that still apply while the bar shows something else.
+// A button that lists the active persistent notices while the bar is showing something else.
 
 import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';

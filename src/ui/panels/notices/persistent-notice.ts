@@ -13,7 +13,7 @@ const closed = new Set<string>();
 
 type Props = PageNotice & { readonly topic: string };
 
-/** Shows a notice while mounted. Closing it is remembered, unless the caller handles that with its own `onClose`. */
+/** Shows a notice while mounted. Once closed, the notice stays closed, unless the caller supplies its own `onClose`. */
 export function PersistentNotice(notice: Props): null {
   const { topic } = notice;
   const shown = { onClose: () => void closed.add(topic), ...notice };

@@ -1,4 +1,4 @@
-// Notices about this tab's connection to a playground (a cluster that outside programs use), such as paused or
+// Notices about this tab's connection to a playground (a cluster that outside programs use), such as when it is paused or
 // disconnected.
 
 import {

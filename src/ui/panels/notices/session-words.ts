@@ -1,4 +1,4 @@
-// The text of the session's notices, such as for a crashed node or lost disks.
+// The text for the session's notices, such as those about a crashed node or lost disks.
 
 import type { NewHistoryReason, Notice } from '../../../browser/protocol/session-types.ts';
 import { divergenceWords } from '../../../lab/recording/divergence-words.ts';

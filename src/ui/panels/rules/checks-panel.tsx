@@ -162,7 +162,7 @@ const isPuzzleOpen = ({ scene, steps }: SceneState): boolean =>
   scene.cluster.mutations.length > 0 &&
   scene.script.findLastIndex(({ ask }) => ask !== null) >= steps.length;
 
-/** Shows a button for each rule that a switch affects. If there are several, each is labeled with its id. */
+/** Shows a button for each rule that the rule switch `name` affects. If there are several, each shows its id. */
 function RulesUnder({ name }: { readonly name: string }): ReactNode {
   const live = useLive();
   if (useScene(isPuzzleOpen)) return null;

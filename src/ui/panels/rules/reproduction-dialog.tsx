@@ -1,5 +1,5 @@
-// The “Find the harm” dialog. The user picks a rule to break, and storms (random fault runs) search for a short
-// reproduction of the harm that results. (storms.md#find-the-harm-of-a-rule)
+// The “Find the harm” dialog. The user picks a rule to break, and Loom searches random fault runs (storms) for a short
+// reproduction of the resulting failure. (storms.md#find-the-harm-of-a-rule)
 
 import { useEffect, useId, useRef, useState } from 'react';
 import {
@@ -105,7 +105,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
             reset();
           }}
         />
-        {/* One button serves every state, so that it keeps the focus. */}
+        {/* Use the same button in every state, so that it keeps the focus. */}
         <Button
           look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
           onClick={() => (isSearching ? cancel() : void start(rule))}

@@ -28,7 +28,7 @@ export function meaningsOf(
   code: RuleCode | null,
   { override }: Decision,
 ): Meaning[] {
-  // A student's answer uses the exercise's names for the facts, so the exercise's explanations take precedence.
+  // A student's answer uses the exercise's names for the rule's inputs, so prefer the exercise's explanations of them.
   const exercise =
     override?.type === 'written'
       ? builtInExercises().find(({ rule }) => rule === override.name)
@@ -56,7 +56,7 @@ export function specialValues(pieces: readonly CodePiece[]): Meaning[] {
   });
 }
 
-/** Names the store of each peer whose id is among the shown values. Returns an empty string if there is none. */
+/** Says which store each peer shown in the code is on. Returns an empty string if no peer id is shown. */
 export function peerWords(
   pieces: readonly CodePiece[],
   code: RuleCode,
@@ -64,7 +64,7 @@ export function peerWords(
   record: JournalRecord,
 ): string {
   const { id, event } = record;
-  // A peer may have been removed since the decision, so the members at that time are searched too.
+  // A peer may have been removed since the decision, so also search the Region's members as of that time.
   const past =
     'region' in event && typeof event.region === 'number'
       ? regionAt(query, { store: id.node, region: event.region }, record)

@@ -24,10 +24,7 @@ import { meaningsOf, peerWords, specialValues, type Meaning } from './rule-legen
 export interface RuleModel {
   /** The rule and its rationale in the reader's language, or null while the rule is hidden for an unsolved exercise. */
   readonly words: string | null;
-  /**
-   * The text that says why the rule exists, for a panel whose heading already states the rule. If the rule has no such
-   * text, this is the same as `words`.
-   */
+  /** Why the rule exists, for a panel whose heading already states the rule. Falls back to `words` if there is no such text. */
   readonly reason: string | null;
   /** The code extracted from the rule's declaration, or null while it is hidden for an unsolved exercise. */
   readonly declared: RuleCode | null;

@@ -82,7 +82,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
 }
 
 /**
- * If the cluster is shown at a time before the decision, jumps to the decision so that it matches the panel. It does
+ * If the time being shown is before the decision, jumps to the decision so that the cluster matches the panel. It does
  * nothing in a lesson, which controls its own picture.
  */
 function advanceTo({ session, source }: Live, record: number | null): void {

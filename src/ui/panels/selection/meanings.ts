@@ -27,6 +27,6 @@ const meanings = perLanguage((): Readonly<Record<string, string>> => ({
   primary: t('The key that decides the whole transaction: it commits when this key does.'),
 }));
 
-/** Builds a field with its explanation, if there is one. `path` may be nested, as in `region_epoch.conf_ver`. */
+/** Builds a field, with its explanation if it has one. `path` may be nested, as in `region_epoch.conf_ver`. */
 export const protoField = (path: string, value: FactCell): Field =>
   field(path, value, meanings()[path.slice(path.lastIndexOf('.') + 1)]);

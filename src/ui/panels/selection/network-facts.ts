@@ -1,5 +1,5 @@
-// Builds the side panel's details for a selected link or message. A message lists all its fields under their names in
-// TiKV's protocols.
+// Builds the side panel's details for a selected link or message. A message's fields are listed under their TiKV protocol
+// names.
 
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -49,7 +49,7 @@ export function pdFacts(world: World, node: NodeId, now: Micros): SelectionFacts
   };
 }
 
-/** How long a refusal stays on display, in virtual time. */
+/** How long a request that PD refused stays on display, in virtual time. */
 const REFUSAL_SHOWN: Micros = 10_000_000;
 
 /** Explains why PD is not making an expected move. */

@@ -112,7 +112,8 @@ export function keyFacts(world: World, entity: KeyEntity): SelectionFacts | null
     );
   return {
     title: capital(entityName(world, entity)),
-    // Show nothing for a missing value, since the key may exist but the page keeps only some of a large Region's values.
+    // Show nothing for a missing value. The key may still exist, because the page keeps only some of a large Region's
+    // values.
     state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
     parts: [{ fields }],
   };

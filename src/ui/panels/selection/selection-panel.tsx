@@ -98,8 +98,8 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const hasForm = useFormRequest(({ pair }) => !isLesson || pair !== undefined) && isClient;
   const { phone } = useScreenKind();
   const isBusy = useModel((world) => (world.clients[node]?.open.length ?? 0) > 0, [node]);
-  // On a phone, put the fault buttons first for a busy client, which the user probably wants to interrupt. Decide once,
-  // so that they do not move.
+  // On a phone, put a busy client's fault buttons first, since the user probably wants to interrupt it. Decide only once,
+  // so that the buttons do not move.
   const [isFormLast] = useState(phone && isBusy);
   if (selection.type === 'dying') return <KillPoints client={selection.client} />;
   if (entity === null)

@@ -13,7 +13,7 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 
 export interface TransactionModel {
   readonly client: NodeId;
-  /** Whether the user can still add steps by hand. */
+  /** Whether the user can still add steps manually. */
   readonly isUnfinished: boolean;
   readonly writes: boolean;
   /** Empty unless the transaction moves money. */

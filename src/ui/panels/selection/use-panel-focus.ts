@@ -18,8 +18,8 @@ function focus(element: Element | null | undefined): boolean {
 }
 
 /**
- * Links the panel to the selected entity in tab order. It never takes focus by itself, or Space would press “Kill”
- * instead of running time.
+ * Links the panel to the selected entity in tab order. The panel never takes focus by itself, or Space would press “Kill”
+ * instead of starting the simulation.
  */
 export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: Selection): void {
   useEffect(() => {
@@ -27,8 +27,8 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const opener = document.activeElement === document.body ? null : document.activeElement;
     const origin = (): Element | null =>
       (entity && elementOf(entity, document.body, touched.current)) ?? opener;
-    // The first Tab after selecting enters the panel from anywhere, because digit shortcuts select a store without
-    // focusing it.
+    // The first Tab after a selection always enters the panel, because digit shortcuts select a store without focusing
+    // it.
     let isFresh = true;
     let hasFocus = false;
     // Set while Shift+Tab passes through the panel at its real DOM position, where jumping back to the entity would cause
@@ -53,8 +53,8 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isFresh = false;
-      // Return focus to the entity only for keyboard users. After a click, a focused entity would take over the space
-      // bar.
+      // Return focus to the entity only for keyboard users. After a click, a focused entity would swallow the Space
+      // shortcut.
       hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };
     const stop = new AbortController();

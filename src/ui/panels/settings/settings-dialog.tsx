@@ -1,5 +1,5 @@
 // Lists all cluster settings under their TiKV and PD names, with the current value, Loom's default and TiKV's default.
-// Settings that can change at runtime are editable, with errors shown at the field.
+// Settings that can change at runtime are editable, with errors shown next to the field.
 
 import { useState, type FormEvent } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';

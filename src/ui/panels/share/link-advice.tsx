@@ -51,7 +51,7 @@ export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNo
   );
 }
 
-/** Advice for embed code. It has no file alternative or length warning, because neither applies to an embed. */
+/** Advice for embed code. It does not offer a file or warn about length, because neither applies to an embed. */
 export function EmbedAdvice(): ReactNode {
   if (!isPageLocal()) return null;
   return (
@@ -72,7 +72,7 @@ function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
   const { said, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');
   const route = parseRoute(opens);
-  // Offer no file for a student's submission, which has its own file format for the gradebook.
+  // Do not offer a class file for a student's submission, which has its own file format for the gradebook.
   if (route.screen === 'hand-in' || route.screen === 'work') return null;
   return (
     <>

@@ -23,7 +23,7 @@ import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 
 const ActionMenu = lazily(() => import('../action-bar/action-menu.tsx'), 'ActionMenu');
 
-/** Copies the link to an unchanged lesson. Once the user has acted, it opens the full “Share” menu instead. */
+/** Copies a link to the lesson if it is unchanged. Once the user has acted, it opens the full “Share” menu instead. */
 export function ShareButton(): ReactNode {
   const session = useSession();
   const isInScene = useInScene();

@@ -59,7 +59,7 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 
 let hasStopped = false;
 
-/** Pauses time, and resumes as soon as a client starts a request, so that the user need not end a pause they never asked for. */
+/** Pauses time until a client starts a request. Users did not ask for the pause, so they should not have to end it. */
 function pauseUntilRequest({ session, source }: Live): void {
   session.stop();
   const check = (): void => {

@@ -1,5 +1,5 @@
-// Tests converting random user sessions into lessons. LOOM_LESSON_RUNS sets how many and prints statistics for each, and
-// LOOM_SEED sets the first seed.
+// Tests converting random user sessions into lessons. LOOM_LESSON_RUNS sets the number of sessions and turns on
+// statistics for each. LOOM_SEED sets the first seed.
 
 import { expect, test } from 'vitest';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';

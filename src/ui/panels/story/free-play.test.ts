@@ -17,7 +17,7 @@ import { JournalFacts } from '../../../testing/harness/oracles/journal-facts.ts'
 const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 2);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
 const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
-/** After each click the page is read at these intervals, in milliseconds: at once, during an election, and after it. */
+/** The delays in milliseconds between checks of the page after a click: immediately, during an election, and after it. */
 const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
 
 test('every headline and row is true in free play', { timeout: 60_000 * MINUTES }, async () => {
@@ -52,8 +52,8 @@ test('every headline and row is true in free play', { timeout: 60_000 * MINUTES 
     const { what, then, kind, claims } = narration;
     for (const problem of oracle.check(narration, at)) wrong.add(problem);
     if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
-    // Check the wording of headlines about ongoing problems and PD's plans, because they say more than their structured
-    // claims.
+    // Headlines about ongoing problems and PD's plans say more than their structured `claims`, so check their wording
+    // too.
     const isPlan = what.startsWith('PD is changing');
     const isAnswered = claims.some(({ type }) => type === 'op');
     const parts = kind === 'stopped' || isPlan ? [what, isAnswered ? null : then] : [];

@@ -52,13 +52,10 @@ const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] 
 ];
 
 interface Reader {
-  /** Whether the text describes the whole cluster, so that it applies to one Region only if there is no other. */
+  /** Whether the text describes the whole cluster. It then applies to a Region only if that is the cluster's only Region. */
   readonly isAboutCluster?: boolean;
   readonly read: (world: World, region: RegionId) => string;
-  /**
-   * The pattern that the view's text must match for each status, and no other. Statuses that it describes alike share a
-   * pattern.
-   */
+  /** For each status, a pattern that the view's text must match in that status only. Statuses worded alike share one. */
   readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
 }
 
@@ -138,7 +135,7 @@ function expectedClaim(name: string, world: World, region: RegionId): RegExp | u
   const status = regionStatus(world, region);
   const hasLed = world.timeline.terms[region]?.some(({ leader }) => leader !== null) ?? false;
   if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
-  // The narrator names the bad disk, but no election follows from it.
+  // For a bad disk, the narrator reports the disk, and does not report a missing leader or an election.
   if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
   // While a request waits for PD, the narrator reports that wait instead of the missing leader.
   if (name === 'guide' && tellsOfWaitForPd(world)) return GUIDE_CALM;
@@ -206,7 +203,8 @@ async function checkMoment(
   for (const store of storesOf(world)) {
     const { kind } = storeStatus(world, store);
     tally.count(`store ${kind}`);
-    // Treat retiring and retired stores as running, because only PD knows of a retirement and the oracle does not ask PD.
+    // Treat retiring and retired stores as running, because only PD knows about retirement, and the oracle does not ask
+    // PD.
     if ((kind === 'retiring' || kind === 'retired' ? 'running' : kind) !== oracle.store(store))
       tally.wrong.push(
         `${moment}: ${store} is ${kind}, but the oracle finds ${oracle.store(store)}`,
@@ -214,7 +212,7 @@ async function checkMoment(
   }
 }
 
-/** Hooks the status check into some steps of the next randomized run, because the run advances time itself. */
+/** The next randomized run advances time itself, so this hooks the status check into some of its steps. */
 function interruptNextStorm(oneIn: number, tally: Tally): void {
   const start = Storm.start.bind(Storm);
   vi.spyOn(Storm, 'start').mockImplementation(async (seed, ...rest) => {

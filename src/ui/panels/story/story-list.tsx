@@ -38,7 +38,7 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
 const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** Lists the user's actions and their results, omitting the `claims` that the headline above already makes. */
+/** Lists the user's actions and their results, except those that the headline above already reports (`claims`). */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
   // Omit nothing while viewing the past, or a clicked row would vanish as soon as the headline repeated it.

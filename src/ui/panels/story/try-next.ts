@@ -42,8 +42,8 @@ export function tryNext(
     return offered(recoveryEntries(world)['recover'] ?? null);
   if (narration.kind === 'data-lost')
     return offered(recoveryEntries(world)['show-recovery'] ?? null);
-  // Do not suggest stopping a traffic load, because the button would appear between two other suggestions and catch a
-  // stray click.
+  // Do not suggest stopping a traffic load. The button would appear in between two other suggestions, and could be
+  // clicked by accident.
   if (
     trafficLoad(world) !== null ||
     Object.values(world.clients).every(({ load }) => load === null)

@@ -1,5 +1,5 @@
-// Builds the labels for the marks on the traffic charts. A traffic change names only what changed. Stores that join
-// together share a label, as do PD moves in quick succession.
+// Builds the labels for the marks on the traffic charts. The label for a traffic change names only what changed. Stores
+// that join together share a label, as do PD moves in quick succession.
 
 import { must } from '../../../base/assert.ts';
 import { textWidth } from '../../../language/text-width.ts';

@@ -23,8 +23,8 @@ export const secondsIn = ({ traffic }: World, { from, to }: TimelineWindow): Tra
   traffic.seconds.filter(({ second }) => (second + 1) * SECOND > from && second * SECOND < to);
 
 /**
- * Returns the statistics of the latest second completed by `at`, or null if the load had stopped. They may lag, because a
- * second is closed only by a later record.
+ * Returns the statistics for the last second completed by `at`, or null if the load had stopped. They may lag, because a
+ * second's statistics are finalized only when a later record arrives.
  */
 export function secondBefore({ traffic }: World, at: Micros): TrafficSecond | null {
   const last = traffic.seconds.findLast(({ second }) => (second + 1) * SECOND <= at);

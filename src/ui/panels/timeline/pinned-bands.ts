@@ -46,7 +46,7 @@ export function pinnedTimeline(
     ...valuesOf(touching, key, row),
     ...locksOf(touching, key, row, now),
   ]);
-  // Skip transactions that read nothing, because those only open the accounts.
+  // Skip transactions that read nothing, because all they do is create the accounts.
   const commits = touching.flatMap(({ committedAt: at, startTs, reads }) =>
     at === null || at < from || at > to || reads.length === 0 ? [] : [{ key: `${startTs}`, at }],
   );

@@ -64,7 +64,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     const x = placeOf(event);
     if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < TAP_RADIUS))
       return openSlowest(live, shown);
-    // Touch has no hover, so the first tap shows the figures until focus moves on.
+    // Touch has no hover, so the first tap shows the figures until focus moves elsewhere.
     event.currentTarget.focus();
     chooseAt(x);
   };
@@ -101,8 +101,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
         onPointerDown={point}
         onPointerMove={move}
         onClick={click}
-        // Clear the choice when the mouse leaves, or when a finger leaves without lifting and so starts to drag the
-        // playhead.
+        // Clear the choice when the mouse leaves, or when a finger slides off, which starts dragging the playhead.
         onPointerLeave={({ pointerType, buttons }) =>
           (pointerType !== 'touch' || buttons !== 0) && choose(null)
         }

@@ -30,8 +30,8 @@ function medianOf(writes: readonly EndedWrite[]): Micros {
 
 /**
  * Returns the op ids of the slow writes. Each is compared with the writes that had finished when it was sent, so that
- * writes delayed by one outage do not make each other look normal. A transaction's extra calls are allowed their usual
- * time.
+ * writes delayed by one outage do not make each other look normal. A transaction makes extra calls, so their usual
+ * duration is subtracted first.
  */
 export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   const done = writes.filter(hasEnded).filter(({ outcome }) => outcome === 'ok');
@@ -78,10 +78,10 @@ export function hasCommandSince({ timeline, clients }: World, write: EndedWrite)
   );
 }
 
-/** The longest that a fault may precede a write and still be shown with it. */
+/** A fault is shown with a write only if it came at most this long before the write. */
 const FAULT_BEFORE: Micros = 3_000_000;
 
-/** The start of the period to show for a write: the fault shortly before it, or else when it was sent. */
+/** The start of the period to show for a write: the time of a fault shortly before it, or else the time it was sent. */
 export function storyStart(world: World, { startedAt }: WriteMark): Micros {
   const fault = world.timeline.faults.findLast(({ at }) => at <= startedAt);
   if (fault === undefined || startedAt - fault.at > FAULT_BEFORE) return startedAt;

@@ -22,7 +22,7 @@ const TONES = {
 interface BandProps {
   readonly box: Box;
   readonly kind: keyof typeof TONES;
-  /** Alternative labels, of which the longest that fits is drawn. */
+  /** Candidate labels. The longest one that fits is drawn. */
   readonly texts: readonly string[];
   readonly size: number;
 }
@@ -57,7 +57,7 @@ interface GrowingProps extends Omit<BandProps, 'box'>, Pick<Box, 'y' | 'height'>
   readonly from: Micros;
   /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
-  /** The time from which another band covers this one, so the label must end before it. */
+  /** The time at which another band starts to cover this one. The label must end before then. */
   readonly coveredAt?: Micros;
 }
 

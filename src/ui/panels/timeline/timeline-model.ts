@@ -16,7 +16,7 @@ export interface LeaderBand {
   /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
   readonly kind: 'led' | 'nobody' | 'before';
-  /** Alternative labels, of which the longest that fits is drawn. */
+  /** Candidate labels. The longest one that fits is drawn. */
   readonly texts: readonly string[];
 }
 
@@ -164,8 +164,8 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBan
 }
 
 /**
- * The periods in which some Region had lost its leader. Overlapping outages share a band, which shows a duration only if
- * one Region's outage spans all of it.
+ * The periods in which some Region had lost its leader. Overlapping outages share a band. It shows a duration only if a
+ * single outage spans the whole band.
  */
 function outagesOf(world: World): LeaderBand[] {
   const outages = mapRegions(world)

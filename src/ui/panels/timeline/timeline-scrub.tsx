@@ -150,7 +150,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
     const left = px(layout.x(now));
-    // Skip unchanged writes, because reading a style is cheaper than having it parsed again.
+    // Skip the write if nothing changed, because reading a style is cheaper than having the browser parse it again.
     if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
   });
   const onKeyDown = (event: KeyboardEvent) => {

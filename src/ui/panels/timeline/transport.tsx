@@ -13,10 +13,10 @@ import { useView } from '../../state/view/use-view.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
-/** The slowdown factor from which a note is shown. Anything smaller is just frame jitter. */
+/** The minimum slowdown factor that triggers a note. Anything smaller is just frame jitter. */
 const BEHIND_FROM = 1.5;
 
-/** Says why time does not move at the chosen speed, or returns null if it does. */
+/** Says why time is not moving at the chosen speed, or returns null if it is. */
 function speedNote(state: SessionState, isByHand: boolean): string | null {
   const { playing, behind, hasTempo } = state;
   if (isStorageRefusing(state) || (playing && isStuck(state))) return t('waiting for storage');

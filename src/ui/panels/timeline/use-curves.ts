@@ -10,8 +10,8 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 const LINGERS: Micros = 60 * SECOND;
 
 /**
- * Checks whether to show the traffic charts. After a load ends, they stay while they extend past `from`, or until the
- * user sends a request, which needs its own bar.
+ * Checks whether to show the traffic charts. After a load ends, they stay until its last second is before `from`, or
+ * until the user sends a request, which needs its own bar.
  */
 export function hasCurves(world: World, from: Micros): boolean {
   if (isHeavy(world)) return true;

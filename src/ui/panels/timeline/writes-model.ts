@@ -1,4 +1,4 @@
-// Computes the timeline's Writes row: a bar for each write, from sent to done. Under load, fast writes become a
+// Computes the timeline's Writes row: a bar for each write, from start to finish. Under load, fast writes become a
 // histogram.
 
 import { t } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ export type WriteStatus = 'waiting' | 'done' | 'failed' | 'unknown';
 
 export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' | 'endedAt'> {
   readonly ending: WriteStatus;
-  /** The request as on the client's card, such as `put a 1`, or null once the operation is too old to be retained. */
+  /** The request as shown on the client's card, such as `put a 1`, or null once the operation is too old to be retained. */
   readonly line: string | null;
   /** The request as a phrase, such as `write a = 1`. */
   readonly operation: string;

@@ -1,4 +1,4 @@
-// Renders the ⋯ menu with the language and theme options, for phones, where the top bar has no space for their buttons.
+// Renders the ⋯ menu with the language and theme options. It is for phones, whose top bar has no space for those buttons.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

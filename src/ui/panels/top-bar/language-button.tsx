@@ -1,4 +1,4 @@
-// Switches to the other language, or lists the languages in the palette if there are more.
+// Switches to the other language or, if there are more than two, lists them in the palette.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

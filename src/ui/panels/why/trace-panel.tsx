@@ -78,8 +78,8 @@ export function TracePanel() {
 }
 
 /**
- * Shows the trace while the route has one, and restores the view afterward. It sets the view itself in lessons, whose
- * routes do not include it.
+ * Shows the trace while the route has one, and restores the view afterward. A lesson's route does not include the view,
+ * so there it is set directly.
  */
 export function TraceLayer(): null {
   const { source } = useLive();

@@ -155,7 +155,8 @@ function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummar
   const { root } = reason;
   if (root.kind !== 'command' && root.kind !== 'written') return null;
   const { at, given } = root;
-  // Do not offer to omit automatic setup, or the load that is being explained, which would leave no requests to compare.
+  // Do not offer to omit automatic setup or the load being explained. Without the load, there would be nothing to
+  // compare.
   if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
   return (
     <footer className="job-foot">

@@ -41,7 +41,7 @@ const TOPIC = 'editor';
 
 const notify = (text: string): void => showNotice({ topic: TOPIC, text });
 
-/** Responds to a button that needs an error-free lesson by pointing to the first mistake. */
+/** Shows the first mistake when the author presses a button that needs an error-free lesson. */
 export function askToFix(view: EditorView): void {
   showMistake(view);
   notify(t('Fix the lesson’s mistake first. The cursor is on its line.'));

@@ -19,7 +19,7 @@ export interface DraftStatus {
   readonly phase: 'checking' | 'plays' | 'fails' | 'unknown';
   /** Null if the text is invalid, or has not been parsed yet. */
   readonly scene: Scene | null;
-  /** The mistakes and warnings, in the order of their lines. */
+  /** The mistakes and warnings, in line order. */
   readonly wrong: readonly EditorProblem[];
 }
 
@@ -33,7 +33,7 @@ export const useDraftStatus = create<DraftStatus>()(() => ({
 const DEBOUNCE_MS = 500;
 const CHECK_MS = 60_000;
 
-/** The text that is being checked, or whose check has ended. */
+/** The text that is being checked, or was last checked. */
 let checked: string | null = null;
 let cancel: Cancel | undefined;
 

@@ -1,5 +1,4 @@
-// Lets a lesson author pick a suggested question: lists the lesson's steps, and the questions that the chosen step can
-// answer.
+// Lets a lesson author pick a suggested question. It lists the lesson's steps and the questions for the chosen step.
 
 import { Tabs } from 'radix-ui';
 import { useEffect, useRef, type ReactNode } from 'react';

@@ -5,7 +5,10 @@ import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';
 
-/** Renders the link in the top bar on a phone, where a bottom sheet may hide the lesson's text, and with the text elsewhere. */
+/**
+ * On a phone, the link goes in the top bar, because a bottom sheet may hide the lesson's text. Otherwise it goes with the
+ * text.
+ */
 export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   const { phone } = useScreenKind();
   const tools = useRoute((route) => route.tools === true);

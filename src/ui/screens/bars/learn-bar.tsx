@@ -23,13 +23,13 @@ const ShareButton = deferred(() => import('../../panels/share/share-button.tsx')
 const LookMenu = lazily(() => import('../../panels/top-bar/appearance-menu.tsx'), 'AppearanceMenu');
 
 interface Props {
-  /** The back link, or null on a page without one. The screens of the user's own cluster omit this prop. */
+  /** The back link, or null on a page without one. Screens that show the user's own cluster omit this prop. */
   readonly back?: NavLink | null;
   /** Shown before the title, as in “Stop 2”. A task shows its number instead. */
   readonly group?: string | undefined;
   readonly title?: string;
   readonly share?: boolean;
-  /** On a phone, combines the language and theme buttons into one menu, as is also done beside a title. */
+  /** On a phone, combines the language and theme buttons into one menu. A title has the same effect. */
   readonly isCrowded?: boolean;
   readonly children?: ReactNode;
 }

@@ -1,5 +1,5 @@
-// Shows a countdown and speeds up time when a challenge is only waiting for time to pass. Otherwise a correct solution
-// would look like a wrong one.
+// Shows a countdown and speeds up time when a challenge is only waiting for time to pass. Otherwise the user might think
+// that a correct solution had not worked.
 
 import { t } from '../../../language/translate.ts';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';

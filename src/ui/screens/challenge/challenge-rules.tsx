@@ -1,4 +1,4 @@
-// Lists the protocol rules that a challenge offers, of which the user may break one.
+// Lists the protocol rules that a challenge offers. The user may break one of them.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';

@@ -78,7 +78,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
   const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
   const hasConsole = usesPdCtl({ allow: typed });
-  // Keep the console after a win, which can come mid-typing. Otherwise the remaining letters would act as shortcuts.
+  // Keep the console after a win. The user may still be typing, and the remaining letters would act as shortcuts.
   if (isSolved && (!hasConsole || narrow)) return null;
   return (
     <div
@@ -289,8 +289,8 @@ export function RefereeChip() {
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isSafe = first === undefined && !failed;
-  // Report writes lost in an unsafe recovery separately, because the safety checks excuse them although they were
-  // acknowledged.
+  // Report writes lost in an unsafe recovery separately. They were acknowledged, but the safety checks tolerate their
+  // loss.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const safeWords = hasLost
     ? t('writes were lost, as the recovery warned')

@@ -71,7 +71,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
   );
 }
 
-/** Says which moves the user made and which PD made, since the author's fixed explanation cannot know that. */
+/** Says which moves the user made and which ones PD made, because the author's prewritten explanation cannot. */
 function MoveCredits({ solvedAt }: { readonly solvedAt: number }): ReactNode {
   const beganAt = useScene(({ steps }) => steps.at(-1)?.at ?? 0);
   const words = useLiveModel(

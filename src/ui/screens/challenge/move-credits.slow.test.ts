@@ -1,4 +1,4 @@
-// Tests “Why it worked”, which says which of a student's actions helped. Each claim is checked by a rerun without that
+// Tests “Why it worked”, which says which of a student's actions helped. Each claim is checked by rerunning without that
 // action.
 
 import { describe, expect, test } from 'vitest';

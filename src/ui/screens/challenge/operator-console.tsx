@@ -16,8 +16,8 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
 /**
- * The history key shared by all drills. Every attempt has a new cluster, so per-cluster keys would evict the user's own
- * histories.
+ * The command history key that all drills share. Each attempt has a new cluster, so per-cluster keys would evict the
+ * user's own histories.
  */
 const DRILLS = 'drills';
 

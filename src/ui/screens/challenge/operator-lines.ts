@@ -75,7 +75,7 @@ function labelsOf({ pd }: World): string[] {
 export const usesPdCtl = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
   allow.some((word) => Object.hasOwn(GROUPS, word));
 
-/** Whether this is a capacity challenge. It has buttons for adding capacity, so `join` alone needs no command line. */
+/** Whether this is a capacity challenge. Those have a button for adding a store, so `join` needs no command line. */
 export const hasBusyStores = ({ cluster }: Scene): boolean =>
   Number(cluster.config['cpu.request-time'] ?? 0) > 0;
 

@@ -50,7 +50,7 @@ const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; 
     }),
   };
 
-/** There is space for three columns, and puzzles take the whole first one. */
+/** There is space for three columns, and any puzzles fill the first. */
 const columnsOf = ({ deeper }: Chapter): DeeperKind[][] =>
   deeper.puzzle === undefined
     ? [['lesson'], ['experiment', 'rule'], ['challenge', 'story']]

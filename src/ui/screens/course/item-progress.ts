@@ -20,7 +20,10 @@ export interface Achievements {
 
 export type ItemProgress =
   | { readonly kind: 'open'; readonly tries: number }
-  /** The user has finished the item. `missed` counts wrong answers, and is null if no run has answered every question. */
+  /**
+   * The user has finished the item. `missed` counts wrong answers, and is null if they never answered every question in
+   * one run.
+   */
   | { readonly kind: 'seen'; readonly missed: number | null }
   | { readonly kind: 'correct' }
   | { readonly kind: 'solved'; readonly actions: number | null };
@@ -49,11 +52,11 @@ export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievemen
     return actions === undefined ? OPEN : { kind: 'solved', actions };
   }
   const missed = progress.missed?.[id] ?? null;
-  // A challenge that ends in a question counts as solved once that is answered correctly.
+  // A challenge that ends in a question counts as solved once the question is answered correctly.
   if (missed === 0)
     return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
   const { answered = [], done = false } = progress.lessons[id] ?? {};
-  // Earlier releases marked a lesson as done once all its questions at the time were answered, right or wrong.
+  // Earlier releases marked a lesson as done once all the questions it had then were answered, right or wrong.
   const wasTicked = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
   return done || wasTicked ? { kind: 'seen', missed } : OPEN;
 }
@@ -72,8 +75,8 @@ export type NextInCourse =
 const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
 
 /**
- * Checks whether an item is still to do. An unseen lesson always is, but a chapter's intro or finale is not once the user
- * has begun or passed it.
+ * Checks whether an item is still to do. An unseen lesson always is. A chapter's intro or finale no longer is once the
+ * user has started it or moved past it.
  */
 function isPending(place: ItemPlace, earned: Achievements): boolean {
   const { stop, kind, chapter } = place;
@@ -91,7 +94,7 @@ function isPending(place: ItemPlace, earned: Achievements): boolean {
 export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
   ROAD.find((place) => isPending(place, earned)) ?? null;
 
-/** Suggests the next pending item on the course map, or else a lesson with missed answers to retake, or else the workbench. */
+/** Suggests the next pending item on the course map. Failing that, a lesson with wrong answers to retake, or the workbench. */
 export function nextInCourse(earned: Achievements): NextInCourse {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');

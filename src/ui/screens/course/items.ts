@@ -19,7 +19,7 @@ export const DRILLS: readonly ItemPlace[] = ITEMS.filter(({ kind }) => kind === 
 export const sceneOf = (place: ItemPlace): SceneSource | null =>
   familyOf(place) === 'scene' ? (BUILT_IN.find(({ id }) => id === place.id) ?? null) : null;
 
-/** Returns an item's experiment. It is null for the bank example, which is listed as one but opens a cluster screen. */
+/** Returns an item's experiment. The bank example is listed as an experiment but opens a cluster screen, so it gets null. */
 export const experimentOf = ({ id, kind }: ItemPlace): { readonly title: string } | null =>
   EXPERIMENT_SOURCES.find((each) => kind === 'experiment' && each.id === id) ?? null;
 

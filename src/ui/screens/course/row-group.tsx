@@ -15,7 +15,7 @@ interface RowGroupProps {
   readonly icon: IconName;
   readonly title: string;
   readonly about: string;
-  /** The heading is an `h3` inside a chapter's section. */
+  /** Use `h3` inside a chapter's section. */
   readonly Heading?: 'h2' | 'h3';
   readonly children: ReactNode;
   readonly footer?: ReactNode;

@@ -115,7 +115,7 @@ const Regions = () => (
 const Growth = () => (
   <>
     <rect x={53} y={9} width={38} height={23} rx={5} data-look="box light" />
-    {/* Untranslated: PD has this name in every language. */}
+    {/* Untranslated: “PD” is the same in every language. */}
     <Label x={72} y={20.5}>
       PD
     </Label>
@@ -170,7 +170,7 @@ const Transactions = () => (
 // Untranslated: this is a key.
 const ACCOUNT = 'ann';
 
-/** Two transactions read one key at the same moment, and each gets the version of its own snapshot. */
+/** Two transactions read one key at the same moment, and each gets the version from its own snapshot. */
 const Isolation = () => (
   <>
     <Label x={95} y={10} look="key">

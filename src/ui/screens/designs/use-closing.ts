@@ -16,7 +16,7 @@ export const BothDesigns = lazily(() => import('./both-designs.tsx'), 'BothDesig
  * acted, highlighted something or gone back in time.
  */
 export function useEndedClosing(): Scene | null {
-  // A file or draft can reuse a built-in scene's id, but only the built-in scene has that id as its source.
+  // A file or draft can reuse a built-in scene's id, but only a built-in scene has that id as the route's `source`.
   const source = useRoute(sourceIn);
   const isPast = useIsPast();
   return useScene(({ scene, steps, phase, touched, pointed }) => {

@@ -76,8 +76,8 @@ const returnToFigure = (): (() => void) =>
   });
 
 /**
- * Kills or restarts a store when it is selected. In the pictures of keys a click only selects the store, and an embed
- * has no panel that could offer these actions.
+ * Kills or restarts a store when it is selected. In the key diagrams a click only selects the store, and an embed has no
+ * panel to offer these actions.
  */
 function useKillSelected(): void {
   const live = useLive();

@@ -24,7 +24,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { Controls } from './embed-controls.tsx';
 import { isFree } from './embed-store.ts';
 
-/** How long the replay of a whole segment takes, in real time. */
+/** How long it takes to replay one lesson step or the whole run, in real time. */
 const REPLAY_MS = 6000;
 
 /** Returns the time range to replay: from the start of the current lesson step (or of the run) until now. */
@@ -108,7 +108,7 @@ function usePlan(): ReplayPlan | null {
   const version = useSyncExternalStore(live.source.subscribe, () =>
     playing ? null : live.source.liveVersion,
   );
-  // The plan's headlines depend on the narrator, whose text for traffic is loaded later.
+  // The plan's headlines depend on the narrator, which loads its text about traffic later.
   return useMemo(
     () => (version !== null && speaker ? planReplay(live) : null),
     [live, version, speaker],
@@ -116,8 +116,8 @@ function usePlan(): ReplayPlan | null {
 }
 
 /**
- * The player for a shared run. At the end of an unchanged run, Play restarts the replay. Once the run has gone further,
- * Play resumes the simulation.
+ * The player for a shared run. If the run is still as it was shared, Play at its end restarts the replay. Once the run
+ * has gone further, Play resumes the simulation.
  */
 function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): ReactNode {
   const live = useLive();

@@ -89,7 +89,7 @@ async function openRoute(step: number | undefined): Promise<void> {
   // An embed's reduced style sheet does not cover schedules.
   if (found.scene.script.some(({ schedule }) => schedule !== undefined)) await allStyles();
   const start = route.place ?? {};
-  // At the URL's own step, use the URL's full position, which may include a question or a note.
+  // If this is the step in the URL, use the URL's full position, which may include a question or a note.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
   const request = opening;
   await playScene(found.scene, isStart ? start : { step });

@@ -9,7 +9,7 @@ import { openEmbedAt, targetStep } from './embed-store.ts';
 
 /** State that survives the reload. A newer build reads what an older one wrote, so never change a field's meaning. */
 interface ReloadState {
-  /** The builds that have already reloaded. A cache may serve one of them again, which must not cause a reload loop. */
+  /** The builds that have already triggered a reload. A cache may serve one of them again, which must not cause a loop. */
   readonly builds?: readonly string[];
   readonly step?: number | undefined;
   readonly hasDeck?: boolean;

@@ -1,5 +1,5 @@
-// Renders the caption of an embedded Loom. A lesson step's text is true only at its own moment, so at any other the
-// narrator's description of events is shown.
+// Renders an embed's caption. A lesson step's text is true only at the moment it describes, so at other times the
+// narrator's description is shown instead.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

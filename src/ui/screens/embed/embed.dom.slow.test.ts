@@ -6,7 +6,7 @@ import { played } from '../../../testing/fixtures/odds-runs.ts';
 import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 import { lastCommands } from '../../../testing/dom/learner-page.ts';
 
-/** Fakes the script in index.html that marks an embed, and the page around the frame. */
+/** Fakes the index.html script that detects an embed, and the host page around the iframe. */
 async function openEmbed(address: string) {
   const heard: string[] = [];
   const parent = { postMessage: ({ loom }: { loom: string }) => heard.push(loom) };

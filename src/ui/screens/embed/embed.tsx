@@ -1,4 +1,4 @@
-// The root component of an embed, a live figure for another page. It shows one sentence, the picture and a small player.
+// The root component of an embed (a live figure in another page). It shows one sentence, the picture and a small player.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The controls with which a student changes a rule's inputs (facts) in an exercise. Each works by mouse, touch and
+// The controls that a student uses to change a rule's inputs (facts) in an exercise. Each works by mouse, touch and
 // keyboard.
 
 import type { KeyboardEvent, ReactNode } from 'react';
@@ -14,7 +14,7 @@ import { Tag } from './rule-parts.tsx';
 export interface FactPictureProps {
   readonly exercise: Exercise;
   readonly facts: Facts;
-  /** Changes these facts, and adjusts others as needed to keep the case possible. */
+  /** Changes these facts, and adjusts others as needed so that the combination remains possible. */
   readonly set: (changed: Facts) => void;
   /** The rule and its answer, shown between the two cards. */
   readonly children: ReactNode;
@@ -110,7 +110,7 @@ interface HandleProps {
   /** The value of each column of the handle's track. */
   readonly values: readonly number[];
   readonly at: number;
-  /** Whether the handle is drawn in the column after its own. */
+  /** Whether the handle is drawn one column past its position. */
   readonly trails?: boolean;
   readonly onMove: (column: number) => void;
   readonly children?: ReactNode;

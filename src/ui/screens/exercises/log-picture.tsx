@@ -59,7 +59,7 @@ interface LogCardProps extends Pick<FactPictureProps, 'facts'> {
   readonly change: (logs: Logs) => void;
 }
 
-/** Returns the column of the log entry to highlight, the one whose term the rule looks at. */
+/** Returns the column of the log entry to highlight, which is the entry whose term the rule checks. */
 function markedColumn(picture: LogPicture, side: LogSide, { theirs, mine }: Logs): number {
   if (side === 'theirs' || picture === 'append') return theirs.last;
   if (picture === 'two-logs') return mine.last;

@@ -254,8 +254,8 @@ interface ReproductionRowProps {
   readonly judged: number | null;
   readonly small: boolean;
   /**
-   * Whether to mark the row's network cut, and to show the row on a phone even if it is `small`. This is true when none
-   * of the rows belongs to the store that made the decision.
+   * Whether to mark the row's network cut, and to show the row on a phone even if it is `small`. True when the store that
+   * made the decision has no row.
    */
   readonly shows: boolean;
 }

@@ -30,8 +30,8 @@ interface Props {
 }
 
 /**
- * Reads its props only on mount, because it then removes `answer` and `link` from the URL to keep a reload from
- * reapplying them.
+ * Reads its props only on mount, because it then removes `answer` and `link` from the URL so that a reload does not
+ * reapply them.
  */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);

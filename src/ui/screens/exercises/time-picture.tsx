@@ -1,5 +1,5 @@
-// An interactive picture of timestamps for a rule exercise, with draggable markers on one time line for each of two
-// transactions.
+// An interactive picture of timestamps for a rule exercise. Each of two transactions has a time line with draggable
+// markers.
 
 import type { Facts } from '../../../base/flat-rule.ts';
 import { canOccur } from '../../../exercises/cases.ts';
@@ -59,7 +59,7 @@ export function onTheLine(facts: Facts): Facts {
 
 export function Timestamps({ picture, ...props }: FactPictureProps & { picture: TimePicture }) {
   const { exercise, facts, children } = props;
-  // PD never issues a timestamp twice, so a marker skips over one that is taken.
+  // PD never issues the same timestamp twice, so a marker skips any that is already taken.
   const set = (changed: Facts): void => {
     const [name = '', to = null] = Object.entries(changed)[0] ?? [];
     if (typeof to !== 'number') return props.set(changed);

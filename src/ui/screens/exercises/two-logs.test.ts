@@ -1,4 +1,4 @@
-// Tests that the two logs drawn for a case reproduce that case's facts, and that a click keeps them valid.
+// Tests that the two logs drawn for a set of rule inputs yield those same inputs, and that a click keeps them valid.
 
 import { expect, test } from 'vitest';
 import { canOccur, smallCases } from '../../../exercises/cases.ts';

@@ -33,7 +33,7 @@ export const ENDS: Readonly<Record<LogPicture, Readonly<Record<LogSide, string>>
 
 const run = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);
 
-/** Seven indexes that include `low` and `high`. If those are far apart, the ones in between are skipped. */
+/** Returns seven indexes that include `low` and `high`. If the two are far apart, some in between are skipped. */
 function indexesAround(low: number, high: number): number[] {
   if (high - low >= LENGTH) return [...run(low, 3), ...run(high - 2, 4)];
   return run(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);

@@ -33,7 +33,7 @@ export interface ExerciseAttempt {
   readonly facts: Facts;
   /** Counts the calls to `load`. It is the picture's React key, so loading a new case resets the picture. */
   readonly loads: number;
-  /** The state of the test for the text that is now in the editor. */
+  /** The test status for the editor's current text. */
   readonly test: RuleTest;
   /**
    * The counterexample on the screen, which is a run in which the student's rule fails. Null if none is being shown.

@@ -197,7 +197,7 @@ interface MainAction {
   readonly act: () => void;
 }
 
-/** Returns the primary button's label and handler. A single button serves every state, so that it never loses focus. */
+/** Returns the primary button's label and handler. Every state uses the same button, so that it never loses focus. */
 function mainAction(attempt: ExerciseAttempt, afterTask: NavLink | null): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };

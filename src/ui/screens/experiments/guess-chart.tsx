@@ -1,5 +1,5 @@
-// Renders the empty axes on which a student draws a guess of an experiment's result. Each column has a slider, and one
-// drag across the chart sets them all.
+// Renders the empty axes on which a student draws their guess at an experiment's result. Each column has a slider, and
+// one drag across the chart sets them all.
 
 import { least, scaleLinear } from 'd3';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';

@@ -20,7 +20,7 @@ export const runTitle = ({ measure, valueOf }: PlotData, run: ExperimentRun): st
 export const runOrigin = ({ experiment }: PlotData, { point, seed }: ExperimentRun): string =>
   t('Seed {seed} at {point}', { seed, point: pointWords(experiment, point) });
 
-/** Lists what the chart does not show of a run: why it failed, or its other measures. */
+/** Lists the run details that the chart does not show: why it failed, or its other measures. */
 export function runDetails({ experiment, measure }: PlotData, run: ExperimentRun): string[] {
   if (!run.ok) return [run.reason];
   const others = experiment.measures.flatMap((other, i) =>

@@ -1,4 +1,4 @@
-// Renders an experiment's results as a table, with one row for each point and a few of its runs to watch.
+// Renders an experiment's results as a table. Each data point gets a row, with a few of its runs to watch.
 
 import { groups } from 'd3';
 import type { ReactNode } from 'react';

@@ -8,7 +8,7 @@ import type { Experiment, CurveGuess, ExperimentRun } from '../../../experiments
 import { reworded } from '../../../experiments/experiment-file.ts';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';
 
-/** As homework, an experiment requires a guess, and neither the guess nor the answer can be changed once submitted. */
+/** When an experiment is homework, a guess is required, and neither it nor the answer can be changed once submitted. */
 export interface ExperimentHomework {
   readonly guess: CurveGuess | null;
   readonly answer: string | null;

@@ -11,7 +11,7 @@ import { runExperiment } from '../../../experiments/run-experiment.ts';
 import type { TrialStore, TrialState } from './trial.ts';
 import { throttled } from '../../clock/timers.ts';
 
-/** The chart is redrawn less often as it grows, to leave the CPU to the runs. */
+/** Redraw the chart less often as it grows, to leave more CPU time for the runs. */
 const pauseMs = (runs: number): number => 250 + runs / 25;
 
 /** Computes the runs that are still missing, for seeds up to `to`. */

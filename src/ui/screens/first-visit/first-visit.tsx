@@ -39,7 +39,8 @@ export function FirstVisit(): ReactNode {
   const isPast = useIsPast();
   const playing = useSessionState().playing && !isPast;
   const broken = useBrokenInvariants();
-  // Use a built-in first step until the tour's code loads. Both share one button element, so no click or focus is lost.
+  // Use a built-in first step until the tour's code loads. The button element stays the same, so no click or focus is
+  // lost.
   const visit = useStageModel(
     (world, now) => code?.tourViewOf(world, now, broken, playing) ?? openingTour(world),
     [code, broken, playing],

@@ -11,7 +11,7 @@ import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
-/** The state of the pause during a transfer. Only the tour arms it, so transfers sent by programs are never paused. */
+/** The state of the pause during a transfer. Only the tour arms the pause, so it never affects transfers sent by programs. */
 let hold: 'off' | 'armed' | 'holding' = 'off';
 let isStepping = false;
 

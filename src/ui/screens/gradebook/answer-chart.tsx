@@ -1,4 +1,4 @@
-// A bar chart of how a class answered one question, in the gradebook and on the slides of a review.
+// A bar chart of how a class answered one question, shown in the gradebook and on review slides.
 
 import type { ReactNode } from 'react';
 import type { TallyLine } from '../../../grading/tally.ts';
@@ -13,7 +13,7 @@ export const Share = ({ part, of }: { part: number; of: number }): ReactNode => 
 interface Props {
   readonly question: string;
   readonly lines: readonly TallyLine[];
-  /** The number of people that a full bar represents. Defaults to the sum of the lines. */
+  /** The number of people that a full bar represents. Defaults to the sum of all the bars. */
   readonly total?: number;
 }
 

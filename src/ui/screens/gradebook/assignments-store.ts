@@ -116,7 +116,7 @@ export async function readAssignmentFile(file: File): Promise<Read<{ readonly te
 
 const isTaskText = (text: string): boolean => isExperimentText(text) || isPuzzleText(text);
 
-/** Adds a task for each file, or replaces the one with its id. Returns null unless every file is an experiment or a puzzle. */
+/** Adds a task for each file, replacing any with the same id. Returns null unless every file is an experiment or a puzzle. */
 export async function withTaskFiles(
   tasks: readonly Task[],
   files: readonly File[],

@@ -143,7 +143,7 @@ interface MenuProps {
 
 function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
   const { all, earlier } = useAssignments();
-  // Include `chosen`, because an older revision of a workshop plan that was opened from a file is in neither list.
+  // Include `chosen`, which is in neither list if it is an older revision of a workshop plan opened from a file.
   const byName = new Map(
     [...all, ...earlier, ...(chosen ? [chosen] : [])].map((each) => [storageNameOf(each), each]),
   );

@@ -1,5 +1,5 @@
-// The gradebook's dialogs: the roster, the grade export for a learning platform, one student, one cell, and the class's
-// answers to a task.
+// The gradebook's dialogs: the roster, the grade export for a learning platform, a student's or a cell's details, and the
+// class's answers to a task.
 
 import { t } from '../../../language/translate.ts';
 import { keyOf } from '../../../grading/assignment.ts';

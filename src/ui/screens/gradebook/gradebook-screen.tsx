@@ -1,5 +1,5 @@
 // The gradebook screen, which shows each student's progress and what needs the teacher's attention. Without an
-// assignment, it lists runs of single challenges.
+// assignment, it lists attempts at individual challenges.
 
 import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -184,7 +184,7 @@ const identityOf = ({ path, place, payload }: Submission): string =>
 
 function addSubmissions(incoming: readonly Submission[]): void {
   const { submissions, check, assignment } = useGradebook.getState();
-  // An assignment embeds its challenges, so challenge files matter only when grading single challenges.
+  // An assignment embeds its challenges, so challenge files matter only when grading individual challenges.
   const added = check?.assignment === assignment ? incoming : incoming.flatMap(withoutChallenge);
   const known = new Set(submissions.map(identityOf));
   const fresh = added.filter((submission) => !known.has(identityOf(submission)));

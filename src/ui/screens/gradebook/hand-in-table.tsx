@@ -1,4 +1,4 @@
-// The gradebook's table for single challenges, with one row per submission.
+// The gradebook's table for individual challenges, with one row per submission.
 
 import { memo } from 'react';
 import { goalWords, ruleOffWords } from '../../../grading/diagnosis-words.ts';

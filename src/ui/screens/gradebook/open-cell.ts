@@ -47,7 +47,7 @@ export function replayCell({ task, best }: GradeCell): void {
   openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
 }
 
-/** Opens the run from a row of the table of single challenges. */
+/** Opens the run for a row in the table of individual challenges. */
 export function replayListed({ entry, task, row }: SubmissionResult): void {
   if (task?.kind !== 'challenge') return;
   const handIn = handInOf(entry, task);

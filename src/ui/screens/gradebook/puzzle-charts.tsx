@@ -1,4 +1,4 @@
-// Bar charts of how a class did on one puzzle, in the gradebook and on the slides of a review.
+// Bar charts of how a class did on one puzzle, shown in the gradebook and on review slides.
 
 import type { ReactNode } from 'react';
 import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';

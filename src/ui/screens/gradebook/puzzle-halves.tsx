@@ -1,5 +1,5 @@
-// Shows both halves of a student's puzzle solution: the order that breaks it and the fix. The teacher can open each as a
-// schedule.
+// Shows both halves of a student's puzzle solution: the step order that causes the failure, and the fix. The teacher can
+// open each as a schedule.
 
 import type { ReactNode } from 'react';
 import type { PuzzleDiagnosis } from '../../../grading/diagnosis.ts';

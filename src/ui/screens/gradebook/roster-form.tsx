@@ -36,7 +36,7 @@ export function useRosterTable(): RosterTable | null {
 }
 
 /**
- * Says which columns Loom guessed the names from, if the teacher never confirmed them (as in a roster saved by an earlier
+ * Says which columns Loom guessed hold the names, if the teacher never confirmed them (as in a roster saved by an earlier
  * release).
  */
 export function GuessedNames() {

@@ -17,8 +17,8 @@ import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assig
 import type { DroppedSource } from './dropped-files.ts';
 
 /**
- * Imports an assignment file from `sources` and returns the rest. It does so only if none is stored yet, so that a
- * student's file cannot replace the teacher's.
+ * Imports an assignment file from `sources` and returns the other files. Nothing is imported if an assignment is already
+ * stored, so that a student's file cannot replace the teacher's.
  */
 export async function withoutAssignment(
   sources: readonly DroppedSource[],

@@ -12,7 +12,7 @@ export function useRoster(): readonly Student[] {
   return useMemo(() => readRoster(roster ?? '', layout), [roster, layout]);
 }
 
-/** Pass null as `people` when grading single challenges, which use neither the roster nor the teacher's manual matches. */
+/** Pass null as `people` when grading individual challenges, which use neither the roster nor the teacher's manual matches. */
 export function useBook(assignment: Assignment, people: readonly Student[] | null): Gradebook {
   const entries = useEntries(assignment);
   const decisions = useGradebook((state) => state.decisions);

@@ -1,5 +1,5 @@
-// Lets the teacher choose what to grade (an assignment or single challenges), and points out submissions that belong to
-// one of the other options.
+// Lets the teacher choose what to grade (an assignment or individual challenges), and points out submissions that belong
+// to another option.
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';
@@ -11,7 +11,7 @@ import { replaceRoute } from '../../navigation/navigate.ts';
 import { carriedAssignment, useAssignments } from './assignments-store.ts';
 import { chooseAssignment } from './gradebook-store.ts';
 
-/** The dropdown's value for single challenges. All other values are assignment ids. */
+/** The dropdown's value for individual challenges. All other values are assignment ids. */
 export const SINGLE = '';
 
 function choose(id: string): void {

@@ -1,5 +1,5 @@
-// The Handouts page, which prints a lesson's questions with either space for answers or the answers. Each lesson is run
-// first, so the handout matches what the cluster does.
+// The Handouts page, which prints a lesson's questions with either blanks or the answers. Each lesson is run first, so
+// the handout matches what the cluster does.
 
 import { useMemo, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -15,7 +15,7 @@ afterEach(() => {
   vi.resetModules();
 });
 
-/** `capacity` is the longest text that the browser stores. With an `API`, the page is a SCORM package. */
+/** `capacity` is the maximum text length that the browser will store. If `API` is given, the page is a SCORM package. */
 async function open(capacity: number, API?: object) {
   const events = new EventTarget();
   const items = new Map<string, string>();

@@ -91,8 +91,8 @@ function knownSheet(assignment: Assignment, by: string): ScoreSheet | null {
 }
 
 /**
- * Returns the student's local worksheet for the newest revision that has one. An older one still matters, because it
- * holds runs that are too large for the LMS to store.
+ * Returns the student's most recent worksheet in this browser. One from an older revision still matters, because it holds
+ * runs that are too large for the LMS to store.
  */
 function latestSheet(assignment: Assignment, by: string): ScoreSheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {

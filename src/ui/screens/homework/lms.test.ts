@@ -1,4 +1,4 @@
-// Tests the status that is reported to a learning platform, as homework.md describes it.
+// Tests the status reported to a learning platform, as described in homework.md.
 
 import { expect, test } from 'vitest';
 import { emptySheet, withWork, type ScoreSheet } from '../../../grading/score-sheet.ts';

@@ -32,7 +32,7 @@ export function findApi(): ScormApi | null {
         const api = (at as { API?: ScormApi }).API;
         if (api) return api;
       } catch {
-        // A cross-origin window cannot be read, but its parent may be same-origin again.
+        // A cross-origin window cannot be read, but its parent may be same-origin.
       }
     }
   }

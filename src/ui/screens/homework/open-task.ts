@@ -71,7 +71,7 @@ export async function followHomework(
   if (assignment === null || sheet === null || task === undefined || platform === 'finished')
     return redirect({ screen: 'assignment', body: route.body });
   stopOnLeaving(visit, describeTask(assignment, task));
-  // The screens of experiments and puzzles report the student's work themselves.
+  // Experiment and puzzle screens report the student's work themselves.
   if (task.kind === 'experiment' || task.kind === 'puzzle') return;
   if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, registerExercise(task)));
   const { by } = sheet.work;
@@ -177,8 +177,8 @@ function saveRule(task: RuleTask, name: string): void {
   const { sheet } = useHomework.getState();
   const saved = sheet?.work.tasks[keyOf(task)];
   const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
-  // Skip saving if the rule is unchanged. This runs on every keystroke, and tests after the first correct one must not
-  // add tries.
+  // Skip saving an unchanged rule. This runs on every keystroke, and once the rule is solved, further tests must not
+  // count as tries.
   const isKnown = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
   if (text !== undefined && !isKnown)
     saveWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
@@ -229,8 +229,8 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
     const isWon = attempt.solvedAt !== null;
     if (attempt.actions === 0 && !isWon) return;
-    // Count the goals that are met. Solving the challenge adds one more below, because all goals can be met briefly
-    // without solving it.
+    // Count the goals met. A solved challenge earns one extra (below), because all the goals can be met briefly without
+    // solving it.
     const met = attempt.goals.filter((at) => at !== null).length;
     const save = (exported: string): void => {
       const read = readRecording(exported);

@@ -1,4 +1,4 @@
-// A rule exercise as a task of the open assignment.
+// Shows a rule exercise as a task in the open assignment.
 
 import { useMemo } from 'react';
 import { registerExercise } from '../../state/library/custom-exercises.ts';

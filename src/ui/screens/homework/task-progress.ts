@@ -86,8 +86,8 @@ export const taskAfter = (
   tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
 
 /**
- * Returns the student's current block if it is done. The current block contains the last opened task, or else is the last
- * one with any work.
+ * Returns the student's current block if it is done. That is the block with the last opened task or, failing that, the
+ * last block they worked on.
  */
 export function blockJustDone(
   blocks: readonly TaskBlock[],

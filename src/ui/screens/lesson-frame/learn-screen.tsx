@@ -249,8 +249,8 @@ export function SceneColumn() {
 }
 
 /**
- * Returns the minimum number of keys to show on each replica's card. In a small cluster it is four, so that all the
- * keys that the introductory tour uses stay visible.
+ * Returns the minimum number of keys to show on a replica's card. A small cluster shows four, so that every key in the
+ * introductory tour stays visible.
  */
 const minTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;

@@ -13,7 +13,7 @@ import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/sc
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SkipLink } from './lesson-end.tsx';
 
-/** Returns the step number as the URL counts it. An unanswered question shares the number of the step that introduces it. */
+/** Returns the step number used in the URL. An unanswered question has the same number as the step that introduces it. */
 function stepNumber(state: SceneState): number {
   const hasAnswer = (state.steps.at(-1)?.answer ?? null) !== null;
   return Math.max(1, state.steps.length + Number(isQuestionOpen(state) && hasAnswer));

@@ -10,7 +10,7 @@ import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library
 import { isRecord } from '../../../base/plain.ts';
 
 const KEY = 'runs';
-/** A browser keeps about this many entries in a tab's history. */
+/** Roughly the number of entries that a browser keeps in a tab's history. */
 const RUNS_MAX = 50;
 
 const isRun = (data: unknown): data is LessonRun =>
@@ -34,7 +34,7 @@ export function followRuns(): void {
     const misses = missesOf(run, state);
     if (misses !== null) noteMissed(scene.id, misses);
     if (!hasReachedEnd(run, state)) return;
-    // Record answers only at the end, because a lesson counts as seen once all its questions are in `answered`.
+    // Record answers only at the end, or the lesson would count as seen as soon as its last question was answered.
     for (const [step, given] of Object.entries(run.first))
       if (given !== false) noteAnswer(scene.id, step);
     noteDone(scene.id);

@@ -116,7 +116,7 @@ function premiseOf({ steps }: SceneState): StepDone | null {
   return step === undefined || step.answer !== null ? null : step;
 }
 
-/** Returns a function that fills in a text's placeholders with the values bound up to this step. */
+/** Returns a function that fills in placeholders with the values that the script has captured as of this step. */
 const textFormatter = (scene: Scene | null, step: StepDone | null | undefined) =>
   sceneTextRenderer(scene ?? { id: '' }, step?.bound);
 

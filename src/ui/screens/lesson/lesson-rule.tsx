@@ -1,5 +1,5 @@
-// Shows the principle that a lesson teaches, with a button that opens the Raft or TiKV rule behind it and that rule's
-// decision in this step.
+// Shows the principle that a lesson teaches, with a button that opens the underlying Raft or TiKV rule and shows what it
+// decided in this step.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -69,9 +69,7 @@ export function BrokenPrinciple({ text, link }: Props): ReactNode {
   );
 }
 
-/**
- * Shows a button that opens the switched-off rule that the current step mentions. It is for steps without a question.
- */
+/** For a step without a question, shows a button that opens the switched-off rule mentioned in the step. */
 export function NamedRule(): ReactNode {
   const { scene, steps } = useScene();
   const step = steps.at(-1);
@@ -99,8 +97,8 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
 }
 
 /**
- * Shows the button that opens a question's rule in presentation mode, once the answer is revealed. The button goes in
- * the toolbar, because a presentation omits the principle that it usually sits beside.
+ * Shows the button that opens a question's rule in presentation mode, once the answer is revealed. It normally sits
+ * beside the principle, but a presentation omits that, so it goes in the toolbar.
  */
 export function PresentationRuleButton(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();

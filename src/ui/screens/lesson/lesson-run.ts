@@ -6,7 +6,7 @@ import type { SceneState } from '../../state/lesson/scene-store.ts';
 export interface LessonRun {
   /** First answers by step id. Null means “Show me the answer”, and false means that the question was skipped. */
   readonly first: Readonly<Record<string, string | null | false>>;
-  /** Whether the run has visited a step before the last one, as opposed to opening at the end from a link. */
+  /** Whether the reader has visited an earlier step, rather than just following a link to the last one. */
   readonly hasWalked: boolean;
 }
 

@@ -81,7 +81,7 @@ export function Present() {
   );
 }
 
-/** Blurs an element after a mouse click, or the next key from a presentation clicker would draw a focus ring around it. */
+/** Blurs an element after a mouse click, so that the next press of a presentation clicker does not give it a focus ring. */
 function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
   const focused = currentTarget.querySelector<HTMLElement>(':focus:not(input, select)');
   if (detail > 0 && !focused?.closest('.present-rule')) focused?.blur();
@@ -124,7 +124,7 @@ function ProjectedView({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
-  // Replace the step's text once the user has dragged something in the picture, because it describes only the original
+  // Replace the step's text once the user drags something in the picture, because the text describes only the original
   // run.
   const instead = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
   const own =

@@ -64,7 +64,7 @@ export const listenToSlideKeys = (turn: AdvanceSlide): (() => void) =>
     if (key.startsWith('Arrow') && isInside(event, TAKES_ARROWS)) return null;
     // A dialog on a slide, such as the one with a link to copy, handles its own keys.
     if (routeKindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
-    // Leave the key to the help dialog if it is open, and let Escape cancel an active tool first.
+    // If the help dialog is open, let it handle the key. If a tool is active, let Escape cancel the tool first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
     const { black } = usePresentation.getState();

@@ -52,7 +52,7 @@ export function placeOnProjector(
 /** The font sizes to try in the Traffic view. It never gets the largest one, because its charts take up some of the height. */
 const TRAFFIC_FONT_SIZES = [23, 20, 17];
 
-/** The largest scale at which the picture fits into a box on the slide. */
+/** The largest scale at which the picture fits in a box on the slide. */
 export const scaleIn = (
   box: Size,
   overview: Overview,

@@ -1,4 +1,4 @@
-// The frame of every slide: a title, and a body that takes the remaining height.
+// The frame around every slide: a title, and a body that fills the remaining height.
 
 import type { ReactNode } from 'react';
 import { useShrinking } from '../../components/use-fitting-scale.ts';

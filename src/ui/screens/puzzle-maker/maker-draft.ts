@@ -1,4 +1,4 @@
-// Defines the fields of the form that makes a puzzle from a schedule, and converts them into a puzzle.
+// Defines the form fields for making a puzzle from a schedule, and converts their values into a puzzle.
 
 import { digestOf } from '../../../base/hash.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
@@ -36,7 +36,7 @@ export const hazardsIn = (schedule: Schedule): Hazard[] => [
   ]),
 ];
 
-/** Derives a puzzle id from its title. Falls back to a hash if the title does not make a short ASCII id. */
+/** Derives a puzzle id from its title. Falls back to a hash if the title does not yield a short ASCII id. */
 function idOf(title: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const name = words.join('-');

@@ -49,7 +49,7 @@ const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: 
   }),
 );
 
-/** Placeholder texts for the search, so that typing does not restart it. */
+/** Dummy text for the solvability search, so that typing a title or story does not restart it. */
 const ANY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
 
 interface Search {
@@ -209,7 +209,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
 interface RuleProps {
   readonly plan: RunPlan;
   readonly rules: PuzzleRules;
-  /** A field shown next to the choice of what breaks the puzzle. */
+  /** A field shown next to the “An order breaks it if” dropdown. */
   readonly children: ReactNode;
 }
 

@@ -38,7 +38,7 @@ function useTurnKeys({ choice, undo }: Turns): void {
   useEffect(() => listenToKeys('schedule', onKey), []);
 }
 
-/** `isBroken` is null until a complete order has been checked. */
+/** `isBroken` is null until the student has ordered all the steps and the result has been checked. */
 function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Wording {
   if (given === '')
     return {

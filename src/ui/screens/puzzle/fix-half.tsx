@@ -53,7 +53,7 @@ function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | un
     return { what: t('This order is fine, but others are not.'), then: about };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
-  // A run's description covers only its worst outcome, so a forbidden wait may need to be mentioned separately.
+  // A run's description covers only its worst outcome, so if the fix failed by causing a wait, say that separately.
   const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
   return {
     what: t('This order beats your fix.'),

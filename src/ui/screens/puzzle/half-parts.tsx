@@ -35,8 +35,8 @@ export function rolesOf(puzzle: Puzzle): string[] {
 }
 
 /**
- * Switches between “Break it” and “Fix it”. The latter would give away a breaking order, so it is locked until the
- * student finds one.
+ * Switches between “Break it” and “Fix it”. “Fix it” would reveal an order that causes the anomaly, so it is locked until
+ * the student finds one.
  */
 export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
   const isClosed = answer.order === null;

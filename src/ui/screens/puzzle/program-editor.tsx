@@ -80,7 +80,7 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
       direction < 0
         ? t('{name}: move “{step}” earlier', { name, step: label })
         : t('{name}: move “{step}” later', { name, step: label });
-    // Never use `disabled` here, because the button would lose focus when its step reaches either end.
+    // Never use `disabled` here, because the button would lose focus once its step can move no further.
     return (
       <Button
         look="bare small"

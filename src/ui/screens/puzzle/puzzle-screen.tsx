@@ -14,7 +14,7 @@ import { usePuzzleAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
-  /** The student's solutions so far to the two halves: breaking the schedule and fixing it. */
+  /** The student's answers so far for both halves of the puzzle: breaking the schedule and fixing it. */
   readonly answer: PuzzleAnswer;
   /** Called with the whole answer whenever a half is solved. */
   readonly onAnswer: (answer: PuzzleAnswer) => void;

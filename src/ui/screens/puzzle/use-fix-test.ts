@@ -32,9 +32,9 @@ export interface FixTest extends FixResults {
   readonly plan: RunPlan;
   readonly list: OrderList;
   readonly isDone: boolean;
-  /** Each goal, with the orders that miss it so far. */
+  /** Each goal, with the orders found so far that violate it. */
   readonly goals: readonly { readonly hazard: Hazard; readonly missedBy: readonly string[] }[];
-  /** The first order that was found to miss a goal. */
+  /** The first order found to violate a goal. */
   readonly beatenBy: string | undefined;
   readonly isFixed: boolean;
 }

@@ -1,4 +1,4 @@
-// Tests that the same cuts and repairs count as the same fault everywhere, whichever commands express them.
+// Tests that network cuts and repairs with the same effect count as the same fault, whichever commands caused them.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
@@ -11,7 +11,7 @@ import { bandsOf } from './recovery-model.ts';
 const STORES = ['s1', 's2', 's3'];
 const NODES = [...STORES, 'c1', 'c2', 'pd1'];
 
-/** Each spelling is a list of console lines, which may run in any order. */
+/** Equivalent ways to cause one fault. Each is a list of console lines that may run in any order. */
 type Spellings = string[][];
 
 function shuffled(rng: Rng, list: readonly string[]): string[] {

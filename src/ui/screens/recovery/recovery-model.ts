@@ -52,7 +52,7 @@ export interface RecoveryModel {
   /** Sorted worst first if they do not all fit, and in key order otherwise. */
   readonly columns: readonly RecoveryColumn[];
   readonly survivors: readonly NodeId[];
-  /** The stores named as failed that still have their disks. */
+  /** The stores that were declared failed but still have their disks. */
   readonly restartable: readonly NodeId[];
   /** Lanes for the survivor that is furthest behind and for the failed stores. Empty if nothing is lost. */
   readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly NodeStateBand[] }[];
@@ -79,7 +79,7 @@ export const firstOf = (names: readonly string[], most: number): string =>
       : names,
   );
 
-/** Describes what the latest recovery lost, for the entries that Loom still has. */
+/** Describes the entries lost in the latest recovery, as far as Loom still has a record of them. */
 export function lossSentences({ recovery: { run, losses } }: World): string[] {
   const lost = losses
     .filter(({ at }) => at >= (run?.stages[0]?.at ?? Infinity))
@@ -188,7 +188,7 @@ export function recoveryModel(
   };
 }
 
-/** The range from the fault that made the survivor (the first lane) miss a write, until the last store failed. */
+/** The time range from the fault that made the survivor (the first lane) miss a write to the last store failure. */
 function timeRangeOf(lanes: readonly NodeStateBand[][], writes: readonly Micros[], now: Micros) {
   const [behind = [], ...failed] = lanes;
   const firstWrite = Math.min(now, ...writes);
@@ -272,7 +272,7 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
     : t('{key} goes back to {before}', { key: shown(first.key), before: shown(before) });
 }
 
-/** For a Region with no lost confirmed writes to list, explains how it is still harmed, or says that it is not. */
+/** For a Region with no lost confirmed writes to list, describes any other damage or says that there is none. */
 function whyNoneLost(
   { region, survivor, unconfirmed, hasMore }: RegionForecast,
   harmed: readonly TxnForecast[],

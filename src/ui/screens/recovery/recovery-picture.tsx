@@ -33,7 +33,7 @@ interface PictureProps {
   readonly model: RecoveryModel;
   /** Whether the recovery has finished, in which case the model no longer matches what an admin sees. */
   readonly isRecovered: boolean;
-  /** Shows the moment at which a write was confirmed. */
+  /** Jumps to the moment when a write was confirmed. */
   readonly onShow: (write: LostWrite) => void;
 }
 

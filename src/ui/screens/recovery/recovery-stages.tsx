@@ -1,4 +1,5 @@
-// A dialog that shows the stages and losses of the latest unsafe recovery, however it was started, and can abort it.
+// A dialog that shows the stages and losses of the latest unsafe recovery, no matter how it was started, and lets the
+// user abort it.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';

@@ -1,5 +1,5 @@
 // The unsafe recovery dialog. It shows what will be lost, asks for confirmation, and then follows PD's stages. The
-// simulation pauses while it asks.
+// simulation is paused until the user decides.
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

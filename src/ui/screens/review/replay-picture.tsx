@@ -1,4 +1,4 @@
-// Draws one frame of a replay in the challenge's picture of the cluster, as large as the slide allows.
+// Draws one replay frame, using the challenge's cluster picture, as large as the slide allows.
 
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';

@@ -108,7 +108,7 @@ interface ActionsProps {
   readonly onChoose: (action: number) => void;
 }
 
-/** The maximum number of actions to list around the current one, so that the font stays large. */
+/** The maximum number of actions to list around the current one. The limit keeps the font large. */
 const ACTIONS_SHOWN = 6;
 
 function Actions({ sentences, taken, onChoose }: ActionsProps): ReactNode {

@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
-  // Accept dropped submissions on every slide. Otherwise the page would open the file and show its name to the class.
+  // Accept dropped submissions on every slide, or the page would open the file and show its name to the class.
   const isOver = useDrops();
   useHiddenNotices();
   useGradebookOf(assignment);

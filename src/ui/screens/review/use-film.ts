@@ -7,7 +7,7 @@ import type { Film } from '../../../grading/review-film.ts';
 import type { StudentRun } from '../../../grading/review-runs.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 
-/** `unavailable` means that `filmOf` refused the run, and `failed` that the worker failed. */
+/** `unavailable` means that `filmOf` rejected the run, and `failed` means that the worker failed. */
 export type FilmState = Film | 'loading' | 'unavailable' | 'failed';
 
 export function useFilm(scene: Scene, run: StudentRun | null): FilmState {

@@ -19,7 +19,7 @@ const WIDE = '(width >= 600px)';
 /** The minimum frame height for showing the grid of other runs when the headline is stacked above the table. */
 const HEIGHT_FOR_SQUARES = 720;
 
-/** The route that the embed opened with. Starting over needs it, because the reader's changes modify the URL. */
+/** The embed's initial route, saved for starting over because the reader's changes modify the URL. */
 let firstRoute: ScheduleRoute | undefined;
 let openings = 0;
 

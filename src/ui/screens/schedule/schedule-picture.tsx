@@ -25,7 +25,7 @@ import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 const SLIDE = { width: 1280, height: 720 };
 /** The space taken by the text and margins beside the table, and by the headings above it. */
 const AROUND = { width: 360, height: 56 };
-/** The width of each column in the crash grid: one for each point in the commit, and one for the names. */
+/** The column width in the crash grid, which has a column for each crash point in the commit and one for the names. */
 const CRASH_COLUMN = 160;
 
 export interface ScheduleSnapshot {

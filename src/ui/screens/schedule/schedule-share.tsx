@@ -1,4 +1,4 @@
-// The Share menu of a schedule's screen.
+// The Share menu on the schedule screen.
 
 import { useCallback, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -20,7 +20,7 @@ import { useOpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { LAST_STEP, stepScheduleSlide, useSlideSteps } from './slide-steps.ts';
 
-/** The slide is laid out at this size or larger, and then scaled to its real size. */
+/** The slide is laid out at this size or larger, and then scaled to fit. */
 const MIN_LAYOUT_SIZE = { width: 1120, height: 620 };
 /** An embed never shrinks below this scale, because its reader can scroll instead. */
 const EMBED_SCALE_MIN = 0.8;
@@ -49,7 +49,7 @@ interface Props {
   readonly route: ScheduleRoute;
   /** `turn` moves one step, and returns false if there is no step in that direction. */
   readonly Controls: ComponentType<{ readonly turn: (way: DeckDirection) => boolean }>;
-  /** Set for an embed. It starts at step `first`, and has room for columns only if it is wide. */
+  /** Present only in an embed, which starts at step `first` and uses columns only if `isWide`. */
   readonly embed?: { readonly first: number; readonly isWide: boolean };
 }
 

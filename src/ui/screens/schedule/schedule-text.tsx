@@ -29,7 +29,7 @@ import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 
 export interface TypedText {
-  /** The field's text while it is invalid, and therefore not in the URL. */
+  /** The field's text while it is invalid. Valid text is stored in the URL instead. */
   readonly draft: string | null;
   readonly type: (text: string) => void;
   /** Shows a schedule that was edited with the mouse, or reports why it is invalid. */
@@ -47,7 +47,7 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   useEffect(() => {
     const note = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
     note();
-    // Save the draft again after every navigation, because a URL change clears the history entry's note.
+    // Save the draft again after every navigation, because a URL change clears the state in the history entry.
     return useNavigation.subscribe(note);
   }, [draft]);
   const take = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
@@ -69,7 +69,7 @@ function remarkOn(read: ScheduleParse, { example, plan }: OpenSchedule): string 
       hasSteps(plan) ? t('The picture still shows the last good schedule.') : null,
     ]);
   const implied = read.schedule.steps.slice(read.written).map(printStep);
-  // Only built-in examples show the conflict serializability test here. Other schedules have it in the headline.
+  // Show the conflict serializability test here only for built-in examples. Other schedules show it in the headline.
   return paragraph([
     example ? conflictWords(testConflicts(read.schedule)) : null,
     read.hasUnlocks

@@ -58,7 +58,7 @@ function textbookAnswer(schedule: Schedule, isWrong: boolean): string {
   ]);
 }
 
-/** A live region, so a screen reader announces the text whenever it changes. */
+/** An ARIA live region, so that screen readers announce the text whenever it changes. */
 export const LiveWords = ({ words }: { readonly words: Wording }): ReactNode => (
   <div aria-live="polite">
     <h1>

@@ -37,7 +37,7 @@ export const scheduleSlideProgress = (): { readonly done: number; readonly steps
 });
 
 /**
- * Registers the slide's steps for navigation. The last of the `frames` shows the verdict, and a slide deck enters at step
+ * Registers the slide's steps for navigation. The last frame shows the verdict. In a slide deck, the slide opens at step
  * `first`.
  */
 export function useSlideSteps(frames: number, isComing: boolean, first: number): void {

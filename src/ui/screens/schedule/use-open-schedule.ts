@@ -13,7 +13,7 @@ export interface OpenSchedule {
   /** The plan has no steps if the text is empty or invalid. */
   readonly plan: RunPlan;
   readonly example: ScheduleExample | undefined;
-  /** The reason that the URL's schedule cannot be shown, if any. */
+  /** Why the schedule in the URL cannot be shown, or null if it can. */
   readonly problem: string | null;
 }
 

@@ -61,7 +61,7 @@ export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) =
 
 export const removedWords = (name: string): string => t('Removed {name}.', { name });
 
-/** `edit` is null where the screen has no room for the editor. */
+/** `edit` is null if the screen is too small for the editor. */
 export function DraftRows({
   edit,
   say,

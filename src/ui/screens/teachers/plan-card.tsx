@@ -18,10 +18,10 @@ import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
 
-/** The selected week's index for each plan. It is stored outside the card, which also appears on the run sheet. */
+/** The index of each plan's selected week. It is stored outside the card, so that the run sheet's card shares it. */
 const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
 
-/** `children` is the button for the run sheet. */
+/** `children` is the run sheet button. */
 export function PlanCard({
   plan,
   children,

@@ -1,4 +1,4 @@
-// A workshop plan's run sheet, for printing or presenting: what happens at each minute, and what the class should learn.
+// A workshop plan's run sheet, for printing or presenting: a minute-by-minute agenda and what the class should learn.
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, keyOf, type Task } from '../../../grading/assignment.ts';
@@ -33,7 +33,7 @@ import { PlanCard } from './plan-card.tsx';
 export function RunSheet(): ReactNode {
   const named = useRoute((route) => route.screen === 'teachers' && route.plan);
   const plan = PLANS.find(({ id }) => id === named);
-  // A URL that names no plan shows the list of plans.
+  // If the URL matches no plan, show the list of plans.
   if (plan === undefined) return <ForTeachers />;
   return (
     <SplitPage
@@ -108,8 +108,8 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
       <small>{t('One slide')}</small>
     </p>
   );
-  // Build the links to the intro slides. In a welcome slot they are listed last, because its advice is about the slide
-  // before them.
+  // Links to the intro slides. In the welcome row they come last, because that row's advice is about the welcome slide,
+  // which precedes them.
   const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>

@@ -47,7 +47,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
   }, [recording, index, isRuleSecret]);
   const nudge = (by: 1 | -1, word: string) => {
     const next = nudged(recording, change, by);
-    // Use `aria-disabled`, because a button with `disabled` would lose the focus while the user keeps pressing it.
+    // Use `aria-disabled`, because `disabled` would take focus away from a button that the user is still pressing.
     return (
       <Button aria-disabled={next === null} onClick={() => next !== null && onChange(next)}>
         {word}

@@ -71,7 +71,7 @@ export function differencesOf(
   }
   for (const card of cards) {
     const { store } = card;
-    // Skip the replicas of a store whose status differs, because the status is more useful than a list of everything it
+    // If a store's status differs, skip its replicas. The status is more useful than a list of everything the store
     // missed.
     if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
@@ -95,7 +95,7 @@ function nodeFacts(world: World, node: NodeId): string[] {
   return [nodeStatusWord(status), kind === 'store' ? holds : work];
 }
 
-/** Replicas are matched by their keys, because the histories may give their Regions different ids. */
+/** Matches replicas by key range, because the same Region may have different ids in the two histories. */
 function replicaAt(world: World, store: NodeId, bound: Bytes): Replica | undefined {
   const { rows, replicas } = replicaTableOf(world);
   return replicas.get(store)?.[rowAt(rows, bound)];

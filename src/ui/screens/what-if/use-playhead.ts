@@ -7,7 +7,7 @@ import { advanceReplay } from '../../state/cluster/replay-pace.ts';
 import { addPlayer } from '../../state/cluster/frame-loop.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** A short interval is slowed down and a long one sped up, so that playback takes about this long. */
+/** Playback is slowed down or sped up so that its duration falls in this range. */
 const PLAY_MS = { least: 6000, most: 20_000 };
 
 const usualMs = (length: Micros): number =>

@@ -42,8 +42,8 @@ export function historyNameOf(
 }
 
 /**
- * Returns the texts for a “What if” change, naming either “you” or the lesson as the one who issued the command. This
- * depends on the command's time, because a run can contain commands from both.
+ * Describes a “What if” change, attributing the command to either “you” or the lesson. A run can contain commands from
+ * both, so this depends on when the command was issued.
  */
 export const changeInScene = (
   scene: SceneState,

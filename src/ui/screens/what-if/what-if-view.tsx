@@ -47,7 +47,7 @@ import type { Layers } from '../../navigation/route.ts';
 const close = (): void => closeLayer('whatIf');
 
 const EXTENSION: Micros = 5_000_000;
-/** How much time after the change the two timelines show initially. The user can zoom out to see the rest. */
+/** How much time the two timelines initially show after the change. The user can zoom out to see the rest. */
 const ZOOMED: Micros = 15_000_000;
 
 type Subject = NonNullable<Layers['whatIf']>;
@@ -260,10 +260,7 @@ interface KeepHistoryProps {
   readonly chosen: NodeId | null;
 }
 
-/**
- * The buttons that add the alternative history to the cluster, either as it is or with a kill or restart at the
- * playhead.
- */
+/** The buttons that switch the cluster to the alternative history, optionally killing or restarting a node at the playhead. */
 function KeepButtons({ result, isStale, at, chosen }: KeepHistoryProps) {
   const session = useSession();
   const [isBusy, setBusy] = useState(false);

@@ -41,10 +41,10 @@ function TrafficButton(): ReactNode {
   );
 }
 
-/** Renders one action's button. It is never disabled; if the action is unavailable, hovering or pressing it explains why. */
+/** Renders an action's button. It is never disabled: if the action is unavailable, hovering or clicking explains why. */
 function OneAction({ type }: { readonly type: QuickAction }): ReactNode {
   const { session } = useLive();
-  // Track hover, because computing the tooltip searches the cluster's keys and is too costly to do all the time.
+  // Compute the tooltip only on hover, because it searches the cluster's keys, which is expensive.
   const [isHovered, setHovered] = useState(false);
   const hint = useModel(
     (world) => {

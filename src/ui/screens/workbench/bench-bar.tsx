@@ -95,7 +95,7 @@ function DesktopBar() {
   );
 }
 
-/** The phone bar's only exit button. Where it leads depends on how the workbench was opened. */
+/** The only exit button in a phone's top bar. Where it leads depends on how the workbench was opened. */
 function ExitButton() {
   const isInScene = useInScene();
   const [, backWords] = useOrigin();

@@ -108,5 +108,5 @@ function LegendLink() {
   );
 }
 
-/** The element is created once, so that `Stage` gets the same prop and need not render whenever `Bench` does. */
+/** Created once, so that `Stage` always gets the same prop and does not re-render with `Bench`. */
 const LEGEND = <LegendLink />;

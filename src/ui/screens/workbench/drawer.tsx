@@ -29,8 +29,8 @@ export function Drawer() {
   const resize = (pixels: number): void =>
     usePanels.setState({ drawerHeight: Math.max(MIN_HEIGHT, Math.round(pixels / typeScale())) });
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
-  // On a phone, hide the drawer while the bottom sheet or command palette is open, and otherwise show only its newest
-  // part.
+  // On a phone, hide the drawer while the bottom sheet or command palette is open. Otherwise show only its most recently
+  // opened section.
   if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
   const shown = phone ? parts.slice(-1) : parts;
   const nudge = (event: KeyboardEvent): void => {

@@ -1,4 +1,4 @@
-// Saves which panels are open beside each view in local storage. Lessons start with the default panels and save nothing.
+// Remembers in localStorage which panels are open beside each view. Lessons start with the defaults and save nothing.
 
 import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The ⋯ menu on a phone. There is no room for submenus, so the cluster menu and Share replace its contents.
+// The ⋯ menu on a phone. There is no room for submenus, so the cluster and Share menus open in its place.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -30,7 +30,7 @@ function connectionWords(playground: PlaygroundConnection | null, calls: number)
   return calls > 0 ? t('Disconnected. Its calls stay here.') : t('No program is connected');
 }
 
-/** Like the call list, this renders only as often as `useCallLog` updates. */
+/** Like the call list, this re-renders only when `useCallLog` updates. */
 export function ProgramColumn() {
   const live = useLive();
   const { playground } = useSessionState();
@@ -103,8 +103,8 @@ export function ProgramColumn() {
 }
 
 /**
- * While a call is being described, “Show the slowest call” is offered only above this many calls. In a shorter list it is
- * easy to spot.
+ * A call's description offers “Show the slowest call” only if there are more calls than this. In a shorter list, the
+ * slowest is easy to spot.
  */
 const FEW_CALLS = 12;
 

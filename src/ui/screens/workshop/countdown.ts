@@ -5,7 +5,7 @@ import { wallClock } from '../../clock/wall-clock.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 export interface Countdown {
-  /** The minutes that the plan allows. If an edit changes them, the countdown restarts. */
+  /** The minutes allotted in the plan. If this is edited, the countdown restarts. */
   readonly minutes: number;
   /** The wall-clock time at which the countdown was last on screen. */
   readonly seenAt: number;
@@ -18,7 +18,7 @@ export interface Countdown {
 
 export const MINUTE_MS = 60_000;
 
-/** A slide that is left within this time counts as skipped. */
+/** If the presenter leaves a slide within this time, it counts as skipped. */
 const GLANCE_MS = 10_000;
 
 /** A countdown that has been hidden this long is assumed to be left over from a practice run. */

@@ -1,5 +1,5 @@
 // The illustrations on a workshop plan's intro slides, in the style of the course map's sketches. Screen readers skip
-// them, because the slides' text says the same.
+// them, because the slides' text says the same thing.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -63,7 +63,7 @@ export const StoresSketch = (): ReactNode => (
 export const RegionsSketch = (): ReactNode => (
   <Frame>
     <Machine x={55} name={t('Client {name}', { name: 'c1' })} />
-    {/* Untranslated: PD has this name in every language. */}
+    {/* Untranslated: “PD” is the same in every language. */}
     <Machine x={208} name="PD" />
     <path d="M203 28h-55m6-3.5-6 3.5 6 3.5" data-look="moves" />
     <Label x={176} y={5} look="moves">

@@ -1,5 +1,5 @@
 // Builds the link that a class uses to open an assignment on a hosted Loom. A plan's unedited assignment is built in, so
-// a short URL can name it. Any other assignment is encoded in the link.
+// it gets a short URL. Any other assignment is encoded in the link.
 
 import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';
 import { revisionNumber, studentsCopy, type Assignment } from '../../../grading/assignment.ts';
@@ -15,7 +15,7 @@ export interface JoinLink {
   readonly isScannable: boolean;
 }
 
-/** This many bytes fill a QR code of 97 by 97 modules, which leaves 4 pixels per module on a 720-pixel-high slide. */
+/** The capacity in bytes of a 97×97-module QR code, which gets 4 pixels per module on a slide 720 pixels high. */
 const SCANNABLE_MAX = 858;
 
 /** The revision is part of the name, so that the address opens the same tasks after Loom is updated. */
@@ -28,7 +28,7 @@ function plannedAssignment(name: string): Assignment | undefined {
   return revision === undefined ? revisions.at(-1) : revisions[Number(revision) - 1];
 }
 
-/** `base` is the page's URL. If the page is a class file, `opening` is the link that it opens automatically. */
+/** `base` is the page's URL. In a class file (Loom saved as one file), `opening` is the link that it opens on startup. */
 export function joinLinkOf(assignment: Assignment, base: string, opening?: string): JoinLink {
   const fragment = assignmentFragment(assignment);
   const plan = shortName(assignment);

@@ -37,7 +37,7 @@ export const lessonSlideOf = ({ id }: Task): string => LESSON_SLIDE + id;
 
 const discussionSlideOf = (slot: Slot): string => `discuss-${firstSlideOf(slot)}`;
 
-/** Returns the id of the slide with which a slot begins. */
+/** Returns the id of an agenda slot's first slide. */
 export function firstSlideOf({ kind, tasks, block }: Slot): string {
   if (kind === 'present') return lessonSlideOf(must(tasks[0], 'a lesson to present'));
   return block === undefined ? kind : `${kind}-${block.id}`;
@@ -81,8 +81,8 @@ export const summarySlideOf = (schedule: readonly Slot[]): Slide => ({
 });
 
 /**
- * Returns all of a meeting's slides. The welcome slide is included even if the agenda has no time for it, because it says
- * how to open the assignment.
+ * Returns all of a meeting's slides. The welcome slide explains how to open the assignment, so it is included even if it
+ * is not on the agenda.
  */
 export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
   WELCOME,
@@ -114,7 +114,7 @@ export const outlineOf = (slides: readonly Slide[]): Slide[] =>
   slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
 
 /**
- * Returns a lesson's slide title. A chapter's opening lesson is labeled as the simple design, so that the class does not
+ * Returns a lesson's slide title. A chapter's opening lesson is labeled “The simple design”, so that the class does not
  * mistake its flaws for TiKV's.
  */
 const lessonName = (scene: Scene): string =>

@@ -1,4 +1,4 @@
-// A plan's last slide, which shows each chapter of the meeting with what it taught.
+// A workshop plan's last slide, which lists the chapters covered and what each one taught.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -10,7 +10,7 @@ import { numbersOf, type Slide } from './slides.ts';
 
 type SlideWithTasks = Extract<Slide, { readonly block: unknown }>;
 
-/** A longer list is divided into columns, and leaves out each task's kind and minutes. */
+/** A list with more tasks than this is split into columns and omits each task's kind and duration. */
 const ROOMY_TASKS_MAX = 6;
 const ROWS_MAX = 10;
 

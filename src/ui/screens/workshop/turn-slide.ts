@@ -12,20 +12,20 @@ import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { indexOfSlide, type Slide } from './slides.ts';
 
-/** Whether the lesson is still loading the step at which the slide opens it. */
+/** Whether the lesson is still loading the slide's initial step. */
 export const isLoading = ({ phase, steps }: SceneState): boolean =>
   phase === 'coming' && steps.length === 0;
 
 /**
- * Checks whether moving in this direction leaves the lesson. Other key presses are ignored while it loads, as they would
- * skip an unseen step.
+ * Checks whether moving in this direction leaves the lesson. While a lesson loads, only such moves are allowed, because
+ * any other would skip an unseen step.
  */
 function leadsOut(scene: Scene, place: SceneAnchor, direction: DeckDirection): boolean {
   const edge = direction === 'next' ? scene.script.length : 1;
   return place.question === undefined && stepsAt(scene, place) === edge;
 }
 
-/** Moves one step or slide. It reads the route afresh, because several key presses can arrive before React renders again. */
+/** Moves one step or slide. It rereads the route, because several key presses can arrive before React re-renders. */
 export function turnSlide(slides: readonly Slide[], direction: DeckDirection): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;

@@ -32,7 +32,7 @@ interface Props {
   readonly route: RouteTo<'slides'>;
   /** The page's usual screen, which draws the open lesson or says why it failed. */
   readonly lesson: ReactNode;
-  /** The Help dialog, for slides that do not show the `lesson` screen, which has its own. */
+  /** The Help dialog for non-lesson slides. The `lesson` screen has its own. */
   readonly help: ReactNode;
 }
 
@@ -41,7 +41,7 @@ export function Workshop(props: Props): ReactNode {
   const meeting = meetingNamed(id);
   const stored = useAssignments(({ all }) => all.find((each) => each.id === id));
   const assignment = useMemo(() => {
-    // Prefer the class file's assignment, because that is what the students have, whatever this browser has stored since.
+    // Prefer the assignment in the class file to the one stored in this browser, because it is what the students have.
     const carried = carriedAssignment();
     const inFile = carried?.ok && carried.assignment.id === id ? carried.assignment : undefined;
     return (
@@ -66,7 +66,7 @@ export function Workshop(props: Props): ReactNode {
 
 interface SlidesProps extends Props {
   readonly assignment: Assignment;
-  /** Without a meeting, only the review is presented. */
+  /** The workshop session to present, or undefined to present only the class review. */
   readonly meeting: Meeting | undefined;
 }
 
@@ -112,7 +112,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   );
 }
 
-/** Starts the slide's lesson, and corrects an address whose slide does not exist. */
+/** Starts the slide's lesson, and corrects the URL if it names a slide that does not exist. */
 function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;

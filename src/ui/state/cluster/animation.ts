@@ -11,14 +11,14 @@ import { useFrame, useLive, useShown } from './live.ts';
 /** With reduced motion, a picture is redrawn at most this often. */
 const REDUCED_MOTION_MS = 250;
 
-/** Draws after every render, and in every frame unless the reader prefers reduced motion. */
+/** Draws after every render and, unless the user prefers reduced motion, on every frame. */
 export function useMotion(draw: (now: Micros) => void): void {
   const source = useShown();
   const live = useLive();
   const isReduced = useReducedMotion();
   const drawnAt = useRef(0);
   useFrame((now, wallMs) => {
-    // Never skip a frame while time is stopped, because no later frame would make up for it.
+    // Never skip a frame while time is stopped, because there may be no later frame to draw the change.
     const isMoving = live.source.looking?.replaying ?? live.session.state().playing;
     if (isReduced && isMoving && wallMs - drawnAt.current < REDUCED_MOTION_MS) return;
     drawnAt.current = wallMs;
@@ -40,7 +40,7 @@ export function useVisible<T extends { readonly key: string }>(
   return visible;
 }
 
-/** Mounted elements by id. `ref={parts.ref(id)}` keeps an element here until it unmounts. */
+/** Mounted elements by id. `ref={parts.ref(id)}` registers an element until it unmounts. */
 export class ElementMap<Part extends Element> extends Map<string, Part> {
   ref(id: string) {
     return (element: Part) => {
@@ -69,7 +69,7 @@ export function useMessageAnimator<Position extends Point>(
   const parts = { marks: useElementMap<SVGGElement>(), trails: useElementMap<SVGPathElement>() };
   useMotion((now) => {
     const positions = locate(now);
-    // In batch mode, time and messages do not move between batches.
+    // Under heavy load the frame loop advances time in batches, and messages do not move in between.
     if (positions.size > 0 && !isBatching()) keepSmooth();
     place(parts, positions);
     decorate(positions, parts, now);

@@ -12,13 +12,16 @@ import { isTooFast, idleDelayMs } from './idle-delay.ts';
 import type { WorldSource } from './world-source.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
-/** Draws one frame at the instant shown. */
+/** Draws one frame for the displayed time. */
 export type FrameListener = (now: Micros, wallMs: number) => void;
 
 const PANELS_EVERY_MS = 80;
 /** Above this speed no messages are drawn, and the stage updates only as often as the panels. */
 const STAGE_UP_TO: Micros = 2_000_000;
-/** While the engine fast-forwards through a long wait, nobody can follow the picture, and every frame slows the engine. */
+/**
+ * The redraw interval while fast-forwarding through a long wait, when nobody can follow the picture and frames only slow
+ * the engine.
+ */
 const RUSH_EVERY_MS = 500;
 /** The redraw interval at top speed. It is shorter than when fast-forwarding, because the user is watching. */
 const TOP_SPEED_EVERY_MS = 200;
@@ -26,7 +29,7 @@ const TOP_SPEED_EVERY_MS = 200;
 /** Drawing continues for this long after the last change, so that every transition can finish. */
 const REST_AFTER_MS = 1000;
 
-/** A shorter lull, such as a disk write between two messages, does not start idle mode. */
+/** How long nothing must move before the loop idles. Shorter lulls, such as a disk write between two messages, are ignored. */
 const IDLE_AFTER_MS = 500;
 
 /** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
@@ -109,7 +112,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     if (isRequested || signal.aborted) return;
     cancelDelay?.();
     const wallMs = wallClock.now();
-    // Never idle on a timer in a hidden tab, where timers keep firing although animation frames stop.
+    // Never idle in a hidden tab. The idle timer would keep firing there, whereas animation frames stop.
     const delay =
       document.hidden || wallMs - movedAt < IDLE_AFTER_MS ? 0 : idleDelayMs(session, world);
     idling = delay > 0;

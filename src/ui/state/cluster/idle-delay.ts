@@ -10,7 +10,7 @@ import type { WorldSource } from './world-source.ts';
 
 const SHORTEST_MS = 80;
 const LONGEST_MS = 300;
-/** The most virtual time that may pass during a sleep, so that a message sent meanwhile is still visible for most of its path. */
+/** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
 const MOST_UNSEEN: Micros = 10_000;
 
 /** The delay in real milliseconds, or 0 if every frame is needed. */

@@ -29,7 +29,7 @@ export interface Live {
   readonly source: WorldSource;
 }
 
-/** Derives a view's model from the world at the instant shown. `region` is the Region that all views focus on. */
+/** Derives a view's model from the cluster state at the displayed time. `region` is the Region that all views focus on. */
 export type ModelSelector<T> = (world: World, now: Micros, region: RegionId) => T;
 
 export const LiveContext = createContext<Live | null>(null);
@@ -54,8 +54,8 @@ export function useSessionState(): SessionState {
 }
 
 /**
- * A value derived from the world at the instant shown. `deps` lists the other inputs of `make`; without it, `make` must
- * be a stable function.
+ * Derives a value from the cluster state at the displayed time. `deps` lists any other inputs to `make`. If it is
+ * omitted, `make` must be a stable function.
  */
 export const useModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
   useCachedModel(useLive().source.subscribe, make, deps);
@@ -122,7 +122,7 @@ export function useIsPast(): boolean {
   return useSyncExternalStore(source.subscribe, () => source.looking !== null);
 }
 
-/** Returns how much of the run the narrated replay covers, or undefined if no such replay is in progress. */
+/** Returns how much of the run the narrated replay covers, or undefined if none is in progress. */
 export function useReplayedStory(): StoryExtent | undefined {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
@@ -163,7 +163,7 @@ export function useFrameAndLayout(draw: (now: Micros) => void): void {
 /** The maximum number of event lines that a view gets. */
 const LINES_SHOWN = 600;
 
-/** The newest lines of the event list at the moment that is drawn, oldest first. */
+/** The newest event list lines as of the displayed time, oldest first. */
 export const useLines = (): readonly ListLine[] =>
   useSameLines(({ lines, looking }) => newestLines(lines, looking, LINES_SHOWN));
 

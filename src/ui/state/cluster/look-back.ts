@@ -38,13 +38,16 @@ interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
   readonly parts: readonly ReplayPart[];
-  /** Set for the narrated replay of a whole run, which returns to the present when it ends, even if the cluster has run on. */
+  /**
+   * Set for the narrated replay of a whole run. When it ends, the view returns to the present, even if the cluster has
+   * moved on.
+   */
   readonly story?: StoryExtent;
   /** Called if the excerpt plays to its end. */
   readonly onEnd?: (() => void) | undefined;
 }
 
-/** The maximum replay speed, whatever the cluster's speed, so that a replay can be followed. */
+/** The maximum replay speed, regardless of the cluster's speed, so that the user can follow along. */
 const FASTEST: Micros = 2_000_000;
 const LONGEST_FRAME_MS = 100;
 
@@ -105,7 +108,7 @@ export class LookBack {
     return this.#past.begins(this.#session.kept())?.at ?? this.#session.shownAt();
   }
 
-  /** The earliest world from which the retained records continue. The caller owns the result. */
+  /** Returns the cluster state at the start of the retained records. The caller owns the result. */
   earliestWorld(): World | null {
     const begins = this.#past.begins(this.#session.kept());
     return begins && this.worldAfter(begins.records);
@@ -118,7 +121,7 @@ export class LookBack {
       : this.#past.worldAfter(this.#session.kept(), records);
   }
 
-  /** Moves to an instant, after all of its events. A time at or after the present returns to the present. */
+  /** Moves to an instant, including all of its events. Any time that is not in the past returns the view to the present. */
   to(at: Micros): void {
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#want({ at: Math.max(Math.round(at), this.begins()), records: null });

@@ -1,4 +1,4 @@
-// Decides what the picture omits at high speeds: first heartbeats, then all messages.
+// Decides what the picture hides at high speeds: first heartbeats, then all messages.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from './live.ts';

@@ -7,7 +7,7 @@ import { useLive, type Live } from './live.ts';
 export const hasProgram = ({ program, cluster }: World): boolean =>
   program !== undefined || cluster.program !== undefined;
 
-/** Checks whether to offer the Calls view. A playground offers it even before the first program connects. */
+/** Checks whether to offer the Calls view. With a playground server, it is offered even before a program connects. */
 export function hasCalls({ session, source }: Live): boolean {
   const { playground } = session.state();
   return hasProgram(source.live) || (playground !== null && playground.link !== 'private');

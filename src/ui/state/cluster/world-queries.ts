@@ -23,7 +23,7 @@ export function regionShown(world: World, chosen: RegionId | null): RegionId {
 export const nodeStatusOf = (world: StableWorld, node: NodeId): NodeState['status'] =>
   world.nodes[node]?.status ?? 'down';
 
-/** The current leader, or else the most recent replica that still has a leader's progress data. */
+/** The current leader or, failing that, the highest-term replica that still has a leader's progress data. */
 export function lastLeaderOf(world: World, region: RegionId): Replica | null {
   const alive = leaderOf(world, region);
   if (alive !== null) return alive;

@@ -27,7 +27,7 @@ const NO_LINES: readonly ListLine[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
-/** The counter behind `WorldSource.history`. It is shared, so that ids stay unique across sources (each lesson has its own). */
+/** The counter behind `WorldSource.history`. Each lesson has its own source, so it is shared to keep ids unique. */
 let histories = 0;
 
 /** The number of frames over which one round of panel updates is spread. */
@@ -35,7 +35,7 @@ const ROUND_FRAMES = 4;
 /** The time budget per frame for notifying panels. The remaining panels wait for the next frame. */
 const PANELS_MS = 1;
 
-/** Tracks a session's world across its histories. The `announce` methods notify the views, each at its own rate. */
+/** Tracks a session's cluster state, even across history switches. The `announce` methods notify views at different rates. */
 export class WorldSource {
   /** Incremented whenever the displayed world changes. */
   version = 0;
@@ -47,7 +47,7 @@ export class WorldSource {
   live = newWorld();
   readonly lookBack: LookBack;
   #list: EventList | null = null;
-  /** The language of the list's lines, or null if they are in several. */
+  /** The event list's language, or null if its lines are in more than one. */
   #listedIn: Language | null = languageNow();
   /** Looks up a record's position in the journal. */
   #numbers = new RecordNumbers();
@@ -62,7 +62,7 @@ export class WorldSource {
   #rendered = 0;
   #rendersPerFrame = 1;
   #reached: Micros = 0;
-  /** The error from applying a record. The world is then incomplete, so “Try again” must not draw it. */
+  /** The error thrown while applying a record, if any. The world is then incomplete, so “Try again” must not draw it. */
   #foldError: unknown = null;
   readonly #session: Session;
   readonly #listeners = new Set<() => void>();
@@ -190,13 +190,13 @@ export class WorldSource {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Subscribes to be notified in the frame that draws a change. Returns a function that unsubscribes. */
+  /** Subscribes to changes in the same frame in which they are drawn. Returns a function that unsubscribes. */
   readonly subscribeStage: Subscribe = (listener) => {
     this.#stage.add(listener);
     return () => this.#stage.delete(listener);
   };
 
-  /** Called when a hook has a new value, so its component will render. */
+  /** Called when a hook has a new value, which means that its component will re-render. */
   noteRender(): void {
     this.#renders++;
   }

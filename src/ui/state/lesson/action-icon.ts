@@ -1,5 +1,5 @@
-// Chooses the icon for a lesson step's action by parsing its console lines. This is apart from step-action.ts, so that the
-// first screen does not have to download the console's parser.
+// Chooses the icon for a lesson step's action by parsing its console lines. This is separate from step-action.ts, so that
+// the first screen does not have to download the console's parser.
 
 import { commandIcon } from '../../../projections/topics/commands/command-words.ts';
 import {
@@ -11,7 +11,7 @@ import type { SceneStep } from '../../../scenes/scene-format.ts';
 import type { IconName } from '../../components/icon.tsx';
 
 function iconOfLine(line: string): CommandIcon | null {
-  // Accept nodes that join the cluster later. Expressions in the line are read as s1, c1 or pd1.
+  // Accept names of nodes that have not joined the cluster yet. Expressions in the line are treated as s1, c1 or pd1.
   const nodes = ['s1', 'c1', 'pd1', ...(line.toLowerCase().match(/\b(?:s|c|pd)\d+\b/g) ?? [])];
   const read = readAhead(line, [...new Set(nodes)]);
   if (!read.ok) return null;
@@ -22,7 +22,7 @@ function iconOfLine(line: string): CommandIcon | null {
   return ['read', 'scan'].includes(action.request.step.does) ? 'eye' : 'send';
 }
 
-/** Buttons render on every change of the lesson's state, so each step's lines are parsed only once. */
+/** Caches each step's icon, because buttons re-render whenever the lesson's state changes. */
 const icons = new WeakMap<SceneStep, IconName>();
 
 export function actionIcon(step: SceneStep): IconName {

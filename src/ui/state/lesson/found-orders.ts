@@ -20,7 +20,7 @@ export function noteWrongOrder(text: string, order: string): void {
 export const useFoundOrder = (text: string): string | null =>
   useFoundOrders(({ [text]: order }) => (typeof order === 'string' ? order : null));
 
-/** Whether the current step asks for a wrong order and the student has not found one yet. */
+/** Whether the current step asks for an interleaving that gives a wrong result, and the student has not found one yet. */
 export function useAwaitsOrder(): boolean {
   const schedule = useScene((state) => stepShown(state)?.schedule);
   return useFoundOrder(schedule?.text ?? '') === null && schedule?.show === 'turns';

@@ -12,7 +12,7 @@ import type { World } from '../../../projections/state/world.ts';
 interface AttemptState {
   /** Null if no challenge is open, or if its script is still running. */
   readonly attempt: ChallengeAttempt | null;
-  /** The number of the record after which the picture shows the win. */
+  /** The number of the journal record at which the challenge is won. */
   readonly winningRecord: number | null;
 }
 
@@ -21,7 +21,7 @@ export const useAttempt = create<AttemptState>()(() => ({ attempt: null, winning
 /** The referee for one scene's worker. It keeps its attempt while another screen is shown. */
 export interface RefereeWatcher {
   readonly attempt: () => ChallengeAttempt | null;
-  /** The current referee, or one that has seen only the given number of records. */
+  /** Returns the current referee, or one that has seen only the first `records` records. */
   readonly at: (records: number | null) => Referee | null;
   readonly whyForbidden: (world: World, offered: OfferEffects) => string | null;
   readonly hasActions: () => boolean;

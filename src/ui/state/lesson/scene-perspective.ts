@@ -1,5 +1,5 @@
-// Decides whom the page names as the issuer of a command: the user, the lesson or Loom. In a lesson, the script issues
-// most commands.
+// Decides whether the page attributes a command to the user, the lesson or Loom. In a lesson, the script issues most
+// commands.
 
 import type { Actor, Perspective } from '../../../projections/topics/wording/perspective.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -58,13 +58,13 @@ function isStudentAction(
   return step !== undefined && acted.includes(step.id) && isActionOf(step, line);
 }
 
-/** The referee issues the command that installs a rule, but the student wrote that rule. */
+/** The challenge's referee issues the command that installs a rule, but the student gets credit for writing it. */
 const isOwnRule = ({ staged }: SceneActors, command?: Command): boolean =>
   staged?.actor === 'referee' && command?.type === 'write-rule';
 
 /**
- * Returns who is credited with a command, and whether the disabled rule must stay unnamed. That holds whoever acts,
- * because the user can toggle the rule without knowing its name.
+ * Returns who is credited with a command, and whether the disabled rule's name must stay secret. It stays secret even for
+ * the user's commands, because they can toggle the rule without knowing its name.
  */
 export const perspectiveAt = (state: SceneActors, at: Micros, command?: Command): Perspective => ({
   actor:

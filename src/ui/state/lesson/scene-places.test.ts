@@ -1,4 +1,4 @@
-// Tests that a link to a step or question that a lesson no longer has opens at the nearest one.
+// Tests that a link to a step or question that no longer exists opens the lesson at the nearest one.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

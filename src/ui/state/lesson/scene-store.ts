@@ -26,7 +26,7 @@ export interface Staged {
   readonly at: readonly Micros[] | 'all';
 }
 
-/** What the side panel says about a watched run. */
+/** The side panel's text for a run that was opened from a chart. */
 export interface RunNote {
   readonly title: string;
   readonly text: string;
@@ -55,7 +55,7 @@ export interface SceneState {
   /** A note that came with the link. It is shown until `until` steps are complete. */
   readonly note: { readonly text: string; readonly until: number } | null;
   readonly phase: ScenePhase;
-  /** True just after a long step ends, when a key press was probably still meant to speed it up. */
+  /** True just after a long step ends, when a key press was probably meant to speed that step up, not to advance. */
   readonly hastens: boolean;
   /** The completed steps. */
   readonly steps: readonly StepDone[];
@@ -64,7 +64,7 @@ export interface SceneState {
   readonly touched: boolean;
   /** The times at which the user issued a command in this scene. */
   readonly ownAt: readonly Micros[];
-  /** Outside a scene, the commands that the user did not issue. */
+  /** The commands that Loom issued on the user's behalf outside a scene. */
   readonly staged: Staged | null;
   /** Whether time is paused at the next step's question. */
   readonly asking: boolean;
@@ -72,11 +72,11 @@ export interface SceneState {
   readonly predicted: boolean;
   /** The ids of the steps whose action the student performed instead of leaving it to the lesson. */
   readonly acted: readonly string[];
-  /** In a presentation, the step count at which the presenter advanced past the text that introduces the question. */
+  /** In a presentation, the number of steps completed when the presenter moved from a question's introduction to the question. */
   readonly heard: number | null;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
-  /** The alternative run being shown instead of the real one, in which this answer to the last question is right. */
+  /** The alternative run shown in place of the real one. In it, `option` is the right answer to the last question. */
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
   /** The kind of picture that the user chose for all steps, or null for each step's default. */
   readonly shows: 'figure' | 'cluster' | null;
@@ -132,13 +132,13 @@ export const useScene = create<SceneState>()(() => NO_SCENE);
 
 export const setScene = useScene.setState;
 
-/** Whether the user, and not a scene, performed the last action. */
+/** Whether the last action was the user's rather than a lesson's or challenge's. */
 export const useIsUserActing = (): boolean =>
   useScene((state) => state.scene === null || state.touched);
 
 export const useInScene = (): boolean => useScene((state) => state.scene !== null);
 
-/** The step that the picture is about: the one that is running, or else the one that is being read. */
+/** The step that the picture illustrates: the running step or, if there is none, the one whose text is shown. */
 export function stepShown({ scene, steps, phase, world }: SceneState): SceneStep | undefined {
   if (world === null) return scene?.script[steps.length - Number(phase !== 'running')];
   const asked = scene?.script[steps.length - 1];
@@ -192,8 +192,8 @@ export const tryShown = (state: SceneState): StepTry | null =>
     : null;
 
 /**
- * Whether the challenge's script has finished undisturbed. Until then the script controls time, and a run with other
- * commands does not count.
+ * Whether the challenge's script has finished without interference. Until it finishes, the script controls time, and any
+ * other command disqualifies the run.
  */
 export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>
   scene !== null &&

@@ -43,7 +43,10 @@ async function commandsOf(session: Session): Promise<Recording['commands']> {
   return (JSON.parse(await session.exportRecording()) as Pick<Recording, 'commands'>).commands;
 }
 
-/** Runs `work` and attributes its commands to the actor, including all commands of any other cluster that it opens. */
+/**
+ * Runs `work` and attributes its commands to `actor`. If it opens another cluster, that includes all of that cluster's
+ * commands.
+ */
 export async function asActor<T>(
   session: Session,
   actor: StagingActor,

@@ -1,4 +1,4 @@
-// Finds the action that the open lesson is waiting for the student to take, with the label for its buttons.
+// Finds the action that the open lesson expects from the student, along with its button label.
 
 import type { SceneStep } from '../../../scenes/scene-format.ts';
 import { plainText, sceneTextRenderer } from '../../../scenes/scene-words.ts';

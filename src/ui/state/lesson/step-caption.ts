@@ -21,8 +21,8 @@ export function stepCaptionOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  // Skip the description in fast-paced lessons, which leave no time to read it. Their clients' cards already show what
-  // they do.
+  // Skip the description in fast-paced lessons. There is no time to read it, and each client's card already shows what it
+  // is doing.
   const isNarrated = hasCommands && !resolveView(scene?.picture ?? null).isBrisk;
   const issued = isNarrated ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const last = mainCommandsOf(issued).findLast(

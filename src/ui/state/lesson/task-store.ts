@@ -8,7 +8,7 @@ export interface OpenTask {
   readonly number: number;
   /** The ids of the steps whose prediction earns credit even if it is wrong. */
   readonly freePredictions: readonly string[];
-  /** The link shown at the end of the task. Its texts are functions, because the language may change. */
+  /** The link shown at the end of the task. Its labels are functions, because the language may change. */
   readonly onward: {
     readonly words: () => string;
     /** Null if the link leads back to the task list. */

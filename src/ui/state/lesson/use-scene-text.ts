@@ -1,4 +1,4 @@
-// Gives a component the texts of the open scene in the reader's language.
+// Gives a component the open scene's text in the reader's language.
 
 import type { LocalizedText } from '../../../language/authored.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';

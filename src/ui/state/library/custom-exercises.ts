@@ -44,7 +44,7 @@ const entryNamed = (name: string): StoredEntry<CustomExercise> | undefined =>
 
 /**
  * An assignment's exercises. They are kept only in memory, so that a teacher who tries the student link does not
- * overwrite the copy with the answer.
+ * overwrite their own copy, which includes the answer.
  */
 const assigned = new Map<string, CustomExercise>();
 
@@ -58,7 +58,7 @@ export function registerExercise({ id, own }: RuleTask): string {
 
 function customNamed(name: string): CustomExercise | undefined {
   const own = assigned.get(name) ?? entryNamed(name)?.value;
-  // An assignment's exercise opens under the name used for the student's work.
+  // Give an assigned exercise the name under which the student's work is stored.
   return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
 }
 

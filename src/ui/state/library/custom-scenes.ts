@@ -17,7 +17,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface CustomScenes {
-  /** Newest first, including the unstored ones. */
+  /** Newest first, including scenes that could not be stored. */
   readonly scenes: readonly Scene[];
   /** The scenes that could not be stored. They can be played and saved as files until this tab closes. */
   readonly unstored: readonly Scene[];
@@ -36,7 +36,10 @@ export const useCustomScenes = create<CustomScenes>()(current);
 
 storedScenes.use.subscribe(() => useCustomScenes.setState(current()));
 
-/** The storage keys that this tab wrote. Replacing one of them shows no notice, because an author does that on every test run. */
+/**
+ * The storage keys that this tab wrote. They are overwritten without a notice, because that happens every time an author
+ * tests a lesson.
+ */
 const storedHere = new Set<string>();
 
 /** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
@@ -86,7 +89,7 @@ const originalOf = (incoming: Scene): Scene | undefined =>
         .scenes.find((scene) => scene.id === incoming.id && isSame(forClass(scene), incoming))
     : undefined;
 
-/** Returns null on success, or the reason that the scene could not be stored. */
+/** Returns null on success, or the reason the scene could not be stored. */
 function store(scene: Scene): string | null {
   const versions = listScenes().filter((each) => each.scene.id === scene.id);
   const old = versions.find(({ isStored }) => isStored);
@@ -119,7 +122,7 @@ const storeUnderNewId = (old: Scene): void =>
 
 const isSame = (one: Scene, other: Scene): boolean => writeScene(one) === writeScene(other);
 
-/** Returns `stem-1`, or the next number that no custom lesson uses. */
+/** Returns the first of `stem-1`, `stem-2`, … that no custom lesson uses as its id. */
 export function freeSceneId(stem: string): string {
   for (let number = 1; ; number++)
     if (!isCustomScene(`${stem}-${number}`)) return `${stem}-${number}`;

@@ -23,7 +23,7 @@ function earlierDraft(): LocalItem[] {
   return text === null ? [] : [{ key: KIND, text }];
 }
 
-/** The drafts of all tabs, newest first. Any text is a draft. */
+/** The drafts from all tabs, newest first. They are not validated. */
 export const drafts = storedCollection(KIND, (value) => ({ ok: true, value }), {
   earlier: { items: earlierDraft },
 });
@@ -40,7 +40,7 @@ export const useEditor = create<Editor>()(() => ({ text: null, opened: 0 }));
 const open = (text: string | null): void =>
   useEditor.setState(({ opened }) => ({ text, opened: opened + 1 }));
 
-/** The stored version that this tab's text is based on, and the newest version if it could not be stored. */
+/** `base` is the stored version that this tab's text is based on. `refused` is the newest version, if storing it failed. */
 let base: LocalItem | null = null;
 let refused: LocalItem | null = null;
 
@@ -62,7 +62,7 @@ export function writeLesson(text: string): void {
   useEditor.setState({ text });
 }
 
-/** Opens a stored draft, or starts a new one from a text. With neither, it continues this tab's draft or the newest one. */
+/** Opens a stored draft, or starts a new one from a string. With no argument, it resumes this tab's draft or the newest one. */
 export function chooseDraft(from?: LocalItem | string): void {
   const [newest] = drafts.use.getState().entries;
   const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);

@@ -1,4 +1,4 @@
-// Stores the assignments that a student has opened in this browser, each with the student name that was entered last.
+// Stores the assignments opened in this browser, each with the most recently entered student name.
 
 import { t } from '../../../language/translate.ts';
 import { parseJson } from '../../platform/web-storage.ts';
@@ -26,7 +26,7 @@ interface JoinedAssignment {
   readonly exercises: readonly AssignedExercise[];
 }
 
-/** Each entry's name is the `storageNameOf` its assignment. */
+/** Each entry is named `storageNameOf(assignment)`. */
 export const assignments = storedCollection<JoinedAssignment>('homework', (text, name) => {
   const data = parseJson(text);
   const { title, body, by, exercises: listed } = isRecord(data) ? data : {};

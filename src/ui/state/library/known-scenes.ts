@@ -35,7 +35,7 @@ interface SceneGroup {
 const builtInGroups = (): SceneGroup[] =>
   SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readBuiltIn(scenes) }));
 
-/** All scenes that can be opened, grouped by chapter. The list updates with changes in other tabs. */
+/** All scenes that can be opened, grouped by chapter. The list also reflects changes made in other tabs. */
 export function useKnownGroups(): readonly SceneGroup[] {
   const [builtIn] = useState(builtInGroups);
   const scenes = useCustomScenes((own) => own.scenes);

@@ -1,6 +1,6 @@
-// Stores the user's course progress in this browser. Progress only grows, so it is a set of facts, each under its own key
-// that no other tab can overwrite. `loom.progress` summarizes them in a form that every release reads. Tabs can overwrite
-// each other's summary, so a tab that finds a fact missing from it writes it again.
+// Stores the user's course progress in this browser. Progress is never undone, so it is stored as a set of facts, one per
+// key, which other tabs cannot overwrite. `loom.progress` summarizes them in a format that every release can read. Tabs
+// can overwrite each other's summary, so a tab rewrites it whenever a fact is missing.
 
 import { create } from 'zustand';
 import { onLanguageChange, t } from '../../../language/translate.ts';
@@ -116,7 +116,7 @@ function readSummary(): { summary: CourseProgress; unreadable: UnreadableItem | 
   return { summary, unreadable };
 }
 
-/** Each fact is stored as the name of an empty item. */
+/** Each fact is stored as a key with an empty value. */
 const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
 
 const factsThat = (areStored: boolean): string[] =>
@@ -178,7 +178,7 @@ export const noteDone = (id: string): void => note(`done.${id}`, id);
 
 export const noteMissed = (id: string, count: number): void => note(`missed.${id}.${count}`, id);
 
-/** `isRight` is null until the question about the results has an answer. */
+/** `isRight` is null until the student answers the question about the experiment's results. */
 export function noteExperiment(id: string, isRight: boolean | null): void {
   note(`done.${id}`);
   if (isRight !== null) note(`missed.${id}.${isRight ? 0 : 1}`);

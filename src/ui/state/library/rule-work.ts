@@ -18,9 +18,9 @@ export interface RuleWork {
   /** How many times the student has started a test. */
   readonly tries: number;
   readonly hints: number;
-  /** The text that was tested last, and its verdict. */
+  /** The most recently tested text, and its verdict. */
   readonly tested: { readonly text: string; readonly verdict: string } | null;
-  /** The last text that was judged right. */
+  /** The most recent text that was judged correct. */
   readonly solved: string | null;
   /**
    * The id of the engine rule that the exercise asks the student to write. An assignment's custom exercises are not

@@ -37,11 +37,11 @@ export const storedScenes = storedCollection('scene', parse, {
 export interface ListedScene {
   readonly scene: Scene;
   readonly isStored: boolean;
-  /** There are several copies if two tabs stored the lesson at the same time. */
+  /** The stored copies. There can be several if two tabs stored the lesson at the same time. */
   readonly items: LocalItem[];
 }
 
-/** Lists each lesson once, newest first. An unstored lesson may share its id with the stored one that it could not replace. */
+/** Lists each lesson once, newest first. A lesson that failed to save may have the same id as the one it was meant to replace. */
 export function listScenes(): ListedScene[] {
   const byContent = new Map<string, ListedScene>();
   const ids = new Set<string>();

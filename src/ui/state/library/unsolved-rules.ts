@@ -44,8 +44,8 @@ export function noteAssignment(assignment: Pick<Assignment, 'tasks'>, body: stri
 }
 
 /**
- * Returns the exercises of every assignment that this browser has opened. They do not count in a presentation, because
- * teachers try their own links, or in a SCORM package, which cannot open another assignment.
+ * Returns the exercises of every assignment opened in this browser. Returns none in a presentation, because teachers test
+ * their own links, or in a SCORM package, which cannot open another assignment.
  */
 function assignedInAnyTab(): PosedExercise[] {
   if (routeNow().present === true || isPackaged()) return [];
@@ -58,7 +58,7 @@ function assignedInAnyTab(): PosedExercise[] {
 export const assignedRoute = (name: string): Route | null =>
   useAssigned.getState().exercises.find((exercise) => exercise.name === name)?.route ?? null;
 
-/** Maps a rule's id to an exercise about a similar rule. Showing the rule's code would give away that exercise. */
+/** Maps a rule's id to an exercise on a similar rule, whose answer the first rule's code would give away. */
 const RELATED_EXERCISES: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'read',
 };

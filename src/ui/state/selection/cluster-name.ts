@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 
-/** A name that Loom chose is stored in English. Any other name comes from a user or a file, and is not translated. */
+/** Loom's default names are stored in English and translated here. Names from a user or a file are left as is. */
 export function clusterName(stored: string): string {
   const number = /^Cluster (\d+)$/.exec(stored)?.[1];
   return number === undefined ? stored : t('Cluster {number}', { number });

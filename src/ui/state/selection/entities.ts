@@ -1,5 +1,5 @@
-// Helpers for the entities that have actions (nodes, links, keys and so on): maps a selection to its entity, and tracks
-// whose toolbar is on screen.
+// Helpers for entities that have actions (nodes, links, keys and so on). They map a selection to its entity, and track
+// which entities' toolbars are on screen.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// Links a lesson's text to its picture, by tracking which highlight (mark) is hovered and which color each one has.
+// Links a lesson's text to its picture, by tracking which highlight (mark) is hovered and each one's color.
 
 import { create } from 'zustand';
 import type { Hue } from '../../../projections/pictures/figures/kit/figure.ts';

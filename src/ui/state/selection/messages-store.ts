@@ -1,10 +1,10 @@
-// The state of the Messages view, and the requests that controls outside its picture send to it.
+// The Messages view's state, including requests from controls outside its picture.
 
 import { create } from 'zustand';
 
 export type Zoom = 'in' | 'out' | 'earlier' | 'later';
 
-/** `follow` toggles whether the view follows the playhead. `subject` opens the list of things to show messages for. */
+/** `follow` toggles whether the view follows the playhead. `subject` opens the menu for choosing whose messages to show. */
 export type MessagesRequest = Zoom | 'follow' | 'subject';
 
 interface MessagesStore {

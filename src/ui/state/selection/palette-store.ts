@@ -5,7 +5,7 @@ import { create } from 'zustand';
 export interface PaletteOptions {
   /** The initial text of the input. */
   readonly text: string;
-  /** A console line or action that was chosen on another screen, and now runs on the workbench. */
+  /** A console line or action that was chosen on another screen, to be run on the workbench. */
   readonly chosen?: { readonly line: string } | { readonly run: () => void };
 }
 

@@ -1,5 +1,5 @@
-// Tracks which panels the workbench shows around the picture: the side panel's content (its job), and the parts of the
-// drawer below.
+// Tracks which panels the workbench shows around the picture: the side panel's content (`SideJob`), and the sections of
+// the drawer below.
 
 import { create } from 'zustand';
 import { isPhoneNow } from '../../components/use-size.ts';
@@ -18,7 +18,7 @@ export interface Panels {
   readonly hasColumns: boolean;
   /** On a phone, the side panel is a bottom sheet that shows only its headline while closed. */
   readonly isSheetOpen: boolean;
-  /** The open parts, in the order in which they were opened. */
+  /** The drawer's open sections, in the order they were opened. */
   readonly drawer: readonly DrawerPart[];
   /** In pixels at the default font size. Null until the user drags the drawer's edge. */
   readonly drawerHeight: number | null;
@@ -41,7 +41,7 @@ function covering({ selection, tool }: ViewerState, side: SideJob): Selection | 
   return selection.isInList && (side === 'events' || side === 'messages') ? null : selection;
 }
 
-/** The selection whose details cover the side panel's content, opening the panel if it is closed. */
+/** The selection whose details replace the side panel's content. They open the panel if it is closed. */
 export function useCoveringSelection(): Selection | null {
   const side = usePanels((panels) => panels.side);
   return useViewer((viewer) => covering(viewer, side));
@@ -54,7 +54,7 @@ function uncover(): boolean {
   return isCovered;
 }
 
-/** Lets an entity that was selected in a list take over the side panel. */
+/** Switches the side panel from a list to the details of the entity selected in that list. */
 export function showSelection(): void {
   const { selection } = useViewer.getState();
   if (selection !== null) select({ ...selection, isInList: false });

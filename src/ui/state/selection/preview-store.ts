@@ -10,7 +10,7 @@ export interface PreviewTarget {
   readonly hasPreview?: boolean;
   readonly entity?: Entity | undefined;
   readonly tool?: Tool | undefined;
-  /** Defaults to the tool's cost. */
+  /** Computes what the action would disrupt. Defaults to the tool's cost. */
   readonly cost?: (() => LossCost | null) | undefined;
 }
 
@@ -28,7 +28,7 @@ export const usePreview = create<PreviewState>()(() => ({
   asksFirst: false,
 }));
 
-/** The key whose “Split here” action is hovered, so that the picture can draw the cut in front of it. */
+/** The key whose “Split here” action is hovered, so that the picture can draw the split line before it. */
 export const useSplitPreview = (): KeyEntity | null =>
   usePreview(({ aim }) =>
     aim?.entity?.type === 'key' && aim.id?.startsWith('split-here:') && aim.hasPreview

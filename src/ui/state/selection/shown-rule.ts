@@ -1,4 +1,4 @@
-// Tracks which of the engine's rules is open in the side panel, and for which decision. The rule covers the panel's
+// Tracks which engine rule is open in the side panel, and which of its decisions is shown. The rule replaces the panel's
 // usual content until the user closes it.
 
 import { create } from 'zustand';
@@ -15,7 +15,7 @@ export interface ShownRule {
 
 interface ShownRuleState {
   readonly shown: ShownRule | null;
-  /** The button that opened the rule. It gets the focus back when the reader leaves the rule. */
+  /** The button that opened the rule. Focus returns to it when the reader leaves the rule. */
   readonly opener: HTMLElement | null;
 }
 

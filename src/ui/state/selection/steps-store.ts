@@ -15,7 +15,7 @@ export interface StepDraft {
 }
 
 interface StepsState {
-  /** Each client's options for its next transaction. If no mode is set, it reuses that of its last one. */
+  /** Each client's options for its next transaction. If no mode is set, the client reuses its last transaction's mode. */
   readonly ways: Readonly<Record<NodeId, StepRequest['way']>>;
   readonly draft: StepDraft | null;
   /** The client whose step the cluster is processing. */

@@ -15,7 +15,7 @@ export interface FocusInterval {
   readonly to: Micros;
 }
 
-/** How far right the present can be on the timeline, as a fraction of its width. */
+/** The rightmost position of the present on the timeline, as a fraction of its width. */
 const FULL = 0.88;
 /** The fraction of the width to the left of the compressed part. */
 export const UNSQUEEZED = 0.86;
@@ -28,10 +28,7 @@ export const defaultSpan = (width: number): Micros =>
 export const windowSpanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros =>
   squeezedFrom === undefined ? to - from : Math.round((squeezedFrom - from) / UNSQUEEZED);
 
-/**
- * Returns the visible time range. It starts at zero and then advances in jumps, so that the timeline is still most of the
- * time.
- */
+/** Returns the visible time range. It starts at zero and advances in jumps, so that the timeline rarely moves. */
 export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   if (now <= span * FULL) return { from: 0, to: span };
   const step = span / 4;
@@ -49,7 +46,7 @@ export interface Framing {
   readonly phone: boolean;
 }
 
-/** A window that keeps the focus interval in place, however long time runs. */
+/** Returns a time range that keeps the focus interval in place, no matter how much time passes. */
 export function focusWindow(
   focus: FocusInterval,
   now: Micros,

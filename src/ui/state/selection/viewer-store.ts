@@ -14,10 +14,10 @@ import { readText, readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
-/** The selected entity. `via` is the event list line that it was selected from, which the “Why?” button then explains. */
+/** The selected entity. `via` is the event list line it was selected from, which is what the “Why?” button explains. */
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
-  /** Whether it was selected in one of the side panel's lists, which then stays visible. */
+  /** Whether it was selected in a side panel list, in which case the list stays visible. */
   readonly isInList?: boolean;
 };
 
@@ -44,7 +44,7 @@ type Selectable =
   /** A link in one direction, or in both if `both` is set. */
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean };
 
-/** A tool that the user picks first and then applies to a target. */
+/** A tool that the user selects and then applies to a target. */
 export type Tool =
   | 'kill'
   | 'pause'
@@ -106,16 +106,19 @@ export interface ViewerState {
   readonly selection: Selection | null;
   /** The Region that all views focus on, or null for the first one. */
   readonly region: RegionId | null;
-  /** If null, the stage shows a program's calls, the only Region, or else the whole cluster. */
+  /**
+   * The chosen view. If null, the default is a program's calls if there are any, and otherwise the single Region or the
+   * whole cluster.
+   */
   readonly view: ViewName | null;
   readonly inside: InsideRequest | null;
   /** A pending request for the “Rows on disk” view, which clears it once it has shown the read. */
   readonly read: ReadRequest | null;
-  /** The name by which a demo requested the view. It applies until another view is chosen. */
+  /** The view name that a demo requested. It applies until another view is chosen. */
   readonly demoView: DemoView | null;
-  /** Transactional keys that stay in the picture, and are added up as accounts. */
+  /** Transactional keys that are always shown in the picture. Their values are summed like account balances. */
   readonly pinned: readonly Bytes[];
-  /** A partly entered transfer, which the form picks up. */
+  /** A partially entered money transfer, used to prefill the form. */
   readonly draft: {
     readonly from: Bytes;
     readonly to: Bytes;
@@ -141,7 +144,7 @@ export interface ViewerState {
 }
 
 function firstTheme(): ViewerState['theme'] {
-  // The first release stored the bare word under `theme`.
+  // The first release stored the theme as a plain string under `theme`.
   const stored = readLocal('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
   if (stored === 'light' || stored === 'dark') return stored;
   // Tests in Node have no media queries.
@@ -201,7 +204,7 @@ export function setTheme(theme: ViewerState['theme']): void {
   setViewer({ theme });
 }
 
-/** Shows a notice with a console line's result, or the reason that something was refused. */
+/** Shows a notice with a console line's result, or with the reason for a refusal. */
 export function showStatus(line: string, answer: string, refused = false): void {
   setViewer({ said: { line, answer, refused } });
   showAnswer(answer, refused);

@@ -21,7 +21,7 @@ export const useWhyMarks = create<{ readonly marks: WhyMarks | null }>()(() => (
 export interface ShownStep {
   /** Numbered from 1, as in the panel. */
   readonly number: number;
-  /** The node where the step happened. It shows the step number unless there is an exchange. */
+  /** The node where the step happened. The step number is drawn on it unless `exchange` is set. */
   readonly node: NodeId | null;
   /** A request and its outcome. */
   readonly exchange: {
@@ -34,7 +34,7 @@ export interface ShownStep {
   } | null;
 }
 
-/** The step of the “Why?” explanation that the playhead is at, or null if there is none. */
+/** The “Why?” explanation's step at the playhead, or null if there is none. */
 export const useShownStep = blankWhenDetached(
   create<{ readonly step: ShownStep | null }>()(() => ({ step: null })),
   { step: null },

@@ -1,5 +1,5 @@
-// Persists this tab's state across a reload: its playback speed, its Traffic cluster, the selected Region, and which Keys
-// picture it shows.
+// Persists this tab's state across a reload: the playback speed, the Traffic cluster, the selected Region, and the Keys
+// tab's picture.
 
 import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
 import type {
@@ -25,8 +25,8 @@ function storedPace(key: string, usual: Pace): Pace {
 }
 
 /**
- * Restores the session's speed from before the reload, and saves each later change. Clusters whose requests cost CPU
- * time, including those from a Traffic link, have a separate speed setting, because rates are meant to be watched in real
+ * Restores the session's speed after a reload, and saves each later change. Clusters that simulate the CPU cost of
+ * requests, including those from a Traffic link, have their own speed setting, because rates are best watched in real
  * time.
  */
 export function persistClock(session: Session): void {

@@ -6,7 +6,7 @@ import type { Session } from '../../../browser/protocol/session-types.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
-/** The picture has no room for more pins than this. */
+/** The maximum number of pinned keys that fit in the picture. */
 export const PINS_MAX = 4;
 
 /** Returns the state update that adds these pins. Pins are sorted by key, to match the order of the Regions. */

@@ -75,8 +75,8 @@ interface ViewFacts {
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
   const { view: own, isWhole, isPlain, topic } = resolveView(picture);
-  // Decide whether the user's choice of view yields to the lesson's figure. A view of the cluster does, so that zooming
-  // in on a Region in one step does not hide the next step's figure.
+  // Decide whether the lesson's figure overrides the user's chosen view. It overrides cluster views, so that zooming in
+  // on a Region in one step does not hide the next step's figure.
   const yields = chosen === null || (!isDemo && !isNonClusterView(chosen));
   // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys is
   // the exception, because the workbench can show it in its Keys tab.
@@ -120,8 +120,8 @@ const factsNow = (live: Live): ViewFacts => ({
 export const viewNow = (live: Live): ViewName => viewOf(factsNow(live));
 
 /**
- * Returns the view that the Cluster tab selects. This is usually null, so that the view follows the number of Regions.
- * If the default view would not show the cluster, the tab has to select one explicitly.
+ * Returns the view that the Cluster tab selects. This is usually null, which picks a view based on the number of Regions.
+ * If that default would not show the cluster, the tab has to select a view explicitly.
  */
 export function openedByClusterTab(live: Live): ViewName | null {
   const facts = { ...factsNow(live), chosen: null };

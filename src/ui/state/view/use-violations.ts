@@ -1,5 +1,5 @@
-// Returns the invariants that were found to be broken. The checks run outside the journal, so the world does not contain
-// them.
+// Returns the invariant violations found so far. The checks run outside the journal, so their results are not part of the
+// cluster state.
 
 import { useMemo } from 'react';
 import type { BrokenInvariant } from '../../../projections/explanations/events/activity-words.ts';

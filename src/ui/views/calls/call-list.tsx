@@ -1,4 +1,4 @@
-// Renders an external program's calls and their requests as a waterfall. Clicking a row jumps to its moment.
+// Renders an external program's calls and their requests as a waterfall. Clicking a row jumps to that point in time.
 
 import { memo, useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode, UIEvent } from 'react';
@@ -26,7 +26,7 @@ import {
 /** The number of calls shown at a time. Fewer are shown while calls arrive quickly. */
 const PAGE = 80;
 const PAGE_WHILE_BUSY = 24;
-/** A list of more calls than this offers filters. */
+/** Filters are offered once the list has more calls than this. */
 const FILTERS_FROM = 8;
 const OPEN_UP_TO = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };

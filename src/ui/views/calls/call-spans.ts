@@ -34,14 +34,14 @@ export interface CallSpan extends DrawnSpan<CallSpan> {
   readonly request: CallRequest | null;
   readonly answer?: string;
   readonly status?: RequestStatus;
-  /** The moment to show, if it is not the request's. */
+  /** The time to jump to, if different from the request's. */
   readonly at?: Micros;
 }
 
 export interface SpanSource {
   readonly world: World;
   readonly now: Micros;
-  /** The records that the page still has. */
+  /** The journal records that are still retained. */
   readonly kept: readonly JournalRecord[];
 }
 
@@ -151,13 +151,13 @@ function stepsOf(exchange: ProgramRpc, { world, now, kept }: SpanSource): readon
   return steps;
 }
 
-/** Neighboring calls are added to the axis until it would be this many times as long as the calls on it. */
+/** Neighboring calls are added to the axis as long as it spans at most this many times their total duration. */
 const SPARSEST = 3;
 const NEIGHBORS = 8;
 
 /**
- * Returns the time range to show around one call. The full range would not do, as a program may idle for minutes between
- * calls that take milliseconds.
+ * Returns the time range to show around one call. The full range would be too wide, because a program may idle for
+ * minutes between calls that take milliseconds.
  */
 export function domainAround(
   items: readonly CallItem[],

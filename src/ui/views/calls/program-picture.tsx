@@ -31,10 +31,10 @@ import { useCallSelection, type CallSelection } from './program-store.ts';
 
 /** A response stays visible for this long after it arrives. */
 const ANSWER_STAYS: Micros = 100_000;
-/** An election is labeled as recent for this long. */
+/** How long an election is labeled as recent. */
 const RECENT_ELECTION: Micros = 5_000_000;
 
-/** The selected request that is in flight at this moment, or else the program's newest request. */
+/** The selected request if it is in flight at this moment, or else the program's newest request. */
 function requestAt(
   world: World,
   now: Micros,
@@ -96,7 +96,7 @@ const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
   rollback: 'fault',
 };
 
-/** Returns the arrow to draw: the request until the response is on its way back, and then the response. */
+/** Returns the arrow to draw: the request's, or the response's once it is on its way back. */
 function arrowsOf(world: World, now: Micros, client: NodeId, exchange: ProgramRpc): Arrow[] {
   const { to, rpc, answer } = exchange;
   const endedAt = exchange.endedAt ?? Infinity;

@@ -18,7 +18,7 @@ import type { WorldSource } from '../../state/cluster/world-source.ts';
 import { throttled } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** A call, a request of a call, or a request that belongs to none. */
+/** A selected call, one of a call's requests, or a request that is not part of any call. */
 export interface CallSelection {
   readonly call: ApiCall | null;
   readonly request: CallRequest | null;
@@ -57,7 +57,7 @@ function logOf({ session, source }: Live): CallLog {
   return held.log;
 }
 
-/** Starts recording calls on every screen, so that none are missed when old journal records are dropped. */
+/** Records calls whichever screen is open, so that none are lost when old journal records are dropped. */
 export function CallKeeper(): null {
   logOf(useLive());
   return null;
@@ -136,7 +136,10 @@ export function notableCall(log: CallLog, now: Micros): ApiCall | null {
   return slowestOf(recent.filter(hasProblem), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
-/** Returns the time to show for a request: when its response is in flight or, if it has none, when the request is. */
+/**
+ * Returns the time to show for a request: a moment when its response is in flight, or the request itself if there is no
+ * response.
+ */
 function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
   const flight = microsOf(live.settings['network.latency']) / 2;
   return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
@@ -154,7 +157,7 @@ export function selectCallRow({ session, source }: Live, chosen: CallSelection, 
   else lookBack.toRecord(source.live.records - 1);
 }
 
-/** The first request that had to be repeated, or else the first that does the call's work. */
+/** The first retried request or, failing that, the first that does the call's real work (not a lookup, for example). */
 const mainRequest = (call: ApiCall | null): CallRequest | undefined =>
   call?.requests.find(({ isRetried }) => isRetried) ??
   call?.requests.find(({ part }) => part === 'call') ??

@@ -1,4 +1,4 @@
-// Shows the total of the bank example's accounts. While a read would return a different total than is stored, it shows
+// Shows the total of the bank example's accounts. If a read would return a different total from the stored one, it shows
 // both.
 
 import type { ReactNode } from 'react';
@@ -9,7 +9,7 @@ import { totalsOf, wrongTotal } from '../../../projections/topics/bank/totals.ts
 import { useStageModel } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 
-/** Whether a lesson is asking a question or playing toward the answer. */
+/** Whether a lesson is asking a question or playing a step, which may reveal the answer. */
 export const useIsAnswerPending = (): boolean =>
   useScene(({ scene, asking, phase }) => scene !== null && (asking || phase === 'running'));
 
@@ -31,7 +31,8 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   );
   const isSecret = useIsAnswerPending();
   const hidesRead = useIsAhead('mark:total') || isSecret;
-  // If the totals differ and the read total is hidden, hide both. The stored total alone would look as if money was lost.
+  // If the totals differ and the read total is hidden, hide both. The stored total alone would suggest that money was
+  // lost.
   if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
   const isMisled = seen !== null && verdict === 'same' && !hasBoth;

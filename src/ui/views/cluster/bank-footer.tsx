@@ -1,4 +1,4 @@
-// The strip below the picture while keys are pinned: their totals and, in a challenge, the reason for them.
+// The strip below the picture while keys are pinned. It shows their totals and, in a challenge, explains them.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// The title of the whole cluster's picture.
+// The title above the whole-cluster picture.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

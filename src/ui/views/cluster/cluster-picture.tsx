@@ -1,4 +1,4 @@
-// The picture of the cluster, or of one of its Regions. It reads the model, decides what fits, and lays it out.
+// Draws the cluster or one of its Regions. It reads the model, decides what fits, and lays it out.
 
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -24,7 +24,7 @@ import { useTools } from './use-tools.ts';
 import { useIsBusy, useTraffic } from './use-traffic.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
-/** Beyond this many Regions, the cards update at the panels' rate instead of every frame. */
+/** With more Regions than this, the cards update at the side panels' slower rate instead of on every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
 /** With more rows than this, collapse all but those that the lesson discusses, so that they are easy to find. */
@@ -80,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isFocused =
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
-  // Prefer collapsed rows (stripes) if they have room for labels, because they then say as much as full cards.
+  // Prefer collapsed rows (stripes) if they have room for labels, because they are then as informative as full cards.
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const spreadZones = extras?.spreadZones;
@@ -112,8 +112,8 @@ export const ClusterPicture = memo(function ClusterPicture(
   const shared = sharedSpace(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
-  // By default, do not highlight new values in the plain picture. Beginners never saw the initial writes, and would be
-  // confused.
+  // By default, do not highlight new values in the simplified (`plain`) picture. Beginners never saw the initial writes,
+  // and would be confused.
   const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
   const options = {
     ...shared,

@@ -1,5 +1,5 @@
-// A printable version of the cluster picture: a table of Regions by stores, and a line for each client and each faulty
-// link.
+// A printable version of the cluster picture: a table with a row per Region and a column per store, plus a line for each
+// client and faulty link.
 
 import type { ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';

@@ -19,8 +19,8 @@ const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
   costs.filter(({ impact }) => impact === 'stops');
 
 /**
- * Summarizes the cost of losing a store: the Regions that would stop or, if none would, the leaders that would need an
- * election.
+ * Summarizes the cost of losing a store: the Regions that would stop or, if there are none, the Regions that would need a
+ * new leader.
  */
 function summary(costs: readonly RegionCost[]): Remark {
   const stops = stopped(costs).length;

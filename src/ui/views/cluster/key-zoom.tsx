@@ -15,7 +15,7 @@ interface Props {
   readonly count: number;
   /** The range of visible row indexes. `to` is exclusive. */
   readonly range: readonly [from: number, to: number];
-  /** Both numbers are fractions of all rows. */
+  /** The visible range's start and size, as fractions of the total number of rows. */
   readonly onZoom: (zoom: { top: number; share: number }) => void;
 }
 

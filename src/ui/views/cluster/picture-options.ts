@@ -27,13 +27,13 @@ export interface PictureOptions {
   readonly regions?: readonly RegionId[];
   /** Cards that replace the cluster's clients. */
   readonly clients?: readonly ClientCard[];
-  /** Emphasizes the leaders by widening their stores and making the followers' tiles small and pale. */
+  /** Emphasizes the leaders by widening their stores' columns and making the followers' tiles small and pale. */
   readonly favorsLeaders?: boolean;
   /** The picture's position and scale. When these change, its contents animate from their old positions. */
   readonly placing?: PicturePlacement;
   /** Whether the corner above the row names is reserved for the picture's title. */
   readonly hasCorner?: boolean;
-  /** Whether the key tiles stay under load, instead of being replaced by rates. */
+  /** Whether to keep showing key tiles under load, instead of replacing them with rates. */
   readonly keepsTiles?: boolean;
   /** Whether the clients' card has traffic controls. Otherwise it only describes the load. */
   readonly canSteer?: boolean;

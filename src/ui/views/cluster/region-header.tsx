@@ -25,7 +25,7 @@ import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 
-/** Describes a Region's replicas. In a joint configuration, it gives both majorities. */
+/** Describes a Region's replicas. In a joint configuration, it describes both majorities. */
 function replicasWords(world: World, region: RegionId): string {
   const members = membersIn(world, region);
   const sets = majoritiesOf(members);

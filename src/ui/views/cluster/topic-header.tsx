@@ -1,4 +1,4 @@
-// Shows the heading of a lesson topic's picture, and its verdict while the step has handles to drag.
+// Shows the heading for a lesson topic's picture and, if the step has draggable handles, a summary of the result.
 
 import type { ReactNode } from 'react';
 import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
@@ -14,7 +14,7 @@ export function TopicHeader({ topic }: { readonly topic: PictureTopic }): ReactN
   const refused = useScene((state) => state.refused);
   const { phone } = useScreenKind();
   const hasHandles = useScene(tryShown) !== null;
-  // A phone needs the heading's height for the picture.
+  // On a phone, omit the heading to leave more height for the picture.
   return (
     <>
       {!phone && <PictureHead {...heading} />}

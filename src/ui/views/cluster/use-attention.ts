@@ -23,7 +23,7 @@ import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface Attention {
   readonly regions: readonly RegionId[];
-  /** These keys are encoded. */
+  /** Encoded keys. */
   readonly keys: readonly Bytes[];
   /** Whether a lesson's text refers to some of these Regions. */
   readonly isTaught: boolean;

@@ -1,4 +1,4 @@
-// Attributes a click to the entity that was pressed, even if it has moved or disappeared by the time of the release.
+// Attributes a click to the entity that was pressed, even if it moves or disappears before the button is released.
 
 import { useRef, type DOMAttributes, type MouseEvent } from 'react';
 import { entityAt } from '../../actions/entity-element.ts';
@@ -25,7 +25,7 @@ export function useClick(onClick: (event: MouseEvent) => void): DOMAttributes<El
     },
     onPointerUp(event) {
       const press = pressAt(event);
-      // A browser may send no click once the pressed element has left the document.
+      // A browser may not fire a click if the pressed element has been removed from the document.
       if (press === null || press.target.isConnected) return;
       press.isHandled = true;
       onClick({ ...event, target: press.entity });

@@ -1,4 +1,4 @@
-// Returns what the active tool, or the hovered action, would cost on each store.
+// Returns what would be disrupted by using the active tool or the hovered action on each store.
 
 import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';

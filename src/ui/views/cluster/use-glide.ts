@@ -43,7 +43,7 @@ const FIXED: PicturePlacement = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
 /**
- * Animates toward the layout `to`. It jumps instead if `setting` has changed, as on a window resize, because nothing
+ * Animates toward the layout `to`. If `setting` has changed, as on a window resize, it jumps instead, because nothing
  * happened in the cluster.
  */
 export function useGlide(
@@ -95,7 +95,7 @@ function toward(motion: Motion, to: Layout, placing: PicturePlacement): Motion {
 }
 
 function advanced(motion: Motion, wallMs: number): Motion {
-  // Advance in the first frame too, or a layout that changes every frame would never be reached.
+  // Advance on the first frame too, or the animation would never progress while the layout changes on every frame.
   const startedAt = motion.startedAt ?? wallMs - 16;
   const part = (wallMs - startedAt) / GLIDE_MS;
   return part >= 1 ? { ...motion, ...AT_REST } : { ...motion, startedAt, part };

@@ -107,8 +107,8 @@ function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
 }
 
 /**
- * Returns the labels for stores that are answers to a question: the options while it is open, and then the chosen and the
- * right one.
+ * Returns the labels for stores that are answers to a question: the options while it is open, and afterward the chosen
+ * and correct answers.
  */
 function tagsOf(
   { scene, steps, asking, phase, answers, world }: SceneState,
@@ -135,8 +135,8 @@ function tagsOf(
 }
 
 /**
- * Returns arrows that redraw a rejected vote, if it decided which store is the right answer, while the user reads the
- * explanation.
+ * If the right answer to a question is a store and a vote was rejected, returns arrows that show that vote again while
+ * the user reads the explanation.
  */
 function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;

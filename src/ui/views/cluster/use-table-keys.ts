@@ -1,5 +1,5 @@
-// Moves the focus through the table with the arrow keys. A closed row opens when the focus comes to it.
-// Untranslated file: its strings are selectors and the names of keys.
+// Moves focus through the table with the arrow keys. A collapsed row expands when it gets focus.
+// Untranslated file: its strings are selectors and key names.
 
 import { least } from 'd3';
 import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';

@@ -67,7 +67,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // Do not highlight new values in green. Every key of a filling Region would be green, and other topics use the
+      // Do not highlight new values in green. Every key would be green while a Region fills up, and other topics use that
       // color for something else.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',

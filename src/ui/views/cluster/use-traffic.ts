@@ -1,4 +1,4 @@
-// Decides whether a picture shows traffic, and loads the parts that it then needs.
+// Decides whether a picture shows traffic and, if so, loads the components for it.
 
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
@@ -21,7 +21,7 @@ const loadParts = lazyModule(async () =>
 
 /**
  * Returns the traffic components if the picture should show rates instead of keys, or else null. An opened Region, the
- * bank, an external program and lesson topics other than `load` always keep their keys.
+ * bank, an external program and lesson topics other than `load` always show keys.
  */
 export function useTraffic(options: PictureOptions): TrafficParts | null {
   const { region, topic, clients, favorsLeaders, keepsTiles } = options;
@@ -31,7 +31,7 @@ export function useTraffic(options: PictureOptions): TrafficParts | null {
   return useParts(({ code }) => (isNeeded ? code : null));
 }
 
-/** Up to this much virtual time per real second, individual messages can be followed under heavy load. */
+/** The highest speed (virtual time per real second) at which individual messages can be followed under heavy load. */
 const SLOW: Micros = 100_000;
 
 /** Whether too much is happening to draw messages and timers. */

@@ -1,5 +1,5 @@
-// Compares one transfer under two-phase, async and one-phase commit. Fewer round trips mean more for a reader to check if
-// the client dies.
+// Compares one transfer under two-phase, async and one-phase commit. The fewer round trips a protocol takes, the more a
+// reader must check if the client dies.
 
 import { useEffect, type ReactNode } from 'react';
 import { roundTrips, PROTOCOL_NAMES } from '../../../lab/compare/compare-text.ts';
@@ -50,7 +50,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
   );
 }
 
-/** The length includes the client's work after the response, and room for the last mark's label. */
+/** The length to draw for a trace, including the client's work after the response and room for the last mark's label. */
 const lengthOf = ({ from, to, spans }: Trace): Micros =>
   Math.max(1.4 * (to - from), ...spans.map((span) => span.to - from));
 

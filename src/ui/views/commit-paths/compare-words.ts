@@ -10,7 +10,7 @@ interface ProtocolWords {
   readonly asked: readonly string[];
   readonly head: string;
   readonly text: string;
-  /** The reason that the reader was slow or fast. */
+  /** Why the read was slow or fast. */
   readonly why: string;
   readonly counts: readonly [when: string, because: string];
 }

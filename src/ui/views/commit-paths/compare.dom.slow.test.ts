@@ -7,7 +7,7 @@ test('a transfer is compared in three ways, with a client that lives or dies', a
   await clickInView(page, /^Its transaction/);
   await page.click(/^Compare three/);
   expect(page.texts('.compare-trips strong')).toEqual(['3', '2', '2']);
-  // A round trip takes 60 ms to PD, and 130 ms through a Region's log.
+  // A round trip to PD takes 60 ms, and one through a Region's log takes 130 ms.
   expect(page.texts('.compare h3')).toEqual([
     'Two-phase commit 320 ms',
     'Async commit 190 ms',

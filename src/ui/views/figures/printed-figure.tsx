@@ -1,4 +1,4 @@
-// Renders a figure as text for a printed handout. The sentences were computed in advance, while the lesson was run.
+// Renders a figure as text for a printed handout. The sentences were computed in advance by running the lesson.
 
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';

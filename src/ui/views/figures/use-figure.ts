@@ -1,4 +1,4 @@
-// Hooks that compute a figure's facts (its data) at the moment shown, and the handles that the lesson step offers.
+// Hooks that compute a figure's data (its facts) for the displayed time, and the handles that the lesson step offers.
 
 import { useMemo, useState } from 'react';
 import type { FigureDef, FigureOptions } from '../../../projections/pictures/figures/kit/figure.ts';
@@ -30,7 +30,7 @@ function recordsOf({ session, source }: Live): (world: World) => readonly Journa
   };
 }
 
-/** Returns the trial run that results from the user's dragging a handle, if it should be drawn instead of the live cluster. */
+/** Returns the trial run produced by dragging a handle, if it should be drawn instead of the live cluster. */
 export function useTriedRun(): FigureRun | undefined {
   const isPast = useIsPast();
   return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));

@@ -25,7 +25,7 @@ import {
   targetBox,
 } from './action-place.ts';
 
-/** The target can move without notice, so its position is polled at this interval. */
+/** The target can move without firing an event, so its position is polled at this interval. */
 const POLL_MS = 200;
 const DOUBLE_CLICK_MS = 500;
 
@@ -45,7 +45,7 @@ interface Places {
   readonly button: Point | null;
 }
 
-/** Set `isAlone` if the screen has no other button for the action. This one then stays even if its target is not drawn. */
+/** Set `isAlone` if the screen has no other button for the action, so that this one is shown even without its target. */
 function Target({ label, step, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
   const ref = useRef<HTMLDivElement>(null);
   const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
@@ -108,8 +108,8 @@ function act(): void {
 }
 
 /**
- * Checks whether a click on the target already means something else, as it does on the workbench or for an active tool,
- * an open question or a handle.
+ * Checks whether clicking the target already does something else: on the workbench, with an active tool or an open
+ * question, or on a handle.
  */
 function isTaken(on: string): boolean {
   const state = useScene.getState();
@@ -135,8 +135,8 @@ function listenToTarget(on: string, stage: Element): () => void {
   };
   const stop = new AbortController();
   const early = { capture: true, signal: stop.signal };
-  // Record only mouse presses. A browser may move a tap onto a nearby button, and sends no click after a touch drag
-  // anyway.
+  // Detect drags only for the mouse. A touch drag fires no click anyway, and a browser may shift a tap onto a nearby
+  // button.
   document.addEventListener('mousedown', ({ x, y }) => (from = { x, y }), early);
   document.addEventListener('click', onClick, early);
   return () => stop.abort();

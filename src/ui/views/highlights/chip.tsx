@@ -8,7 +8,7 @@ import { lengthInLetters } from '../../../language/text-width.ts';
 /** A chip of up to this many characters stays on one line. */
 const SHORT = 18;
 
-/** A phrase without a mark is rendered as plain text. */
+/** A phrase that refers to no entity is rendered as plain text. */
 export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSpan }) {
   const { lit, hues } = useMarks();
   if (ref === null) return text;

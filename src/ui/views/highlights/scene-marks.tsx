@@ -21,7 +21,7 @@ function styleOf(ref: string, look: string): string {
   return selector === null ? '' : `${selector} { ${look} }`;
 }
 
-/** Returns the name of the innermost entity around this element that is also highlighted in the text (as a chip). */
+/** Returns the name of the innermost entity that contains this element and is also highlighted in the text (as a chip). */
 function chipFor(target: Element): string | null {
   const chips = [...document.querySelectorAll<HTMLElement>('.mark-chip')].flatMap(({ dataset }) => {
     const ref = dataset['ref'] ?? '';

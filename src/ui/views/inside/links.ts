@@ -1,13 +1,13 @@
-// Draws the lines from a Raft log entry to the rows that it wrote, and scrolls them into view. Positions are measured in
-// the DOM, because both ends scroll.
+// Draws lines from a Raft log entry to the rows that it wrote, and scrolls both into view. Positions are measured in the
+// DOM, because the log and the rows scroll separately.
 // Untranslated file: its strings are selectors and SVG paths.
 
-/** A line runs down this far to the left of its rows, so that it crosses none of them. */
+/** How far to the left of the rows a line runs, so that it does not cross them. */
 const GUTTER = 14;
 /** A padlock extends this far above its row. */
 const PADLOCK = 12;
 
-/** An element's box in the root's own pixels, which differ from the window's where an embed scales the view. */
+/** An element's box in the root's own pixels, which differ from the window's when an embed scales the view. */
 function boxIn(root: HTMLElement, element: Element): DOMRect {
   const frame = root.getBoundingClientRect();
   const scale = frame.width / root.offsetWidth || 1;
@@ -70,5 +70,5 @@ export function revealRow(root: HTMLElement | null, name: string | undefined): v
   view.scrollTop += beyond(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
 }
 
-/** How far to scroll to bring an element into view. If it is too large, its start is shown. */
+/** How far to scroll to bring an element into view. If the element is too large to fit, its start is shown. */
 const beyond = (start: number, end: number): number => Math.min(start, Math.max(0, end));

@@ -25,7 +25,7 @@ type Picked = number | string | null;
 
 interface Props {
   readonly inside: ReplicaInside;
-  /** The first row of this encoded key starts open. */
+  /** An encoded key whose first row is initially expanded. */
   readonly sought: Bytes | undefined;
   readonly width: number;
 }
@@ -39,7 +39,8 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
   const pick = (entity: Picked): void => setPicked(entity === picked ? null : entity);
   const open = rows.find(({ id }) => id === picked);
   const named = useScene((state) => highlightShown(state).find((ref) => ref.startsWith('entry:')));
-  // Until something is selected, the lines follow the entry that a lesson names, or else the newest that has a row.
+  // Until something is selected, draw the lines from the entry that a lesson names, or else from the newest entry that
+  // wrote a row.
   const selected = log.find(({ index }) => index === picked);
   const usual = named
     ? Number(named.split(':')[1])
@@ -173,7 +174,7 @@ const TILE_STATES: Partial<Record<Durability, KeyState>> = { unsynced: 'memory',
 
 interface RowProps {
   readonly row: InsideRow;
-  /** The open row of this column family. The other versions of its key show their bytes too, for comparison. */
+  /** The expanded row in this column family. Other versions of the same key also show their bytes, for comparison. */
   readonly open: InsideRow | undefined;
   readonly isLinked: boolean;
   readonly isFirst: boolean;

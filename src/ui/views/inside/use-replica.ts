@@ -1,4 +1,4 @@
-// Hooks that choose the replica for the Inside view, and load its disk at the moment shown.
+// Hooks that choose the replica for the Inside view, and load its disk contents as of the displayed time.
 
 import { useEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -25,8 +25,8 @@ interface ReplicaChoice {
 }
 
 /**
- * Returns the replica to show. It comes from the lesson step's highlights, or else the URL, or else the action that
- * opened the view.
+ * Returns the replica to show, taken from the lesson step's highlights, the URL, or the action that opened the view, in
+ * that order.
  */
 export function useReplica(): ReplicaChoice {
   const highlight = useScene(highlightShown).join(' ');
@@ -63,8 +63,8 @@ export function useReplica(): ReplicaChoice {
 }
 
 /**
- * Limits for the pause between disk reads, which is twice as long as the last read took, so that the simulation's worker
- * is not overloaded.
+ * The limits on the pause between disk reads. The pause is twice the last read's duration, to avoid overloading the
+ * simulation's worker.
  */
 const PAUSE_MS = { least: 30, most: 1000 };
 

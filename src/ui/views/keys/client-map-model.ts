@@ -1,5 +1,5 @@
-// Builds the model that compares a client's Region cache with the actual Regions, row by row, along with the calls of its
-// newest request.
+// Builds the model that compares a client's Region cache with the actual Regions, row by row. It includes the calls made
+// for the client's newest request.
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
@@ -31,14 +31,14 @@ export interface RegionDescription {
   /** The picture shows the range in words (`name`), and the text version shows it as an interval (`range`). */
   readonly name: string;
   readonly range: string;
-  /** The part of the epoch that splits increment. Stores check only this part of a client's request. */
+  /** The part of the epoch that is incremented by splits. It is the only part that stores check in a client's request. */
   readonly version: number;
   readonly leader: NodeId | null;
 }
 
 export interface ActualRegion extends RegionDescription {
   readonly from: string | null;
-  /** A few of the Region's keys, including the requested one, and the number of others. */
+  /** A few of the Region's keys, including the requested one. `more` counts the rest. */
   readonly keys: readonly MapEntry[];
   readonly more: number;
 }
@@ -71,7 +71,7 @@ export interface ClientMap {
   readonly calls: readonly RoutedCall[];
 }
 
-/** The fewer Regions there are, the more keys each has room for. */
+/** The fewer Regions there are, the more keys each one can show. */
 const keysShown = (regions: number): number => (regions === 1 ? 12 : regions <= 3 ? 6 : 3);
 const REGIONS_SHOWN = 3;
 
@@ -90,7 +90,7 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
       : null;
   const regions = map.map(({ entries, ...region }, i): ActualRegion => {
     const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
-    // The count of the remaining keys takes up one key's slot.
+    // The count of omitted keys takes up one key's slot.
     const room = keysShown(map.length) - Number(entries.length > keysShown(map.length));
     const start = Math.max(0, place + 1 - room);
     const keys = entries.slice(start, start + room);
@@ -137,7 +137,7 @@ const named = (world: World, region: Region) => ({
   range: intervalNotation(endsOf(world, region)),
 });
 
-/** The newest operation that has called a store, unless the map has changed since it ended. */
+/** The newest operation that contacted a store, unless the Region map has changed since it ended. */
 function newestRouted(world: World, client: NodeId): Operation | undefined {
   const { open = [], ended = [] } = world.clients[client] ?? {};
   const hasCalled = ({ tries }: Operation) => tries !== undefined;
@@ -146,7 +146,7 @@ function newestRouted(world: World, client: NodeId): Operation | undefined {
   return open.find(hasCalled) ?? ((done?.endedAt ?? 0) >= splitAt ? done : undefined);
 }
 
-/** The newest call, preceded by the failed calls that it retries. */
+/** The newest call, preceded by its earlier failed attempts. */
 function retriesOf(tries: readonly CallAttempt[]): CallAttempt[] {
   const last = tries.at(-1);
   const alike = tries.filter(({ type, key }) => type === last?.type && key === last.key);

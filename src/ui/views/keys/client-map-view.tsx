@@ -74,14 +74,14 @@ function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: 
   const wide = width >= 800;
   const low = height < 680;
   const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
-  // Whether the grid fits at this font size. This leaves room for the calls between the two maps: they need some width,
-  // and a rejected call and its retry make two rows taller.
+  // Whether the grid fits at this font size, allowing for the calls between the two maps. They need some width, and a
+  // rejected call and its retry make two rows taller.
   const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= room;
   const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
   // A narrow screen lists the calls below the grid. If there is not enough height for both, only the row of the
   // requested key keeps its details.
   const isBrief = !wide && !tools && calls.length > 0 && count * 90 + calls.length * 40 > room;
-  // A row is at least `pitch` high, and grows with its keys and its calls.
+  // A row is at least `pitch` tall, and grows to fit its keys and calls.
   const pitch = wide ? type * 7 : isBrief ? 48 : 76;
   return {
     wide,

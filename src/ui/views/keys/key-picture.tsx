@@ -54,7 +54,7 @@ function KeysHeader({ name }: { readonly name: ViewName }) {
   const { phone } = useScreenKind();
   const { keys, regions } = useModel(orderedMap);
   const choices = keysSwitch(name);
-  // The other pictures belong to a lesson and have no switch.
+  // Show no header for lesson-only pictures, which the switch does not offer.
   if (!choices.some(({ isOn }) => isOn)) return null;
   const control = <PictureSwitch name={t('What Keys shows')} choices={choices} />;
   if (phone) return <PictureHead>{control}</PictureHead>;

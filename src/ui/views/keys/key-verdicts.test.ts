@@ -42,7 +42,7 @@ test('the map counts the Regions and the stores that a scan asks', async () => {
   expect(await verdictsOf(oneMap, scanVerdict)).toMatchObject({
     writes: 'The map holds 11 keys.',
     border: 'The map holds 12 keys, in 3 Regions.',
-    // The lesson's own conditions confirm these two stores from the journal.
+    // The lesson itself checks these two stores against the journal.
     stores: 'To read 4 keys, this scan asks 2 Regions on 2 stores: S2 and S1.',
   });
 });

@@ -1,4 +1,4 @@
-// Sums up the map of keys, or a scan over it, in one sentence. It uses the same model as the picture.
+// Summarizes the key map, or a scan over it, in one sentence. It uses the same model as the picture.
 
 import { rich } from '../../../language/translate.ts';
 import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
@@ -6,7 +6,7 @@ import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/order
 import { nodeNames, shown } from '../../../projections/state/format.ts';
 import type { IteratorWalk } from './map-model.ts';
 
-/** Returns the Regions that a scan contacts from its start to its last key, including any in which it finds nothing. */
+/** Returns the Regions that a scan contacts, from its start to its last key, including any where it finds nothing. */
 export function regionsAsked(
   { regions }: OrderedMap,
   { start, visited }: IteratorWalk,

@@ -14,14 +14,14 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 
-/** An iterator's state: the key that it sought, and the number of keys that it has requested since. */
+/** An iterator's state: the key passed to Seek, and the number of keys requested since then. */
 export interface Cursor extends MapKey {
   readonly count: number;
   /** The keys that a client's scan returned. Without them, the cursor walks the current map. */
   readonly found?: readonly Bytes[];
 }
 
-/** The newest scan by any client. Its result is valid only until another operation ends, which may have changed the map. */
+/** The newest scan by any client. Its result is valid only until another operation ends, since that may change the map. */
 export function newestScan(world: World): (Cursor & { readonly op: number }) | null {
   const ended = endedOperations(world);
   for (const { op, request, outcome } of ended.toReversed()) {
@@ -42,7 +42,7 @@ export function newestScan(world: World): (Cursor & { readonly op: number }) | n
 }
 
 export interface MapRow extends MapKey {
-  /** Null if the key was sought but is not stored. */
+  /** Null if this row is a Seek target that is not stored. */
   readonly entry: MapEntry | null;
   readonly region: MapRegion;
   readonly y: number;
@@ -76,7 +76,7 @@ const isBefore = (a: MapKey, b: MapKey): boolean =>
 
 export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space && a.key === b.key;
 
-/** Positions every row. A sought key that is not stored also gets a row, in the Region that would hold it. */
+/** Positions every row. A Seek target that is not stored also gets a row, in the Region that would hold it. */
 export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSpacing): MapLayout {
   const { pitch, pad, gap, least } = spacing;
   const bound = sought === null ? null : boundOf(sought.space, sought.key);
@@ -103,7 +103,7 @@ export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSp
 }
 
 export interface IteratorWalk {
-  /** The row of the sought key. */
+  /** The row for the Seek target. */
   readonly start: MapRow;
   /** The rows that Seek and each Next have landed on. */
   readonly visited: readonly MapRow[];

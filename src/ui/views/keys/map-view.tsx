@@ -50,7 +50,7 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const narrow = size === 'narrow';
   const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
-  // The width left over by the rows is for the Regions and, in a wide picture, the stores.
+  // The width that the rows leave for the Regions and, in a wide picture, the stores.
   const rest = { wide: 404, medium: 230, narrow: 146 }[size];
   const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
   const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
@@ -61,7 +61,7 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
   const pitch =
     fitting < 20 ? 32 : Math.max(wall ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
-  // A short map sits slightly above the middle of the workbench's picture.
+  // On the workbench, place a short map slightly above center.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
   const rowHeight = pitch - (pitch > 34 ? 4 : 2);
@@ -218,8 +218,8 @@ interface BandProps {
 
 function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandProps): ReactNode {
   const { id, from, to, stores, leader } = region;
-  // Hide the range's name and end markers until the lesson's first question is answered, because they would give away its
-  // bounds.
+  // Hide the range's name and end markers until the lesson's first question is answered, because they would give away the
+  // range's bounds.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||
@@ -341,9 +341,9 @@ function KeyRow({
   );
 }
 
-// Untranslated: this is the name of an iterator’s method.
+// Untranslated: this is an iterator method name.
 const SEEK = 'Seek';
-// Untranslated: This is the name of an iterator's method.
+// Untranslated: this is an iterator method name.
 const NEXT = 'Next';
 
 interface IteratorProps {

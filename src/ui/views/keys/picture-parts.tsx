@@ -20,11 +20,11 @@ import { mayOfferLines } from '../../state/lesson/referee-store.ts';
 export interface PictureProps {
   readonly width: number;
   readonly height: number;
-  /** `open` if a lesson's question is on screen, so that nothing may give away its answer, or `ahead` if one is still to come. */
+  /** `open` if a lesson's question is on screen (so nothing may give away its answer), or `ahead` if one is still to come. */
   readonly question: 'open' | 'ahead' | null;
   /** Identifies the lesson step. The user's experiments are discarded when it changes. */
   readonly step: string;
-  /** Whether the picture offers commands, as it does outside a lesson or with the tools open. */
+  /** Whether the picture offers commands, which it does outside a lesson or when the workbench is open. */
   readonly tools: boolean;
   /** Whether the picture is on a projector, where the keyboard controls the presentation. */
   readonly wall: boolean;
@@ -42,7 +42,7 @@ const OVERSCAN = 200;
 export interface ScrollWindow {
   readonly ref: RefObject<HTMLDivElement | null>;
   readonly onScroll: () => void;
-  /** Whether anything between these heights is visible. */
+  /** Whether anything between these y coordinates is visible. */
   readonly shows: (from: number, to: number) => boolean;
 }
 
@@ -88,7 +88,7 @@ interface FieldProps extends ComponentProps<'input'> {
   readonly onType: (key: Bytes) => void;
 }
 
-/** A field for a key, as wide as its text. */
+/** An input field for a key, sized to fit its text. */
 export function KeyField({ value, onType, ...rest }: FieldProps): ReactNode {
   // Keep the typed text, so that an incomplete escape such as \x6 is not rewritten.
   const [draft, setDraft] = useState('');

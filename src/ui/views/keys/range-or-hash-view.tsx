@@ -117,7 +117,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
         problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
         {...shared}
       />
-      {/* After the first scan, each cluster shows its own verdict. */}
+      {/* Show an overall verdict only until the first scan. After that, each cluster shows its own. */}
       {live.scan === null && <PictureVerdict verdict={resting} />}
     </ScrollArea>
   );
@@ -126,7 +126,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
 interface SideProps {
   readonly by: 'range' | 'hash';
   readonly placement: KeyPlacement | null;
-  /** The reason that there is no placement. */
+  /** Why the keys could not be placed. */
   readonly problem?: string;
   readonly labels: readonly string[];
   readonly scan: ScanRange | null;

@@ -48,7 +48,7 @@ interface CardProps {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly tools: boolean;
-  /** The highlight names for the card. */
+  /** The names by which a lesson can highlight the card. */
   readonly names: string | undefined;
 }
 

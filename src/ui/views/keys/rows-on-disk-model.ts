@@ -1,6 +1,6 @@
 // Builds the model for the “Rows on disk” view: the MVCC versions of all transactional keys as rows, newest first, and
-// where a read's Seek lands among them. The rows are what the stores have applied and removed, and a read's result comes
-// from the engine's own reader.
+// where a read's Seek lands among them. The rows reflect what the stores have applied and removed, and a read's result
+// comes from the engine's own reader.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -31,13 +31,13 @@ export interface VersionRow {
   /** The text after the key, such as ` @7`. */
   readonly suffix: string;
   readonly value: string;
-  /** The range of positions at which a read sees this version. `to` is null for the newest version. */
+  /** The range of timestamp positions at which a read sees this version. `to` is null for the newest version. */
   readonly from: number;
   readonly to: number | null;
   readonly removed: boolean;
 }
 
-/** A read of a key, at a position among PD's timestamps. */
+/** A read of a key. `at` is its timestamp's position in the sequence that PD has issued. */
 export interface VersionRead {
   readonly key: Bytes;
   readonly at: number;
@@ -74,7 +74,7 @@ function newRow(kind: VersionRow['kind'], key: Bytes, ts: PlainTs, value: string
   return { id, key, kind, value, suffix: '', from: 0, to: null, removed: false };
 }
 
-/** The rows of one key: its lock, and then its records, newest first. */
+/** Returns a key's rows: its lock, followed by its write records, newest first. */
 function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
   const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
@@ -210,7 +210,10 @@ export function lockWords(world: World, { key, at }: VersionRead): string | null
   );
 }
 
-/** Inserts a row for the sought key and returns its index. If a version has exactly that timestamp, its row is used instead. */
+/**
+ * Inserts a row for the read's Seek target and returns its index. If a version has exactly that timestamp, its row is
+ * used instead.
+ */
 export function withSought(
   rows: readonly VersionRow[],
   { key, at }: VersionRead,
@@ -237,10 +240,10 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
     : t('reads at {safePoint} to {last} need it', { safePoint, last });
 }
 
-/** The number of timestamps that fit on the axis. If there are more, it shows only those of the key being read. */
+/** The number of timestamps that fit on the axis. If there are more, it covers only the versions of the key being read. */
 const SPAN_MAX = 40;
 
-/** The first and the last position on the axis. */
+/** The first and last positions on the axis. */
 export function axisRangeOf(
   { rows, newest }: RowsOnDiskModel,
   key: Bytes | null,

@@ -148,7 +148,7 @@ export function RowsOnDiskView(props: PictureProps) {
         : model.rows.find((each) => each.key > key);
     if (row !== undefined) choose({ key: row.key, at: position });
   };
-  // End the line that marks the read's timestamp at the last row, or it would seem to point at the safe point's label.
+  // End the read's timestamp line at the last row, or it would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
   const account = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
   useHeadline({
@@ -267,8 +267,8 @@ function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
 }
 
 /**
- * Returns the read to show after a click on a row. A row of another key switches to that key. A row of the current key
- * moves the read to a timestamp at which that row is visible.
+ * Returns the read to show after a row is clicked. For another key's row, it switches to that key. For the current key's,
+ * it moves to a timestamp at which that row is visible.
  */
 const readingOf = ({ key, from }: VersionRow, now: VersionRead): VersionRead =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };

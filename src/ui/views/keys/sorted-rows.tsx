@@ -49,8 +49,8 @@ export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
 }
 
 /**
- * Returns the Seek to draw, and its setter. The user's Seek wins until a client makes a newer one. Before a lesson's
- * question, no default Seek is drawn.
+ * Returns the Seek to draw, and its setter. The user's Seek applies until a client performs a newer one. The default
+ * (`first`) is not drawn while a lesson question is still to come.
  */
 export function useSeek<T>(
   { question, step }: PictureProps,
@@ -64,7 +64,7 @@ export function useSeek<T>(
 
 interface ArrowsProps {
   readonly at: RowMeasures;
-  /** The top of the row that was sought, or null if the Seek was rejected. */
+  /** The top of the Seek target's row, or null if the Seek was rejected. */
   readonly sought: number | null;
   /** The iterator's steps, each drawn as an arc between two rows. `isAhead` marks the one that has not happened yet. */
   readonly steps: readonly { from: number; to: number; isAhead?: boolean }[];

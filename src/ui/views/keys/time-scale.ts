@@ -1,5 +1,4 @@
-// The scale of the timestamp axis in the “Rows on disk” view. A timestamp is identified by its position n, as the nth
-// that PD has issued.
+// The scale of the timestamp axis in the “Rows on disk” view. The nth timestamp that PD has issued is at position n.
 
 import { range as steps, tickStep, type ScaleLinear } from 'd3';
 
@@ -24,7 +23,7 @@ export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
 export const barEnd = (axis: TimeAxis, to: number | null): number =>
   to === null ? axis.right : clampedX(axis, to);
 
-/** The timestamps that get a label: every one, every second one, every fifth one, and so on. */
+/** Returns the timestamps to label: all of them, or every second, every fifth, and so on. */
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
   const closest = tickStep(0, Math.max(1, room / pitch), 1);

@@ -18,7 +18,7 @@ export function useScanHandles(): [Cursor, (to: Cursor) => void] | null {
     const move = ({ key, count }: Cursor): void => {
       const sought = seek.values.find((value) => bytesOf(String(value)) === key);
       if (sought === undefined) return;
-      // Set the count first, so that no scan runs from the new key with the old count.
+      // Set the count first, or a scan would run from the new key with the old count.
       if (next?.values.includes(count) && count !== next.value) next.move(count);
       if (sought !== seek.value) seek.move(sought);
     };

@@ -1,5 +1,5 @@
-// Runs the page's keys, scan and writes on separate clusters for the range-or-hash comparison, in a worker that lives as
-// long as the picture.
+// Replays the page's keys, scan and writes on separate clusters for the range-or-hash comparison. Its worker runs until
+// the picture unmounts.
 
 import { useEffect, useRef, useState } from 'react';
 import type { startReplays } from '../../../browser/page/replays.ts';
@@ -9,7 +9,7 @@ import { postpone } from '../../clock/timers.ts';
 
 export type TrialOutcome = Awaited<ReturnType<typeof runTrial>>;
 
-/** Debounces typing and incoming writes, so that only the last state is run. */
+/** The debounce delay for typing and incoming writes, so that only the final state is run. */
 const SETTLE_MS = 120;
 
 /** The results of the most recently finished trials, in order. */

@@ -70,7 +70,7 @@ export function SafePointArea({ axis, safePoint }: SafeProps<TimeAxis>): ReactNo
   return <i className="keys-safe" style={{ left: axis.left, width }} />;
 }
 
-/** With an axis, the labels go on either side of the safe point. */
+/** Labels the safe point. If there is an axis, the label's two parts go on either side of the safe point. */
 export function SafePointLabel({ axis, safePoint }: SafeProps<TimeAxis | null>): ReactNode {
   if (safePoint === null) return null;
   const left = axis ? Math.min(clampedX(axis, safePoint), axis.right - 110) : undefined;
@@ -128,7 +128,7 @@ interface BarProps {
   readonly value: string;
 }
 
-/** A bar that spans from a version's commit to the next one. It shows the value if that fits. */
+/** A bar from a version's commit to the next commit. It shows the value if there is room. */
 export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
   const left = clampedX(axis, span.from);
   const width = Math.max(2, barEnd(axis, span.to) - 3 - left);

@@ -23,7 +23,7 @@ import { shortRoleLabel } from '../../../projections/topics/raft/replica-words.t
 import { progressWords } from '../../drawing/progress-words.ts';
 import { lastLeaderOf } from '../../state/cluster/world-queries.ts';
 
-/** The stores that have a log, and the range of entries. The first index represents everything that is compacted. */
+/** Returns the stores that have a log, and the range of entry indexes. The first index stands for all compacted entries. */
 export function logBounds(world: World, _now: Micros, region: RegionId) {
   const replicas = replicasOf(world, region);
   const last = Math.max(RAFT_INIT_LOG_INDEX, ...replicas.map((each) => lastIndexOf(world, each)));
@@ -76,7 +76,7 @@ function cellOf(world: World, replica: Replica, index: number, hasDisk: boolean)
   return { index, state, term, label, title, isSetup };
 }
 
-/** What the last leader knows about a follower. */
+/** What the most recent leader knows about a follower. */
 interface LeaderKnowledge {
   /** Whether that leader is gone. */
   readonly stale: boolean;

@@ -1,6 +1,6 @@
-// Shows all replicas' Raft logs in one window of indexes: which entries each has, how durable they are, and what the
-// leader knows. The window follows the newest entry until it is scrolled back, and moves by whole entries so that no cell
-// is cut off.
+// Shows all replicas' Raft logs over a shared window of indexes: which entries each has, how durable they are, and what
+// the leader knows. The window follows the newest entry until it is scrolled back, and moves by whole entries so that no
+// cell is cut off.
 
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -50,7 +50,7 @@ export function LogView({ size, without }: Props): ReactNode {
     selection?.type === 'entry' ? selection.index : null,
   );
   const choose = (index: number): void => {
-    // The first column represents everything that is compacted.
+    // The first column stands for all compacted entries, so it cannot be selected.
     if (index === first) return;
     select({ type: 'entry', index });
   };

@@ -1,5 +1,5 @@
-// Models Raft's commit rule as a sorted row: the last index that the leader knows each voter has on disk, and the one
-// that decides the commit index. A joint configuration has two rows, and the smaller of their deciding indexes applies.
+// Models Raft's commit rule as a sorted row of the voters' last persisted indexes, as known to the leader, one of which
+// decides the commit index. A joint configuration has two rows, and the smaller of their deciding indexes applies.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
@@ -13,14 +13,14 @@ import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 
-/** Returns null if there is no leader to do the counting. */
+/** Returns null if there is no leader, since only the leader counts replicas. */
 export function quorumModel(world: World, region: RegionId, entry: number) {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
   const sets = majoritiesOf(leader.members).map((majority) => setOf(world, leader, majority));
   const least = Math.min(...sets.map((set) => set.decided));
   return {
-    /** One set of voters, or the old and the new one. */
+    /** One set of voters or, in a joint configuration, the old and new sets. */
     sets,
     /** In a joint configuration, describes the index that both majorities have reached. */
     both: sets.length > 1 ? bothWords(leader, least) : null,
@@ -44,7 +44,10 @@ const bothWords = (leader: Replica, index: number): string =>
         commitWords(leader, index),
       ]);
 
-/** Explains what follows from the entry that a majority has. Only an entry of the leader's own term is committed by counting. */
+/**
+ * Explains whether the newest entry held by a majority is committed. A leader commits by counting replicas only for
+ * entries from its own term.
+ */
 function commitWords({ log, commit, term }: Replica, index: number): string | null {
   if (index < commit) return null;
   if (index === commit) return t('The log is committed up to there.');

@@ -1,5 +1,5 @@
-// Draws Raft's commit rule: the last index that the leader knows is on each disk, in descending order, with the deciding
-// one marked. A joint configuration has one row for the old voters and one for the new.
+// Draws Raft's commit rule: each voter's last persisted index as known to the leader, in descending order, with the
+// deciding one marked. A joint configuration has one row for the old voters and one for the new.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The controls of the Messages view, which choose its subject and its time range.
+// The controls for choosing the Messages view's subject and time range.
 
 import { memo, useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { select, showStatus } from '../../state/selection/viewer-store.ts';
 import { ALL, setFocus, setRange, setMessagesOptions } from './messages-options.ts';
 
-/** The number of recent operations, and of recent transactions, that the menu lists. */
+/** How many recent operations the menu lists, and likewise how many transactions. */
 const NEWEST = 20;
 
 export function focusWords(world: World, focus: DiagramFocus): string {

@@ -85,7 +85,10 @@ export interface ItemLabel extends Box {
 }
 
 const LABEL_HEIGHT = 16;
-/** A fold (a collapsed interval) at least this wide has a label, which extends this far above and below its center. */
+/**
+ * A fold (a collapsed interval) at least `WORDY_FOLD` wide gets a label, which extends `FOLD_WORDS_REACH` above and below
+ * its center.
+ */
 export const WORDY_FOLD = 16;
 const FOLD_WORDS_REACH = 88;
 const LONGEST_LABEL = 28;
@@ -119,7 +122,7 @@ function labelPositionsOf({ item, x1, y1, x2, y2 }: PlacedItem, width: number): 
 
 const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer', 'client'];
 
-/** Lower ranks get their labels first. */
+/** Items with a lower rank are labeled first. */
 function rankOf(item: DiagramItem): number {
   const what = item.type === 'mark' ? item.shape : item.kind;
   if (IMPORTANT.includes(what)) return 1;
@@ -136,7 +139,10 @@ function needsLabel(item: DiagramItem, labels: readonly ItemLabel[]): boolean {
   );
 }
 
-/** Places the labels so that they cover no lane or other label. The selected item goes first, and items without room get none. */
+/**
+ * Places the labels so that they do not cover a lane or each other. The selected item is labeled first, and items without
+ * room get no label.
+ */
 export function labelsOf(
   layout: MessagesLayout,
   figures: readonly PlacedItem[],

@@ -18,12 +18,12 @@ import { useWhy } from '../../state/selection/why-store.ts';
 export const DRAWN_MAX = 240;
 
 export interface MessagesOptions {
-  /** The history that these options apply to. They are reset in any other. */
+  /** The history that these options apply to. They are reset when the history changes. */
   readonly history: number;
   readonly focus: DiagramFocus;
   /** The visible time range, or null to follow the playhead. */
   readonly range: Interval | null;
-  /** Whether the range was set only to freeze the view during a selection, and so is cleared along with it. */
+  /** Whether the range was set only to freeze the view while something is selected. If so, it is cleared with the selection. */
   readonly isHeld: boolean;
   /** The number of items that fit side by side. */
   readonly room: number;
@@ -35,10 +35,7 @@ const FRESH = { focus: ALL, range: null, isHeld: false } as const;
 
 const useStore = create<MessagesOptions>(() => ({ ...FRESH, history: 0, room: 36 }));
 
-/**
- * Unfreezes the view once nothing is selected. It stays frozen while the “Why?” panel is open, which takes over the
- * selection.
- */
+/** Unfreezes the view once nothing is selected. The subject of an open “Why?” panel counts as selected. */
 function release(): void {
   const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
   if (about === null && useStore.getState().isHeld)
@@ -69,7 +66,7 @@ export function setRange(live: Live, requested: Interval): void {
   setMessagesOptions(live, { range, isHeld: false });
 }
 
-/** The number of the selected record. */
+/** The selected journal record's number. */
 export const selectedRecord = (selection: Selection | null): number | null =>
   selection?.via?.n ?? null;
 

@@ -41,7 +41,7 @@ import { useMessagesView } from '../../state/selection/messages-store.ts';
 
 /** The width that one message or mark needs on average. */
 const ITEM_WIDTH = 26;
-/** Up to this many stores always get a lane. In a larger cluster, only those involved do. */
+/** If the cluster has at most this many stores, each gets a lane. Otherwise only the stores involved do. */
 const ALWAYS_SHOWN = 5;
 
 const legend = () =>

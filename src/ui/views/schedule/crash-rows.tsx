@@ -1,5 +1,5 @@
-// Draws a grid with a square for each possible crash during one commit. The row says which node dies, and the column says
-// when.
+// Draws a grid with a square for each possible crash during a commit. The row shows which node crashes, and the column
+// shows when.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The table row at which a schedule's step begins. It can be dragged, and clicking it or its grip opens its menu.
+// The first table row of a schedule step. It can be dragged, and clicking the row or its grip opens a menu.
 
 import { useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -46,7 +46,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
     const { target, currentTarget, button, pointerType } = event;
     if (!(target instanceof Element) || !currentTarget.contains(target)) return;
     if (button !== 0 || target.closest('.step-fold')) return;
-    // Leave touches alone, so that they scroll unless they start on the grip. The browser then cancels the press.
+    // Let touches scroll the table unless they start on the grip. Scrolling makes the browser cancel the press.
     if (pointerType !== 'touch') event.preventDefault();
     drag.press(event, shown, id, () => setOpen(true));
   };

@@ -1,4 +1,4 @@
-// Draws a row for each transaction mode, with a square for the outcome of each order of a schedule's steps.
+// Draws a row for each transaction mode, with a square showing the outcome of each interleaving of a schedule's steps.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -26,7 +26,7 @@ const SQUARE_MIN = 14;
 const BESIDE_SQUARES = 380;
 
 interface Props {
-  /** The current plan, whose order and mode select the marked square. */
+  /** The current plan, whose order and mode determine which square is marked. */
   readonly plan: RunPlan;
   readonly orders: OrderSquares;
   readonly onOpen: (mode: Mode, order: string) => void;

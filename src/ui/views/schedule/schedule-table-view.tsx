@@ -31,14 +31,14 @@ interface Props {
   readonly roles: readonly string[] | undefined;
   readonly onFold?: OnFold | undefined;
   readonly onWhy?: ((op: number) => void) | undefined;
-  /** Without this, no step can be moved. */
+  /** If omitted, steps cannot be moved. */
   readonly onEdit?: ((schedule: Schedule) => void) | undefined;
   readonly canAdd?: boolean;
   /** If set, each column ends in a button that runs its transaction's next step. */
   readonly turns?: TurnChoice | undefined;
   /** Uses columns if they fit, even in a window as narrow as a phone. */
   readonly isWide?: boolean;
-  /** For a slide, which cannot be scrolled, scales the table until the tallest of these fits. */
+  /** On a slide, which cannot scroll, the table is scaled so that the tallest of these tables fits. */
   readonly fits?: readonly ScheduleTable[];
 }
 
@@ -54,7 +54,7 @@ const NO_ROWS: ScheduleTable = {
 
 /** The height of the header row, and of the footer row. */
 const BAR = 42;
-/** Outside a presentation, the table scrolls or becomes a list before it gets smaller than this. */
+/** The table's minimum scale outside a presentation. Rather than shrink further, it scrolls or becomes a list. */
 const SCALE_MIN = 0.8;
 const SLIDE_SCALE_MAX = 1.3;
 const COLUMN_SLACK = 80;
@@ -80,7 +80,7 @@ function scaleFor(
   const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
   const feet = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR : 0;
   const down = height / (tallest + BAR + feet);
-  // Grow only as far as the columns still have room for full labels.
+  // Scale up only as long as the columns still have room for full labels.
   const roomy = width / (width / across + table.clients.length * COLUMN_SLACK);
   if (fits !== undefined) return Math.min(SLIDE_SCALE_MAX, across, Math.max(1, roomy), down);
   const least = SCALE_MIN * typeScale();
@@ -222,7 +222,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
       adder === undefined
         ? turnFooters(turns, txnAt)
         : {
-            // A prompt that belongs to no column appears under the first.
+            // A prompt that is not tied to a column appears under the first one.
             column: (client, style) =>
               adding !== null &&
               (isInColumn ? adding.txn === txnAt(client) : client === clients[0]) ? (
@@ -254,7 +254,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   };
 }
 
-/** Returns the focus to the button that opened a prompt when the prompt closes. */
+/** When a prompt closes, returns focus to the button that opened it. */
 function useFocusAfter(adding: Adding | null): void {
   const last = useRef(adding);
   useLayoutEffect(() => {

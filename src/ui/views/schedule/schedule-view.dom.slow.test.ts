@@ -17,7 +17,7 @@ test('the order with which you lose a withdrawal is the one that TiKV gets', asy
   await page.click('Next');
   expect(caption(page)).toBe('Lost update: T1 overwrote T2’s change.');
 
-  // The example's own order would make T2 fail.
+  // T1 failing shows that the student's order is used, because T2 would fail in the example's default order.
   await page.click('Course');
   await page.click(/Snapshot isolation/);
   expect(caption(page)).toBe('T1 fails, so nothing is lost.');

@@ -118,7 +118,10 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
 }
 
-/** Returns the plan to show, and its setter. It uses the order that the student found, until they pick another in the grid. */
+/**
+ * Returns the plan to show, and its setter. It uses the interleaving that the student found, until they pick another in
+ * the grid.
+ */
 function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
   const found = useFoundOrder(asked.text);
   const first = useMemo(
@@ -147,7 +150,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const { what, then } = wordsOf(shown);
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
-  // Whether this is the step's own run. The lesson's text already explains that one, so the caption adds no reason.
+  // Whether this is the step's original run, which the lesson's text already explains, so the caption does not.
   const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
   const outcome = shown?.answer?.outcome;
   const commits =

@@ -1,4 +1,4 @@
-// The buttons that choose which transaction runs its next step, each above the rest of that transaction's program.
+// The buttons that choose which transaction runs its next step. Each has its transaction's remaining steps below it.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

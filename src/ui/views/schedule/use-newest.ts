@@ -1,5 +1,5 @@
-// A hook that holds a worker's result for the newest request. Only one request runs at a time, so dragging or fast typing
-// builds no queue, and the last result stays until the next one arrives.
+// A hook that holds a worker's result for the newest request. Only one request runs at a time, so requests do not pile up
+// during dragging or fast typing. The last result is kept until the next one arrives.
 
 import { useEffect, useRef, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';

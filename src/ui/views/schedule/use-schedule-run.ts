@@ -46,7 +46,10 @@ export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): b
 const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
   experimentThreads().work('schedulePicture', ask);
 
-/** Other orders and crashes run only if `needsSquares` is set. The orders run in the given `modes`, or else in all. */
+/**
+ * Other interleavings and crashes are run only if `needsSquares` is set. The interleavings run in the given `modes`, or
+ * in all modes by default.
+ */
 export function useScheduleRun(
   plan: RunPlan,
   crashes: ScheduleRoute['crashes'],
@@ -66,7 +69,7 @@ export function useScheduleRun(
     [isCurrent, changed, plan],
   );
   const shown = useNewest(hasSteps(plan) ? ask : null, draw);
-  // Wait for the picture first, so that fast typing does not start a search for each letter.
+  // Wait for the picture first, so that fast typing does not start a search on every keystroke.
   const isDrawn = needsSquares && shown?.ask.plan === plan;
   const pick = (crash: ScheduleCrash | undefined): void => change({ plan, crash });
   return {

@@ -1,5 +1,5 @@
 // Hooks that run a schedule in every order, or with every possible crash, to fill the grid of outcomes (squares). Editing
-// it or leaving the screen cancels the work.
+// the schedule or leaving the screen cancels the work.
 
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
@@ -38,7 +38,7 @@ const emptyResults = (programs: string): OrderResults => ({
   error: null,
 });
 
-/** The results are kept in a global store, so that they survive opening one run on the workbench. */
+/** The results are kept in a global store, so that they are still there after the user views a run on the workbench. */
 const useOrderResults = create<OrderResults>()(() => emptyResults(''));
 
 export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {

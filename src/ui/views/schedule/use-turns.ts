@@ -1,4 +1,4 @@
-// A hook for a run in which the user chooses which transaction steps next. A worker replays all turns after each choice,
+// A hook for a run in which the user chooses which transaction goes next. A worker replays all turns after each choice,
 // so Undo needs no extra state.
 
 import { useMemo, useState } from 'react';
@@ -22,7 +22,7 @@ export interface Turns {
 const draw = (ask: TurnRequest): Promise<TurnPicture> =>
   experimentThreads().work('scheduleTurns', ask);
 
-/** `plan` must keep its identity across renders, because a new plan starts over. The run begins after the turns in `first`. */
+/** `plan` must have a stable identity, because a new plan restarts the run. The turns in `first` are played at the start. */
 export function useTurns(plan: RunPlan, first = ''): Turns {
   const [chosen, choose] = useState<TurnRequest>({ plan, given: first });
   const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);

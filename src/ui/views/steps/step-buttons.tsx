@@ -1,5 +1,4 @@
-// The buttons with which a client takes its next transaction step. They appear at the bottom of its column and in its
-// panel.
+// The buttons that run a client's next transaction step. They appear at the bottom of its column and in its panel.
 
 import { useEffect, useRef, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -18,7 +17,7 @@ import { StepPrompt } from './step-prompt.tsx';
 
 interface Props {
   readonly client: NodeId;
-  /** The keys that each get a button. */
+  /** The keys to show a button for. */
   readonly keys: readonly Bytes[];
   readonly style?: CSSProperties;
 }

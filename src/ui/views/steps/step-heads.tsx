@@ -1,4 +1,4 @@
-// The column headers of the table of steps: a client with its transaction mode, and a key with its leader.
+// The step table's column headers, which show either a client and its transaction mode, or a key and its leader.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -85,7 +85,7 @@ export function StepRow({
   );
 }
 
-/** The names by which a lesson's highlights find a row. */
+/** The names by which a lesson can highlight a row. */
 const namesOf = ({ client, txn }: StepsRow, isNewest = false): string[] => [
   ...(client === null ? [] : [`client:${client}`]),
   ...(txn === '' ? [] : [`txn:${txn}`]),

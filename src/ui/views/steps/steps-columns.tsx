@@ -19,7 +19,7 @@ import {
 } from './steps-layout.ts';
 import type { TableParts } from './table-parts.ts';
 
-/** The cells of the header, and of the footer, share one grid area, so the tallest sets its height. */
+/** All header cells share one grid area, so the tallest sets its height. The same goes for the footer cells. */
 const cell = ({ left, width }: ColumnSpan): { marginLeft: number; width: number } => ({
   marginLeft: left,
   width,
@@ -120,8 +120,8 @@ const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: StepLine }):
 );
 
 /**
- * Draws a key's versions and locks. While a step needs a key, clicking picks this one; keyboard users have a button in
- * the prompt.
+ * Draws a key's versions and locks. When a step is prompting for a key, a click picks this one. Keyboard users have a
+ * button in the prompt instead.
  */
 function Stack({
   stack,

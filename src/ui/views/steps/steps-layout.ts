@@ -33,7 +33,7 @@ const TAIL = 20;
 
 export const START_HEIGHT = 18;
 
-/** A transaction's start needs no height of its own if it can sit beside another column's row. */
+/** A transaction's start takes no extra height if it can sit beside another column's row. */
 function heightOf({ type, why, client }: StepsRow, above: StepsRow | undefined): number {
   if (type === 'gap') return 34;
   if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
@@ -152,7 +152,7 @@ function lineOf(
   const tip = { x: anchor.x, y, way: -way };
   const x = edge + way * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
-  // Find how far down the version that was read is visible: to the next version, or to a lock that covers it.
+  // Find how far down the version that was read stays visible: until the next version or a lock covers it.
   const end = Math.min(versions[read + 1]?.from ?? Infinity, place + 1);
   const top = versions[read]?.from ?? Infinity;
   const seenTo = locks.reduceRight(

@@ -1,4 +1,4 @@
-// The table of steps on a narrow screen: one list, tinted by client, under a strip with each key's current state.
+// The step table on a narrow screen: a single list, color-coded by client, below a strip with each key's current state.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

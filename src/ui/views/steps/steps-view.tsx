@@ -45,7 +45,7 @@ export function StepsView(props: ViewProps): ReactNode {
   useHeadline(
     useModel(
       (world, now) => {
-        // Skip the headline for an empty table without buttons, because it would tell the user to press them.
+        // Skip the headline if the table is empty and has no buttons, because it would tell the user to press one.
         const hasHeadline = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
         return (hasHeadline && stepsHeadline(world, narration(world, now, broken))) || {};
       },
@@ -87,7 +87,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
       {Form === StepsColumns && everyOrder}
     </Adders>,
   );
-  // An audience cannot scroll sideways, so the columns shrink until they fit.
+  // An audience cannot scroll sideways, so in a presentation the columns shrink to fit.
   const fit = isPresented ? Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR)) : 1;
   const older = hiddenTransactions + hiddenKeys > 0 && (
     <p className="steps-older">
@@ -138,7 +138,7 @@ function Adders({
   const [proposed, propose] = useState<string | null>(null);
   const [hasAsked, setHasAsked] = useState(false);
   const node = ALL_CLIENTS.find((client) => !table.clients.includes(client));
-  // Add any earlier clients first, because they must join in order and c2 has a column even before it has joined.
+  // Clients must join in order, so first add any that have a column but have not joined yet, as c2 may.
   const join = (last: NodeId): Promise<void> =>
     actAll(
       session,

@@ -24,7 +24,7 @@ async function press(page: DomPage, client: string, ...names: string[]): Promise
     });
 }
 
-/** Types into the last field of the open prompt, and sends it. */
+/** Types into the open prompt's last field, and submits the prompt. */
 async function enter(page: DomPage, text: string): Promise<void> {
   await page.fill(page.css('.step-prompt input:last-of-type'), text);
   await page.press('{Enter}');

@@ -25,7 +25,10 @@ export interface TableParts {
   readonly older?: ReactNode;
   /** Shown after the newest row in the list layout. */
   readonly after?: ReactNode;
-  /** Set while a step is asking for its key, which a click on a stack supplies. `key` is the one chosen so far. */
+  /**
+   * Set while a step is prompting for a key, which the user can pick by clicking its version stack. `key` is the current
+   * choice.
+   */
   readonly asking?: {
     readonly key: Bytes | undefined;
     readonly choose: (key: Bytes) => void;

@@ -1,4 +1,4 @@
-// Computes the table of steps for the moment shown.
+// Computes the table of transaction steps for the displayed time.
 
 import { missingAccounts } from '../../../projections/explanations/actions/step-offer.ts';
 import {
@@ -21,7 +21,7 @@ import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 export const hidesVerdict = (scene: SceneState): boolean =>
   isQuestionOpen(scene) || isPremisePlaying(scene) || isAtPremise(scene);
 
-/** Checks whether the next step is a question that the current one introduces. Presentations and embeds pause there. */
+/** Checks whether the current step introduces a question that comes next. Presentations and embeds pause there. */
 const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
   !touched && Boolean(scene?.script[steps.length]?.ask) && !scene?.script[steps.length - 1]?.ask;
 

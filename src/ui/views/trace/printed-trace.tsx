@@ -9,7 +9,7 @@ import type { TextProps } from '../../drawing/view-props.ts';
 
 export function TraceText({ question: { trace } }: TextProps): ReactNode {
   if (trace === null) return <TextBoxes boxes={[[t('Trace'), t('empty'), []]]} />;
-  // If the trace has a single root span, print its children instead, because the root alone says nothing.
+  // If the trace has a single root span, print its children instead, because the root alone is not informative.
   const [only, ...others] = trace.spans;
   const top = only?.children.length && others.length === 0 ? only.children : trace.spans;
   const spans = top.map((span) => ({ ...span, children: [] }));

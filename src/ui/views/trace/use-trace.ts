@@ -20,14 +20,14 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface TraceResult {
-  /** Unique for each subject and history. */
+  /** A key that is unique to the trace's subject and history. */
   readonly key: string;
   /** Null if nothing was requested and no client has sent a request. */
   readonly subject: TraceSubject | null;
   readonly found: ExplainedTrace | null;
 }
 
-/** Background work begins within this time after the response. */
+/** The longest delay between the response and the start of any background work. */
 const AFTERMATH: Micros = 1_000_000;
 /** During playback, tracing may use at most 1 / COOLDOWN_FACTOR of the main thread's time. */
 const COOLDOWN_FACTOR = 10;
@@ -100,7 +100,7 @@ export function useTrace(): TraceResult {
 }
 
 interface Step {
-  /** The `key` of the step's trace. */
+  /** The `key` of the trace that the step belongs to. */
   readonly key: string;
   readonly id: string;
   readonly span: TraceSpan;

@@ -42,7 +42,7 @@ export type CauseKind =
   | 'stepped-down'
   | 'vacancy'
   | 'no-majority'
-  // The log
+  // The Raft log
   | 'committed'
   | 'replaced'
   | 'behind'
@@ -83,8 +83,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   /** The rule decision that the sentence is based on. */
   readonly decision?: Decision | null;
   /**
-   * The text to show above the rule's code when `sentence` is too long or empty. It is not needed if the decision has a
-   * known verdict, because the heading is then built from the decision's record.
+   * The text to show above the rule's code when `sentence` is too long or empty. It is not needed if the verdict is
+   * known, because the heading is then built from the decision's record.
    */
   readonly heading?: string;
   readonly act?: RecordedAct;
@@ -97,8 +97,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   /** The duration of the wait, if this cause describes one. */
   readonly took?: Micros;
   /**
-   * Returns the causes of this cause. They are computed on demand, because branches often overlap and a long history
-   * has more causes than anyone reads.
+   * Returns the underlying causes. They are computed on demand, because branches often overlap and a long history has
+   * more causes than anyone would read.
    */
   readonly because: () => readonly Cause[];
 }
@@ -195,8 +195,8 @@ export function findingWords(world: World, { event }: JournalRecord, verdict: Ve
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
-  // Tell the wording whether the check used start_ts or a lock statement's for_update_ts, which only the event type
-  // shows.
+  // Tell `verdictWords` whether the check used start_ts or a lock statement's for_update_ts. Only the event type shows
+  // this.
   const isLocking = event.type === 'txn/lock-rejected' || event.type === 'txn/keys-locked';
   return verdictWords({ ...verdict, facts: { ...Object.fromEntries(facts), isLocking } });
 }

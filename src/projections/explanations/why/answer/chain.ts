@@ -85,8 +85,8 @@ export function chainOf(
 }
 
 /**
- * Flattens the tree into reading order. A cause that several branches share appears only once, where it is nearest to
- * the question. Actions are the exception, and appear under each cause that they explain.
+ * Flattens the tree into reading order. A cause shared by several branches appears only once, as close to the root as
+ * possible. Actions are the exception: they appear under each cause that they explain.
  */
 export function treeOf(causes: readonly Cause[]): PlacedCause[] {
   const seen = new Set<string>();

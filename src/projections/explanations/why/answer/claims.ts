@@ -10,7 +10,7 @@ import type { ReadMethod } from '../../../topics/cluster/replica-state.ts';
 import type { ReplicaRef, Interval } from '../../../topics/journal/search.ts';
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 
-/** The reason that a safe-ts is held back: at the leader, on the network, or at the replica. */
+/** Why a safe-ts is being held back, whether at the leader, on the network or at the replica. */
 export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
 type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
@@ -30,7 +30,7 @@ export type WhyClaim =
       readonly region: RequestShare | null;
       readonly load: RequestShare | null;
     }
-  /** The store's CPU spent `time` of this interval replicating entries. */
+  /** The store's CPU spent `time` replicating entries during this interval. */
   | ({ readonly type: 'copied'; readonly store: NodeId; readonly time: Micros } & Interval)
   /** At time `at`, `count` earlier writes to the same key were still pending ahead of the call in record `sent`. */
   | {
@@ -61,7 +61,7 @@ export type WhyClaim =
       readonly n: number;
       readonly role: Peer['role'] | null;
     }
-  /** The store served this operation's read by the method `way`. If the operation succeeded, its client used that response. */
+  /** The store served this operation's read using method `way`. If the operation succeeded, its client used that response. */
   | {
       readonly type: 'served';
       readonly op: number;
@@ -92,7 +92,7 @@ export type WhyClaim =
       readonly term: number;
       readonly stores: readonly NodeId[];
     }
-  /** Because of `node`, the read timestamp in record `chosen` is later than the read asked for, by the amount `by`. */
+  /** Because of `node`, the read timestamp in record `chosen` is later than requested. `by` is the difference. */
   | {
       readonly type: 'shifted';
       readonly chosen: number;
@@ -203,7 +203,7 @@ export type WhyClaim =
       readonly store: NodeId | null;
       readonly at: Micros | null;
     }
-  /** At time `at`, the store answered or ignored this candidate's vote or pre-vote request, the latest one that it received. */
+  /** At time `at`, the store answered or ignored the latest vote or pre-vote request that it got from this candidate. */
   | {
       readonly type: 'voted';
       readonly region: RegionId;

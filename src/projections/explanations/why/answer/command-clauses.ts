@@ -1,5 +1,5 @@
-// Describes a user's command or a PD operator for a “Why?” answer. The worker words these in the second person (“You
-// killed S1”), and the page rewords them if a lesson issued the command.
+// Describes a user's command or a PD operator for a “Why?” answer. The worker thread uses the second person (“You killed
+// S1”), and the page rewords the text if a lesson issued the command.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -41,10 +41,7 @@ export const stepInPerspective = (
   perspective: Perspective,
 ): string => (act === undefined ? sentence : asSentence(actWords(act, perspective)));
 
-/**
- * Returns one clause without a period, such as `You killed S1`. It uses the event list's wording if the sentence can
- * continue after it.
- */
+/** Returns one clause without a period, such as `You killed S1`. Reuses the event list's wording if more text can follow it. */
 export const commandClause = (issued: IssuedCommand, perspective: Perspective): string =>
   ownClause(issued, perspective) ??
   actWords({ type: 'command', given: { ...issued, standing: null } }, perspective);

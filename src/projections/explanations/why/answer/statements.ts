@@ -15,7 +15,7 @@ import type { AnswerRoot } from './cause.ts';
 /** Returns the heading to show above the code of the rule behind a cause, or '' if no rule was involved. */
 export function headingOf(query: Query, { decision, heading, sentence }: AnswerRoot): string {
   if (!decision) return '';
-  // If the verdict is unknown, the decision's record only marks a moment, and may be about something else.
+  // If the verdict is unknown, the decision's record only marks a point in time and may be about something else.
   const record = decision.holds === null ? null : query.records.numbered(decision.record ?? -1);
   return record === null ? (heading ?? sentence) : asSentence(statementOf(query, record));
 }

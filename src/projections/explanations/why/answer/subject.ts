@@ -11,7 +11,7 @@ export type WhySubject =
   | { readonly type: 'entry'; readonly index: number; readonly region: RegionId }
   /** Asks why the Region has its current leader, or none. */
   | { readonly type: 'region'; readonly region: RegionId }
-  /** Asks what PD knows about a Region, and why it is or is not moving it. */
+  /** Asks what PD knows about a Region, and why PD is or is not moving it. */
   | { readonly type: 'route'; readonly region: RegionId }
   /** Asks about one PD member's role, and why PD has its current leader or none. */
   | { readonly type: 'member'; readonly member: NodeId }

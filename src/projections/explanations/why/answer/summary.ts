@@ -51,8 +51,8 @@ export interface SummaryReason {
   /** The number of other root causes, which the summary counts but does not name. */
   readonly more: number;
   /**
-   * Set to state the effect first. Needed when the root cause is another client's request, which would otherwise be
-   * mistaken for the request in question.
+   * Puts the effect before the cause. Needed when the root cause is another client's request, which a reader would
+   * otherwise mistake for the request in question.
    */
   readonly isEffectFirst?: true;
   /** Full sentences that come before the cause, such as which version a read got. */
@@ -99,7 +99,7 @@ export interface WhySummary {
   readonly breakdown?: readonly BreakdownPart[];
   /** Sentences that follow the reason. */
   readonly remarks: readonly string[];
-  /** A sentence that matches the answer's clients to their transactions. */
+  /** A sentence that says which transaction belongs to each client in the answer. */
   readonly transactionNames?: string;
   /** The key events, oldest first. */
   readonly steps: readonly SummaryStep[];
@@ -193,8 +193,8 @@ export const isRepeat = (
 ): boolean => item.isInBrief === true || item.sentence === reasonSentence(reason);
 
 /**
- * Whether a step adds only a time to the summary. That is the case if it repeats the summary, or if it is the only step
- * and shows the command that the summary blames.
+ * Whether a step tells the reader nothing new except when it happened. That is the case if it repeats the summary, or if
+ * it is the only step and shows the command that the summary blames.
  */
 export const isOnlyMoment = (summary: WhySummary, step: SummaryStep): boolean =>
   isRepeat(summary, step) ||

@@ -159,8 +159,8 @@ export function withEffect({ reason, isWhole }: Blame, effect: string | null): S
 }
 
 /**
- * Mentions an unusually long election timeout in the reason why a Region had no leader. If the reason blames only
- * chance, or nothing, the timeout setting becomes its root cause.
+ * Adds an unusually long election timeout to the reason that a Region had no leader. If the reason blames only chance or
+ * nothing at all, the timeout setting becomes its root cause.
  */
 export function withLongTimeout(query: Query, reason: SummaryReason, at: number): SummaryReason {
   const name = longTimeout(query, at);
@@ -171,8 +171,8 @@ export function withLongTimeout(query: Query, reason: SummaryReason, at: number)
 }
 
 /**
- * Returns a clause that says what a root cause led to. `path` runs from the question down to the root cause, and the
- * first cause on it that has such a clause provides the result. Returns null if none has one.
+ * Returns a clause that says what a root cause led to. `path` runs from the question down to the root cause. The result
+ * is the first such clause along it, or null if there is none.
  */
 export function effectAlong({ world }: Query, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);

@@ -15,7 +15,7 @@ import { answer, type AnswerRoot } from '../answer/cause.ts';
 import { ruleOffWords } from '../../../topics/commands/settings.ts';
 
 /**
- * Returns a decision that the blamed override changed, or the rule alone if the journal has no such decision. Returns
+ * Returns a decision that the blamed rule change affected, or just the rule if the journal has no such decision. Returns
  * null if the summary blames no rule.
  */
 export function blamedDecision(
@@ -34,8 +34,7 @@ export function blamedDecision(
       .filter(({ record }) => steps.some(({ n }) => n === record))
       .map(({ facts }) => facts),
   ].flatMap(cluesIn);
-  // Disabling the rule may have changed many decisions. Pick the one most related to the summary's steps, or the newest
-  // on a tie.
+  // Disabling the rule may have changed many decisions. Pick the most relevant to the summary's steps, then the newest.
   let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
   const first = Math.max('n' in root ? root.n : 0, query.records.wholeFrom);
   for (let n = first; n < query.world.records; n++) {

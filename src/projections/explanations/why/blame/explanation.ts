@@ -28,7 +28,7 @@ export interface Explanation {
   readonly brief: WhySummary;
   /** The top-level statements of the detailed answer. Their causes are listed below them as a chain of steps. */
   readonly roots: readonly AnswerRoot[];
-  /** The causes behind the summary, which are searched for the rule to show below it. Defaults to `roots`. */
+  /** The causes behind the summary. The rule shown below the summary is chosen from these. Defaults to `roots`. */
   readonly grounds?: readonly AnswerRoot[] | undefined;
   /** The summary's assertions, as data that tests check against the journal. Each cause carries its own claims. */
   readonly claims: readonly WhyClaim[];
@@ -52,7 +52,7 @@ export interface WhyTopic extends Partial<Omit<Explanation, 'brief'>> {
   readonly region?: RegionId | null;
   /** The time at which the subject got stuck. If a student's rule has wrongly said no since then, that rule is blamed. */
   readonly since?: Micros | undefined;
-  /** The time of the event in question, if it is over. */
+  /** The time of the event in question, if it is in the past. */
   readonly until?: Micros | undefined;
   /** Tests whether an invariant violation is relevant to the question. */
   readonly concerns?: (violation: Violation) => boolean;
@@ -134,7 +134,7 @@ function ruleBehind(
       (isOverturned(record) ? switchedOff(query, record.at) : null));
   const culprit = judged ?? blocking ?? own;
   if (culprit === null) return null;
-  // The last step uses the effect, because the answer's sentence would quote the original rule, which was overridden.
+  // Use `effect` for the last step, because the answer's sentence would quote TiKV's rule, which was overridden.
   const result = judged ? harm : !blocking && record && effect ? { record, effect } : null;
   const end = result && harmStep(result);
   const [root = null, ...strays] = culprit.steps;

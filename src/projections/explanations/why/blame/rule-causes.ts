@@ -68,7 +68,7 @@ const commandCulprit = (query: Query, command: Cause, more = 0): Culprit => ({
   more,
 });
 
-/** Among the rules that were off at `at`, blames the one switched off last. `only` limits the search to one rule. */
+/** Blames the most recently disabled of the rules that were off at `at`. `only` limits the search to one rule. */
 export function switchedOff(query: Query, at: Micros, only?: string): Culprit | null {
   const off = new Map<string, Cause[]>(
     (query.world.cluster.broken ?? []).map((rule) => [rule, []]),
@@ -127,7 +127,7 @@ export function culpritFor(query: Query, { record: { at } }: Harm): Culprit | nu
   return cause === undefined ? null : commandCulprit(query, cause);
 }
 
-/** Finds the append with which a later leader overwrote the proposed entry. */
+/** Finds the append in which a later leader overwrote the proposed entry. */
 export function overwriteOf(query: Query, proposed: RecordOf<'raftstore/proposed'>) {
   const { region, index, term } = proposed.event;
   const later = { from: proposed.at, to: query.world.at };
@@ -138,8 +138,8 @@ export function overwriteOf(query: Query, proposed: RecordOf<'raftstore/proposed
 }
 
 /**
- * Describes the newest answer in which a student's rule differed from TiKV's, or its newest answer if it never
- * differed. If `store` is given, only answers on that store count.
+ * Describes the last time that a student's rule disagreed with TiKV's, or its latest answer if they always agreed. If
+ * `store` is given, only answers on that store count.
  */
 export function writtenAnswers(query: Query, store: NodeId | null): AnswerRoot[] {
   const { world } = query;

@@ -38,7 +38,7 @@ export function stepOf(cause: Cause): SummaryStep {
     : step;
 }
 
-/** Returns a step for the last failed election before the successful one that these causes explain, if there was any. */
+/** If failed elections preceded the successful one that these causes explain, returns a step for the last of them. */
 export const tieSteps = (causes: readonly Cause[]): SummaryStep[] =>
   treeOf(causes)
     .filter(({ cause, path }) => cause.election && ofKind(path, 'elected').length <= 1)

@@ -90,7 +90,7 @@ function roleAt(query: Query, cause: Cause, region: RegionId | null): StoppedRol
   return hasLost ? null : { type: 'leader', term: won.event.term };
 }
 
-/** The command that ended a fault, if one has. */
+/** Returns the command that ended a fault, if any. */
 export function repairOf(query: Query, cause: Cause): RecordOf<'command/given'> | null {
   const command = commandOfCause(cause);
   const fault = command && faultOf(command);
@@ -131,8 +131,8 @@ function ends(fault: CommandFault, later: CommandFault | null): boolean {
 }
 
 /**
- * Builds the claim that a command caused something. The interval starts at the oldest cause on the path, because a
- * command may act through earlier events, such as an election.
+ * Builds a testable claim that a command caused something. The interval starts at the oldest cause on the path, because a
+ * command's effect may be indirect, for example through an earlier election.
  */
 export const causedBy = ({ cause, path }: Suspect, { from, to }: Interval): WhyClaim => ({
   type: 'caused',

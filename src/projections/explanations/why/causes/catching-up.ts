@@ -55,8 +55,8 @@ export function appliedAt(query: Query, member: ReplicaRef, at: Micros): number 
 }
 
 /**
- * Returns a cause if the leader was waiting for this follower to catch up during `span`. Returns none if the follower
- * is down or cut off at the end of the span.
+ * Returns a cause if the leader was waiting for this follower to catch up during `span`. The result is empty if the
+ * follower is down or cut off at the end of the span.
  */
 export function catchingUp(
   query: Query,
@@ -184,7 +184,7 @@ export function whyBehind(
       ? [added]
       : [cause(['behind', store], record, waited, () => delays), added];
   }
-  // If the store never had the Region, search only from when the leader's own replica started.
+  // If the store never had the Region, search back only to when the leader's own replica started.
   const since = had ?? lastStart(query, { ...member, store: leader }, at);
   const span = { from: since?.at ?? 0, to: at };
   const missed = [

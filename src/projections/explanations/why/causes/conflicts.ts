@@ -23,7 +23,7 @@ import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts'
 import { expiryOf, decisionAnswer } from './rule-decisions.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
-/** Returns a cause that names the transaction that wrote the key first, or none if the error is not such a conflict. */
+/** Returns a cause that names the transaction that wrote the key first. The result is empty for other kinds of errors. */
 export function cameFirst(query: Query, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];

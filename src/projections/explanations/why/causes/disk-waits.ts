@@ -19,7 +19,7 @@ import {
   type Interval,
 } from '../../../topics/journal/search.ts';
 
-/** The admin commands that change a Region, with the name that a sentence uses for each. */
+/** The admin commands that change a Region, and what each is called in a sentence. */
 const CHANGES: Readonly<Record<string, () => string>> = {
   'batch-split': () => t('the split'),
   'change-peer': () => t('the membership change'),
@@ -104,7 +104,10 @@ export function regionWaits(query: Query, region: RegionId, span: Interval): Cau
   ];
 }
 
-/** Explains why a merge's source stayed frozen. Only the target's leader can end that, once its own source replica is frozen. */
+/**
+ * Explains why a merge's source Region stayed frozen. Only the target's leader can finish the merge, and only once the
+ * source replica on its own store is frozen.
+ */
 function mergeWaits(query: Query, source: RegionId, span: Interval): Cause[] {
   const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
   const frozen = last(query, 'raftstore/merge-prepared', span.to, isOurs);
@@ -130,8 +133,7 @@ export function operatorWaits(query: Query, operator: OperatorState): Cause[] {
   if (next === undefined) return [];
   const region = plan.regionId;
   const span = { from: stepsAt.at(-1) ?? createdAt, to: endedAt ?? query.world.at };
-  // Find the replicas that the step waits for: all of the source's for a merge, and otherwise the one on the target
-  // store.
+  // A merge step waits for all of the source Region's replicas. Other steps wait for the replica on the target store.
   const awaited =
     next.type === 'MergeRegion'
       ? next.from.peers.map(({ storeId }) => ({ region: next.from.id, store: storeNode(storeId) }))

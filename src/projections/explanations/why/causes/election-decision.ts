@@ -12,7 +12,7 @@ import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
 import { lastCampaign, lastElection, whyLeader } from './elections.ts';
 import { voteDecision } from './rule-decisions.ts';
 
-/** Returns the newest refusal of a vote, or else the timeout that starts a campaign. Returns null if no election is due. */
+/** Returns the latest vote rejection, or else the timeout that starts a campaign. Returns null if no election is due. */
 export function electionDecision(query: Query, region: RegionId): AnswerRoot | null {
   const { world } = query;
   const isLeaderless = leaderOf(world, region) === null;

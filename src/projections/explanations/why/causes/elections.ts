@@ -64,8 +64,8 @@ export const electionTimeout = ({ world: { settings } }: Query): Micros =>
   settings['raftstore.raft-election-timeout-ticks'];
 
 /**
- * Adds a reference period, `whole`, that is at least one election timeout long. A delay is judged by its share of that
- * period, because any delay would look significant if it were compared with a very short span.
+ * Adds a reference period, `whole`, of at least one election timeout. Delays are measured against that period, because
+ * any delay would look significant next to a very short span.
  */
 export function withReferencePeriod(query: Query, { from, to }: Interval) {
   return { from, to, whole: { from: Math.min(from, to - electionTimeout(query)), to } };
@@ -142,7 +142,7 @@ function firstRound(query: Query, asking: Campaign): Campaign {
   return isSecond && first !== null ? first : asking;
 }
 
-/** The command that made a store start this election at once, if one did. */
+/** The command that forced a store to start this election immediately, if any. */
 function orderFor(query: Query, asking: Campaign): Cause[] {
   const issued = withId(query, 'command/given', asking, asking.cause);
   const isOrder = issued?.event.command.type === 'campaign' && issued.at === asking.at;
@@ -175,7 +175,7 @@ function specialTrigger(query: Query, asking: Campaign): ReasonAndCauses | null 
   if (ordered.length > 0) return [t('it was told to'), () => ordered];
   const released = forceEndedAt(query, member, asking.at);
   if (released !== null) return [t('its forced leadership had ended'), () => [released]];
-  // Only a real candidacy can come from an unsafe recovery, because a forced election skips the pre-vote.
+  // Don't attribute a pre-vote to an unsafe recovery, because a forced election skips the pre-vote.
   const order =
     asking.event.type === 'raft/became-candidate' && forceOrder(query, member, asking.at);
   if (order) return [t('an unsafe recovery told it to lead'), () => [stageCause(query, order)]];
@@ -262,7 +262,7 @@ export function whyTransfer(query: Query, started: RecordOf<'raft/transfer-start
     : commandCause(issued);
 }
 
-/** Finds the record of the split that created a Region, from the first replica that applied the split. */
+/** Finds the split that created a Region, as recorded by the first replica to apply it. */
 export const splitOff = (query: Query, region: RegionId, at: Micros) =>
   during(query, 'raftstore/region-split', { from: 0, to: at }, ({ event }) =>
     event.regions.some(({ id }) => id === region && id !== event.region),
@@ -282,7 +282,7 @@ function lastHeard(query: Query, { store, region }: ReplicaRef, before: JournalR
   });
 }
 
-/** Explains why a store heard nothing from a leader that was still leading. */
+/** Explains why a store heard nothing from a leader that had not stepped down. */
 function whyUnheard(
   query: Query,
   leader: NodeId,
@@ -502,7 +502,7 @@ function whyFollower(
   ];
 }
 
-/** Explains why a Region had its leader at this time, or why it had none. */
+/** Explains how a Region got the leader that it had at `at`, or why it had none. */
 export function whyLeader(query: Query, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(query, region, at);
   const lost = won === null ? [] : leaderLost(query, won, instantAt(at));

@@ -1,4 +1,4 @@
-// Explains why a store could not gather a majority of a Region's voters. A fault is not blamed if the unaffected voters
+// Explains why a store could not reach a majority of a Region's voters. A fault is not blamed if the unaffected voters
 // still formed a majority.
 
 import { t } from '../../../../language/translate.ts';
@@ -82,8 +82,7 @@ function voterDelays(
   if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
   const wait = { ...span, to, awaited: messagesFor(region, need) };
   const disk = need === 'confirmations' ? [] : diskFaults(query, other, wait, SLOW_DISK);
-  // Ignore the leader's own disk when it waits for heartbeat responses, because it counts itself without writing
-  // anything.
+  // Ignore the leader's own disk when it waits for heartbeat responses, because it counts itself without a disk write.
   if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
   const silent = whySilent(query, store, other, wait);
   const behind = isEntry ? catchingUp(query, member, { store: other, peer: peer.id }, wait) : [];
@@ -122,11 +121,11 @@ export function noMajority(
   const delaysFrom = (from: Micros): DelayedVoter[] =>
     peers.map((peer) => voterDelays(query, member, peer, { whole: span, ...span, from, need }));
   const delayed = delaysFrom(span.from);
-  // First blame the voters that the store was still waiting for at the end of `span`. A slow voter that answered
-  // earlier is blamed only if they are too few to block a majority.
+  // First blame the voters that the store was still waiting for at the end of `span`. If there are too few of those to
+  // block a majority, also blame slow voters that answered earlier.
   const awaited = blocking(delayed, (_, voter) => voter.isAwaited);
   const blockers = awaited.length > 0 ? awaited : blocking(delayed, () => true);
-  // If one fault alone blocked the majority from the start of the wait into its second half, blame only that fault.
+  // If a single fault was enough to block the majority from the start of the wait past its midpoint, blame only it.
   const late = blockers.length === 0 ? [] : delaysFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
     record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;

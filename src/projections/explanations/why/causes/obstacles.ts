@@ -1,5 +1,5 @@
-// Finds what kept a node, a link or a disk from working during a span of time, and the action or random event behind
-// it. A fault counts only if it was active on that node or link during the span, and affected what was awaited.
+// Finds what kept a node, a link or a disk from working during a time span, and the action or random event behind it. A
+// fault counts only if it was active on that node or link during the span and affected what was being waited for.
 
 import { t } from '../../../../language/translate.ts';
 import type { DiskFault } from '../../../../sim/disk.ts';
@@ -61,7 +61,7 @@ export const outages = (query: Query, node: NodeId, span: Interval): Cause[] =>
     .filter((record) => isInTime(record, span))
     .flatMap((record) => whyStopped(query, record, node));
 
-/** Returns the records that stopped a node during `span`, or earlier if it was still stopped, oldest first. */
+/** Returns the records of a node's stops during `span`, oldest first, including an earlier stop still in effect. */
 export function stopsOf(query: Query, node: NodeId, span: Interval): NodeStop[] {
   const isOurs = having({ node });
   const back = latest([
@@ -119,7 +119,7 @@ export const whySilent = (query: Query, node: NodeId, other: NodeId, span: WaitS
   ...linkFaults(query, { from: other, to: node }, span),
 ];
 
-/** A delay explains a wait only if it is at least a tenth as long. */
+/** A delay explains a wait only if it is at least a tenth as long as the wait. */
 function matters(delay: Micros, span: WaitSpan): boolean {
   const { from, to } = span.whole ?? span;
   return 10 * delay >= to - from;
@@ -187,7 +187,7 @@ function interference(query: Query, direction: LinkDirection, span: WaitSpan): C
   return [...new Set([...dropped, ...stalled])].flatMap(commandCause);
 }
 
-/** Returns the hold and delay records that kept a message back during `span`, including those from before it. */
+/** Returns the records of holds and delays that stalled a message during `span`, even if they began before it. */
 function stallsOn(query: Query, direction: LinkDirection, span: Interval): DeliveryRecord[] {
   const ever = { from: 0, to: span.to };
   const moved = during(query, 'network/rescheduled', ever, isSentOn(direction));
@@ -312,7 +312,7 @@ function settingOf(
 export const SLOW_DISK: readonly DiskFault['type'][] = ['slow', 'stuck'];
 export const FULL_DISK: readonly DiskFault['type'][] = ['almost-full', 'full'];
 
-/** Returns the commands that gave a node's disk one of these kinds of fault during `span`. */
+/** Returns the commands that caused any of these kinds of faults on a node's disk during `span`. */
 export function diskFaults(
   query: Query,
   node: NodeId,

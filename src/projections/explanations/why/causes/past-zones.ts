@@ -8,7 +8,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { during, type Query, type Interval } from '../../../topics/journal/search.ts';
 import type { World } from '../../../state/world.ts';
 
-/** Returns the state with the zones and latencies as of `at`. At that exact instant, only commands before record `n` count. */
+/** Returns the `World` with the zones and latencies as of `at`. Commands at exactly `at` count only if before record `n`. */
 export function withZonesAt(query: Query, at: Micros, n = Infinity): World {
   const { world } = query;
   const after = (first: Geography, span: Interval, before: number): Geography =>

@@ -48,8 +48,8 @@ export function pdStepDown(query: Query, record: RecordOf<'pd/stepped-down'>): C
     if (why === 'resigned') return commandBehind(query, record);
     const { at } = record;
     if (why === 'slow-disk') return diskFaults(query, node, instantAt(at), SLOW_DISK);
-    // Search far enough back to find the fault. A lease expires after a full lease period without a majority, and a rival
-    // campaigns after up to two election timeouts of silence.
+    // Search far enough back to find the fault. A lease expires after a full lease period without a majority, and another
+    // member campaigns after up to two election timeouts of silence.
     const lease = leaseOf(query.world.settings);
     const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
     const own = outages(query, node, span);
@@ -117,7 +117,7 @@ export function pdLeadership(query: Query): Cause[] {
   return isOver ? pdOutages(query, present(query)) : [pdElection(query, elected)];
 }
 
-/** Returns the causes of any PD outage during `span`, such as a lost leader or a majority of members being down. */
+/** Returns the causes of any PD outage during `span`, such as the loss of its leader or of a majority of its members. */
 export function pdOutages(query: Query, span: Interval): Cause[] {
   if (!isPdGroup(query.world)) return outages(query, PD_NODE, span);
   const down = pdMembers(query.world).map((member) => outages(query, member, span));

@@ -43,9 +43,9 @@ const loadClient = ({ act }: Cause): NodeId | null =>
   act?.type === 'command' && act.given.command.type === 'load' ? act.given.command.client : null;
 
 interface Senders {
-  /** The commands that caused the most calls, in descending order. There are at most three. */
+  /** The (up to three) commands that caused the most calls, in descending order. */
   readonly commands: readonly Cause[];
-  /** The number of calls that came from the first of `commands`, or null unless that is a `load` command. */
+  /** The number of calls that came from the first of `commands` if that is a `load` command, and otherwise null. */
   readonly load: RequestShare | null;
   readonly sentence: string | null;
 }
@@ -58,7 +58,7 @@ function sendersOf(query: Query, calls: readonly SendRecord[], total: number): S
   const all = calls.flatMap((sent) =>
     requestOf(query, routeOf(query, sent)?.event.op ?? null, sent),
   );
-  // If two commands caused equally many calls, rank a `load` command first, because it keeps filling the queue.
+  // On a tie, rank a `load` command first, because it keeps filling the queue.
   all.sort((a, b) => Number(loadClient(b) !== null) - Number(loadClient(a) !== null));
   const isKept = all.length === total || query.records.wholeFrom === 0;
   const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
@@ -131,7 +131,7 @@ function requestsAhead(query: Query, record: JournalRecord, count: number): Caus
   ];
 }
 
-/** Describes the requests that filled a store's queue at the moment when the store rejected another request. */
+/** Describes the requests that filled a store's queue when the store rejected another request. */
 export function fullQueue(query: Query, refused: JournalRecord): Cause[] {
   const store = refused.id.node;
   const newest = last(query, 'cpu/queued', refused, having({}, store));
@@ -180,7 +180,7 @@ export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): C
   return 2 * time > lengthOf(wait) ? [copying, ...backlog] : [...backlog, copying];
 }
 
-/** Explains why a request was still in the queue when its store dropped it for its deadline. */
+/** Explains why a request was still queued when its store dropped it for missing its deadline. */
 export function whyDropped(query: Query, refused: RecordOf<'raftstore/request-refused'>): Cause[] {
   const { client, request } = refused.event;
   const queued = last(query, 'cpu/queued', refused, having({ client, request }));
@@ -202,7 +202,7 @@ export function timedOutInQueue(query: Query, place: number): Cause[] {
   return [cause('fact', queued, sentence, () => whyQueued(query, queued, { from: queued.at, to }))];
 }
 
-/** Returns a request's real time in the queue minus the time that the store measured with its own clock. */
+/** Returns a request's actual time in the queue minus the time that the store measured with its own clock. */
 function timeLost(query: Query, turn: QueueTurn | undefined): Micros {
   if (turn === undefined) return 0;
   const { client, request, waited } = turn.event;

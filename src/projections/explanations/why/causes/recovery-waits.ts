@@ -48,13 +48,13 @@ function withDelays(query: Query, region: RegionId, stage: StageRecord, span?: I
   const all = during(query, 'pd/recovery-stage', { from: 0, to: stage.at });
   const stages = all.slice(0, all.indexOf(stage) + 1);
   const sound = stages.findLastIndex(({ event }) => event.error === null);
-  // Use the start of the next stage as the time at which this one failed.
+  // This stage is assumed to have failed when the next one started.
   const at = stages[sound + 1]?.at ?? span?.to ?? stage.at;
   const because = (): Cause[] => stageDelays(query, region, stages[sound] ?? stage, at);
   return { ...own, because: () => [...because(), ...own.because()] };
 }
 
-/** Finds what delayed a recovery stage: a surviving store that had not reported, or a forced leader waiting for its voters. */
+/** Finds what delayed a recovery stage: a surviving store that had not reported, or a force leader waiting for its voters. */
 function stageDelays(query: Query, region: RegionId, stage: StageRecord, at: number): Cause[] {
   const failed = stage.event.failed.map(storeNode);
   const survivors = Object.values(query.world.pd.stores).filter(
@@ -64,7 +64,7 @@ function stageDelays(query: Query, region: RegionId, stage: StageRecord, at: num
     const unheard = unheardByPd(query, id, { at });
     const sentence = t('PD had to wait for the report of {store}.', { store: nodeName(store) });
     if (unheard.length > 0) return cause(['unreported', store], stage, sentence, () => unheard);
-    // Also check at the start of the stage, because a forced leader may have given up before the stage ended.
+    // Also check at the start of the stage, because a force leader may have given up before the stage ended.
     const forced = stage.event.plans.find((plan) => plan.store === id)?.force ?? [];
     return [...new Set([region, ...forced])].flatMap((each) => {
       const member = { store, region: each };

@@ -1,4 +1,4 @@
-// Explains the effects of an unsafe recovery: why a surviving store forces its leadership or gives it up, and why a key
+// Explains the effects of an unsafe recovery: why a surviving store becomes or stops being a force leader, and why a key
 // lost its value or its lock.
 
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -62,7 +62,7 @@ export function forcedLeadership(query: Query, forced: RecordOf<'raftstore/leade
   );
 }
 
-/** Explains why this store's forced leadership ended at exactly `at`, or returns null if it did not. */
+/** Explains why this store stopped being a force leader at exactly `at`, or returns null if it did not. */
 export function forceEndedAt(query: Query, member: ReplicaRef, at: Micros): Cause | null {
   const ended = last(query, 'raftstore/force-ended', at, isOf(member));
   if (ended?.at !== at) return null;
@@ -73,7 +73,7 @@ export function forceEndedAt(query: Query, member: ReplicaRef, at: Micros): Caus
   return cause('stepped-down', ended, sentence, () => whyRecovering(query, ended));
 }
 
-/** The stage in which PD told this store to force its leadership, if that order was still in effect at `at`. */
+/** The stage in which PD told this store to become a force leader, if that order was still in effect at `at`. */
 export function forceOrder(
   query: Query,
   { store, region }: ReplicaRef,
@@ -117,7 +117,7 @@ export function whyLost(
   return [effectCause(['lost-entry', region, index], stage, effect, because)];
 }
 
-/** Finds a survivor that had applied the entry and later deleted its replica. */
+/** Finds a surviving store that had applied the entry and later deleted its replica. */
 function deletedCopy(query: Query, { region, index }: LostEntry, stage: StageRecord): Cause[] {
   const failed = stage.event.failed.map(storeNode);
   const deleted = last(query, 'raftstore/peer-destroyed', stage, (record) => {

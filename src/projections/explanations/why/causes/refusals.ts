@@ -210,7 +210,7 @@ function whyNotLeader(
   // A store that is cut off from the leader cannot redirect the client to it, so the cut is also a cause.
   const cut =
     leader === store ? [] : cuts(query, { from: leader, to: store }, { from: at, to: at });
-  // A follower can serve a replica read if it can reach the leader. So blame only the cut, and not the election.
+  // A follower can serve a replica read if it can reach the leader, so blame only the cut link, not the election.
   if (cut.length > 0 && isReplicaRead(query, refused)) return cut;
   return [...whyLeaderless(query, region, at), ...cut];
 }

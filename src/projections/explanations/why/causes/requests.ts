@@ -73,7 +73,7 @@ export function operationOfCall(
   const sent = callSent(query, client, call, before);
   if (sent === null || isRoutineCall(call)) return null;
   const named = isPdNode(sent.event.to) ? originOf(query, sent).at(-1) : routeOf(query, sent);
-  // Ignore an `op-ended` record: if this operation began just as another ended, the trace leads to that other operation.
+  // Ignore an `op-ended` record. It belongs to the previous operation, which ended just as this one began.
   return named && 'op' in named.event && named.event.type !== 'client/op-ended'
     ? named.event.op
     : null;

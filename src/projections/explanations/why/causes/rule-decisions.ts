@@ -1,5 +1,5 @@
-// Describes what a safety rule decided, for a “Why?” answer. It finds the decision in a journal record, behind a reply,
-// or among an operation's calls.
+// Describes what a safety rule decided, for a “Why?” answer. It finds the decision for a journal record, a reply, or an
+// operation's calls.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -82,13 +82,13 @@ export function decisionAnswer(query: Query, record: JournalRecord): AnswerRoot 
 function mainVerdict(record: JournalRecord): Verdict | undefined {
   const { event } = record;
   const verdicts = verdictsIn(record);
-  // A storage command can continue after some failed checks, so the last failed check is the one that stopped it.
+  // A storage command may continue past a failed check, so only the last failed check can have stopped it.
   if ('errors' in event || event.type === 'mvcc/read-blocked')
     return (
       verdicts.findLast(isObstacle) ??
       verdicts.find(({ rule, holds }) => holds && rule === 'txn/commit-ts-expired')
     );
-  // Every read checks the GC fence. Skip that routine verdict, because the version that the read found says more.
+  // Skip a passed GC fence check. Every read makes one, so the version that the read found is more informative.
   const relevant = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
   return relevant.find(isMarked) ?? relevant[0];
 }
@@ -140,8 +140,8 @@ export function decisionBehind(query: Query, record: JournalRecord): AnswerRoot 
 }
 
 /**
- * Finds the decision behind a reply. A store may answer several requests in one step, so each record of that step is
- * matched against the reply.
+ * Finds the decision behind a reply. A store may answer several requests while handling one input, so each record from
+ * that input is matched against the reply.
  */
 function decisionInReply(query: Query, reply: SendRecord): AnswerRoot | null {
   const { to, message } = reply.event;
@@ -214,7 +214,7 @@ export function obstaclesTo(
   );
   const removed = settled && expiryOf(query, settled.event.lockTs, settled);
   const unknown = ended && impliedAnswer(query, ended);
-  // If the operation failed, a lock that it ran into earlier must not replace the real reason, such as a deadlock.
+  // If the operation failed, report the real reason, such as a deadlock, and not a lock that it ran into earlier.
   const blocked =
     outcome !== undefined && outcome.status !== 'ok'
       ? null

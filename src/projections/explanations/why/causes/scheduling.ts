@@ -126,7 +126,7 @@ export function operatorCause(query: Query, created: RecordOf<'pd/operator-creat
     : planned;
 }
 
-/** Finds the causes behind PD's stated reason for a plan. Some reasons, such as `flow`, need no further cause. */
+/** Finds the causes behind PD's stated reason for a plan. Some reasons, such as `flow`, are self-explanatory. */
 export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
   const { regionId: region, reason, desc: name } = plan;
   const changes = (): RecordOf<'raftstore/region-changed'>[] =>
@@ -174,8 +174,8 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
       return whyUneven(query, region, reason, at);
     case 'too-few':
     case 'too-many': {
-      // Either the configured replica count changed, or a membership change moved the Region away from that count.
-      // Blame whichever came later.
+      // Either the configured replica count changed, or a membership change left the Region with a different count. Blame
+      // whichever came later.
       const isDefault = ruled(({ role }) => role !== 'learner').length === 0;
       const set = isDefault ? whySet(query, at, 'replication.max-replicas') : [];
       const wanted = [...ruled(() => true), ...set];
@@ -215,8 +215,8 @@ export function unheardByPd(query: Query, store: StoreId, { at }: { at: Micros }
 }
 
 /**
- * Explains an imbalance that PD is correcting: the target store joined the cluster, or this Region was split. Neither
- * counts if the target's number of leaders or Regions has dropped since then.
+ * Explains what caused an imbalance that PD is correcting: the target store joining, or a split of this Region. Neither
+ * is blamed if the target's leader or Region count has dropped since then.
  */
 function whyUneven(
   query: Query,
@@ -285,7 +285,7 @@ export function whyFrozen(query: Query, source: RegionId, before: JournalRecord)
   return [cause('fact', proposed, sentence, () => whyOrdered(query, source, proposed))];
 }
 
-/** Explains a merge with the CommitMerge that absorbed `source`, and the PrepareMerge that came before it. */
+/** Explains a merge by citing the CommitMerge that absorbed `source` and the PrepareMerge that preceded it. */
 export function whyMerged(query: Query, source: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
   const proposed = last(query, 'raftstore/admin-proposed', before, isOurs);
@@ -365,7 +365,7 @@ export function freezeOf(query: Query, region: RegionId): Cause[] {
   return frozen === null ? [] : [frozenCause(query, frozen)];
 }
 
-/** The records in which stores merged this Region into another one, oldest first. */
+/** The records of stores merging this Region into another one, oldest first. */
 export const mergesOf = (query: Query, source: RegionId, to: Micros) =>
   during(query, 'raftstore/region-merged', { from: 0, to }).filter(
     ({ event }) => event.source.id === source,

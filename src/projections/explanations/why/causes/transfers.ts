@@ -20,7 +20,8 @@ export function transferAt(query: Query, leader: ReplicaRef, record: JournalReco
   const successor = started && storeOfPeer(regionAt(query, leader, started), started.event.to);
   if (started === null || successor === null) return [];
   const span = { from: started.at, to: record.at };
-  // The transfer waits for appends until the leader sends MsgTimeoutNow, and then for that message and the votes.
+  // Until the leader sends MsgTimeoutNow, the transfer waits for appends. After that, it waits for that message and the
+  // votes.
   const [timeoutNow] = during(query, 'raft/transfer-timeout-now-sent', span, isOf(leader));
   const awaited: MessageFilter = (sent) => {
     const { message } = sent.event;

@@ -29,7 +29,7 @@ export function journeyCauses(query: Query, journey: TracedOp | null): Cause[] {
   return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(query, journey.op)];
 }
 
-/** Finds the causes of a bad outcome other than running out of time, such as a conflict or a lost write. */
+/** Finds the causes of a failure other than a timeout, such as a conflict or a lost write. */
 export function whyFailed(query: Query, { op, ended, causes, delays }: TracedOp): Cause[] {
   const hiddenCause = operationIn(query.world, op)?.setback;
   if (hiddenCause && 'loss' in hiddenCause) {
@@ -114,7 +114,7 @@ function whyNoTransaction(query: Query, ended: Ended): Cause[] {
 
 /** Describes the other transactions' waits in a deadlock. The rejected request would have completed the cycle. */
 function waitsIn(query: Query, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
-  // Pair each transaction with the key that it holds, which the previous one is waiting for. The last one was rejected.
+  // Pair each transaction with the key that it holds and the previous one wants. The last one's request was rejected.
   const cycle = waitChain.map((wait, i) => ({
     wait,
     txn: txnLabel(query.world, wait.txn),

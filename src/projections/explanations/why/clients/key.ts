@@ -124,7 +124,7 @@ function valueTopic(query: Query, found: KeyHistory): WhyTopic {
     write === undefined ? unwritten(query, found) : loggedOrigin(query, found, write);
   const origin = isLogged ? recorded : (destroyed ?? unknownOrigin(query, key, write));
   const lost = lostCauses(query, found);
-  // If a recovery lost the key's only write, do not also say that no write has taken effect.
+  // If an unsafe recovery lost the key's only write, do not also say that no write has taken effect.
   const showsOrigin = lost.length === 0 || write !== undefined;
   const wasLocked = found.locks.length > 0;
   const name = shown(key);
@@ -283,8 +283,8 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
 }
 
 /**
- * Explains a missing value by a range that a store destroyed after the key's last write. Returns null if there is no
- * such range, or if the up-to-date replica still has a value.
+ * Attributes a missing value to a store destroying its key range after the key's last write. Returns null if no store
+ * did, or if the up-to-date replica still has a value.
  */
 function destroyedOrigin(query: Query, found: KeyHistory, write?: KeyWrite): Origin | null {
   const { space, key, stored } = found;
@@ -318,8 +318,8 @@ function unknownOrigin(query: Query, key: Bytes, write: KeyWrite | undefined): O
 }
 
 /**
- * Finds the command that started operation `op`. Requests from external programs are looked up separately: the
- * simulated client only forwards them, so they have no `client/op-started` record.
+ * Finds the command that started operation `op`. Requests from external programs have no `client/op-started` record,
+ * because the simulated client only forwards them, so they are looked up separately.
  */
 function startingCommandOf(query: Query, op: number | null): Cause[] {
   if (op === null) return [];
@@ -328,8 +328,8 @@ function startingCommandOf(query: Query, op: number | null): Cause[] {
 }
 
 /**
- * Returns the entries with which a transaction took the key's latest lock: the one that created the lock, and any
- * prewrite that replaced it. With `end`, only earlier entries are considered.
+ * Returns the log entries through which a transaction took the key's latest lock: the one that created the lock, and any
+ * prewrite that replaced it. If `end` is given, only earlier entries are considered.
  */
 function lockingEntries(
   locks: readonly LockChange[],
@@ -401,8 +401,8 @@ function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
 }
 
 /**
- * Describes the state of a lock's primary, because heartbeats renew only the primary lock, and a client that finds a
- * secondary lock checks the primary.
+ * Describes the state of a lock's primary. That is what matters, because heartbeats renew only the primary lock, and a
+ * client that finds a secondary lock checks the primary.
  */
 function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const { startTs } = own;
@@ -437,12 +437,12 @@ function blockedRead(query: Query, found: KeyHistory): AnswerRoot[] {
 
 // ---- the entries that changed a key --------------------------------------------------------------------------
 
-/** The record in which the first replica reported an entry as applied. */
+/** The record from the first replica to report an entry as applied. */
 type Applied = RecordOf<'raftstore/applied'>;
 
 interface Change {
   readonly applied: Applied;
-  /** The lost entry and the time of the loss, or null unless an unsafe recovery undid this change. */
+  /** If an unsafe recovery undid this change, the lost entry and when it was lost. Otherwise null. */
   readonly loss: LostEntry | null;
 }
 
@@ -462,7 +462,7 @@ interface LockChange extends Change {
   readonly lock: LockRow | null;
 }
 
-/** The records of a type up to the moment in question, oldest first. */
+/** Returns the records of the given type up to the moment in question, oldest first. */
 function soFar<T extends LoomEvent['type']>(
   query: Query,
   type: T,
@@ -649,8 +649,8 @@ function inferOperation(
 function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
   if (!hasFullHistory(query) || soFar(query, 'raftstore/store-bootstrapped').length === 0)
     return false;
-  // The journal drops old records type by type, starting with the frequent types. So check that the records of entries
-  // still reach back to the first election.
+  // The journal drops old records type by type, starting with the most frequent. So check that the `entries-taken`
+  // records still go back to the first election.
   const taken = soFar(query, 'raftstore/entries-taken');
   if (taken[0]?.at !== soFar(query, 'raft/became-leader')[0]?.at) return false;
   const named = taken

@@ -54,8 +54,8 @@ export function operationDetails(query: Query, journey: TracedOp): AnswerRoot[] 
 }
 
 /**
- * Returns the causes that the caller searches for the rule responsible for a delay. They include how the store served
- * the operation only if the delay was a wait for replication.
+ * Returns the causes in which to look for the rule responsible for a delay. If the delay was a wait for replication, they
+ * also include how the store served the operation.
  */
 export function reasonsOf(query: Query, journey: TracedOp, delay: Delay): AnswerRoot[] {
   const { cost, cause, node, nodes, client, facts } = delay;

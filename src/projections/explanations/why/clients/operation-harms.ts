@@ -44,7 +44,7 @@ function lostWrite(query: Query, { calls }: TracedOp, ended: Ended): OperationHa
 const isRawWrite = ({ type }: ClientRequest): boolean =>
   ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
 
-/** Detects a raw read that missed its key's last confirmed write, although no other write could have followed it. */
+/** Detects a raw read that missed its key's last confirmed write, when no other write could have overwritten it. */
 function oldValue(query: Query, { trace: span }: TracedOp, ended: Ended): OperationHarm | null {
   const { request, outcome } = ended.event;
   if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')

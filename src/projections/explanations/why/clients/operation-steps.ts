@@ -90,7 +90,7 @@ export function servedStep(query: Query, journey: TracedOp): SummaryStep | null 
   return { ...stepAt(read, sentence), claims: [claim] };
 }
 
-/** The kinds of causes that can be turning points, because they happen at one moment instead of covering a period. */
+/** The kinds of causes that can be key events in a summary, because they happen at one moment and not over a period. */
 const TURNING_POINTS: readonly CauseKind[] = [
   'elected',
   'campaign',
@@ -107,7 +107,7 @@ const TURNING_POINTS: readonly CauseKind[] = [
   'committed',
 ];
 
-/** Returns the steps for the key events of a wait, such as an election or a crash, the most informative first. */
+/** Returns the steps for a wait's key events, such as an election or a crash, most informative first. */
 export function turningPointsOf(
   query: Query,
   journey: TracedOp,

@@ -237,7 +237,7 @@ function requestStep(query: Query, { op, started, client }: TracedOp): SummarySt
     : stepOf(request);
 }
 
-/** Explains an operation for which the cluster violated a guarantee, for example by losing a confirmed write. */
+/** Explains an operation that was affected by a violated guarantee, such as the loss of a confirmed write. */
 function explainHarm(query: Query, journey: TracedOp): OpFinding | null {
   const harm = harmTo(query, journey);
   const culprit = harm && culpritFor(query, harm);
@@ -270,8 +270,8 @@ function explainHarm(query: Query, journey: TracedOp): OpFinding | null {
 }
 
 /**
- * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if
- * the operation only ran out of time.
+ * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if the
+ * operation merely timed out.
  */
 function explainFailure(query: Query, journey: TracedOp): OpFinding | null {
   const { ended, death, client } = journey;
@@ -333,8 +333,8 @@ function explainMissedSafeTs(query: Query, journey: TracedOp): OpFinding | null 
 }
 
 /**
- * Explains an operation by its costliest wait. Returns null if it never waited, or if it succeeded and its waits took
- * less than a tenth of its time.
+ * Attributes an operation's duration to its costliest wait. Returns null if it never waited, or if it succeeded and its
+ * waits took less than a tenth of its time.
  */
 function explainDelay(query: Query, journey: TracedOp): OpFinding | null {
   const { trace, delays, ended } = journey;
@@ -467,7 +467,7 @@ const SETTING_OF: Readonly<
   Partial<Record<Delay['cost'], 'network.latency' | 'disk.fsync' | 'cpu.request-time'>>
 > = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
 
-/** Explains an operation by its largest time cost. If a raised setting made that part slow, blames the setting. */
+/** Explains an operation by what took the most time. If an unusually high setting made that part slow, blames the setting. */
 function timeShares(query: Query, journey: TracedOp): OpFinding {
   const { client, trace } = journey;
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);

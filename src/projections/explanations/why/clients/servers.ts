@@ -30,8 +30,8 @@ export interface ServedRead {
 }
 
 /**
- * Returns how the read was served by each store whose response the client used, oldest first. If the `World` does not
- * say which responses were used, this assumes that it was the response to the last call.
+ * Describes how each store whose response the client used served the read, oldest first. If the `World` does not say
+ * which responses were used, assumes the response to the last call.
  */
 export function servingsOf(query: Query, { op, client, calls, trace }: TracedOp): ServedRead[] {
   const used = operation(query.world, op)?.used?.map(({ call }) => call);

@@ -28,7 +28,7 @@ export function shareWords(trace: Trace): string {
   );
 }
 
-/** Reports the time spent on messages between zones, counting only those that took no longer than the distance explains. */
+/** Reports the time spent on cross-zone messages, excluding any that took longer than the distance accounts for. */
 export function distanceWords(query: Query, trace: Trace): string[] {
   const crossings = leavesOf(trace).flatMap(({ kind, from, to, nodes, n }) => {
     // Skip `wait` spans but keep the messages inside them, because those messages still travel between zones.
@@ -76,7 +76,7 @@ const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'Regio
 export const hasReplicated = ({ trace }: TracedOp): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);
 
-/** Describes an operation that had no delays. Returns null if it made several calls to stores, or a failed call. */
+/** Describes an operation that had no delays. Returns null if it made several store calls, or if any call failed. */
 export function undelayedWords(query: Query, journey: TracedOp): string | null {
   const { ended, calls } = journey;
   const client = nodeName(journey.client);

@@ -10,7 +10,7 @@ import { txnOf } from '../../../topics/transactions/transaction.ts';
 import type { WhySummary } from '../answer/summary.ts';
 import type { ChainStep } from '../answer/chain.ts';
 
-/** The most transactions to name, so that the list stays short. The clients in the summary take priority. */
+/** The maximum number of transactions to name, to keep the list short. The clients in the summary take priority. */
 const NAMED_MAX = 4;
 
 /** A journal record that the explanation cites. */

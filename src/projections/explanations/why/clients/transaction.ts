@@ -69,7 +69,7 @@ export function whyTransaction(query: Query, name: string): Explanation {
   return { ...own, brief: { ...own.brief, remarks }, roots };
 }
 
-/** Explains a transaction that has no request to examine: its client is dead or idle, or its records are gone. */
+/** Explains a transaction that has no request to examine, because its client is dead or idle or its records are gone. */
 function whyInactive(query: Query, txn: TrackedTxn): Explanation {
   const { name, phase, startTs, begunAt } = txn;
   const client = nodeName(txn.client);

@@ -1,4 +1,4 @@
-// Warns about a lock that a waiting request has not run into yet, because no store has examined its keys so far.
+// Warns about a lock that a waiting request has not run into yet, because no store has examined its keys.
 
 import { t } from '../../../../language/translate.ts';
 import { shown } from '../../../state/format.ts';
@@ -9,7 +9,7 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { TracedOp } from '../waits/delays.ts';
 
-/** Returns a warning if the operation is trying to lock a key that another transaction holds, but has not yet found out. */
+/** Returns a warning if the operation does not know yet that another transaction holds the key that it is trying to lock. */
 export function upcomingLockWords(query: Query, { trace, calls, delays }: TracedOp): string | null {
   if (trace.end !== 'open' || delays.some(({ cost }) => cost === 'lock')) return null;
   const { world } = query;

@@ -1,4 +1,4 @@
-// Tests that “Why?” explains an old value by the read's snapshot, and treats a read-only transaction as committed.
+// Tests that “Why?” attributes an old value to the read's snapshot, and treats a read-only transaction as committed.
 
 import { expect, test } from 'vitest';
 import { stepper } from '../../../../testing/harness/drivers/stepper.ts';

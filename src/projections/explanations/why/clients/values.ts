@@ -38,7 +38,7 @@ export function withValue(query: Query, journey: TracedOp, usual: Explanation): 
     const words = stepWords(world, found);
     return words ? withLead(usual, journey, t('What came of this step?'), textOf(words)) : usual;
   }
-  // A stale read is deliberately old, so the question is which replica could serve it.
+  // A stale read returns old data by design, so keep the usual explanation, which says which replica could serve it.
   if (isStaleRead(found.request))
     return { ...usual, roots: [...usual.roots, answer(null, reason)] };
   const lead = paragraph([readSentence(world, found), reason]);
@@ -99,8 +99,8 @@ function blamedClient({ root }: SummaryReason): string | null {
 }
 
 /**
- * Opens the explanation with the rejection. The competing request stays the root cause for the “What if” view, but is
- * left out of the text, where it would seem to be the request that failed.
+ * Opens the explanation with the rejection. The competing request remains the root cause for the “What if” view, but is
+ * left out of the text, where it could be mistaken for the request that failed.
  */
 function withRefusal(usual: Explanation, lead: string): Explanation {
   const { reason } = usual.brief;
@@ -134,7 +134,7 @@ function withLead(
   };
 }
 
-/** Finds the visibility decision for a read. If the client had cached the value, this is the earlier read's decision. */
+/** Finds the MVCC visibility decision for a read. If the client had cached the value, uses the earlier read's decision. */
 function visibility(query: Query, { ended }: TracedOp, { reading }: Operation): Decision | null {
   const [first] = reading?.keys ?? [];
   if (ended === null || reading === undefined || first?.source === 'own') return null;

@@ -1,4 +1,4 @@
-// Checks the predictions of `why pd` by letting random clusters with labels, rules, schedulers and faults run on.
+// Checks `why pd` predictions against what happens next in random clusters with labels, rules, schedulers and faults.
 
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../../../base/rng.ts';

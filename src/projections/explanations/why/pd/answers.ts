@@ -1,5 +1,5 @@
-// Answers questions about PD: where it routes a Region's clients, why it is or is not moving the Region, and which role
-// a PD member has.
+// Answers questions about PD: where it routes a Region's clients, why it is or is not moving the Region, and what role a
+// PD member has.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -115,8 +115,8 @@ function knownRoute(query: Query, region: RegionId): AnswerRoot {
 }
 
 /**
- * Reports that PD still routes clients to a leader whose store is down or disconnected. PD keeps that route until a new
- * leader sends a heartbeat.
+ * Reports that PD is still routing clients to a leader whose store is down or disconnected. PD keeps that route until a
+ * new leader sends a heartbeat.
  */
 function silentLeader({ world }: Query, region: RegionId): AnswerRoot | null {
   const leader = world.pd.regions[region]?.leader.storeId;
@@ -183,7 +183,7 @@ function halted(query: Query, region: RegionId): PdFinding | null {
   const unled = t('Region {region} has no leader to take PD’s orders', { region });
   if (leaderOf(world, region) === null)
     return blockedFinding(unled, whyLeader(query, region, world.at));
-  // A change to the Region can still be in progress after PD has abandoned the operator that ordered it.
+  // A Region change can still be in progress after PD has abandoned the operator that ordered it.
   const waits = operatorOn(world.pd, region) ? [] : regionWaits(query, region, now);
   return waits.length > 0
     ? blockedFinding(t('an earlier change of the Region cannot end'), waits)

@@ -36,7 +36,7 @@ export interface FilterVerdict {
 
 export const storeNames = (stores: readonly StoreId[]): string => nodeNames(stores.map(storeNode));
 
-/** Returns one blocker for each kind of rejection. `rules` are the placement rules that the filters applied. */
+/** Returns one blocker for each reason that PD's filters rejected a store. `rules` are the placement rules that they applied. */
 export function blockersOf(
   probe: PdProbe,
   verdicts: readonly FilterVerdict[],
@@ -180,7 +180,7 @@ export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
 }
 
 /**
- * Returns a blocker if the scheduler is paused or removed. There is no need to check the time, because PD reports when a
+ * Returns a blocker if the scheduler is paused or removed. The pause's end time needs no check, because PD reports when a
  * pause ends.
  */
 export function schedulerBlocker({ asked }: PdProbe, name: SchedulerName): PdBlocker[] {

@@ -132,7 +132,7 @@ const unwell = ({ known }: PdProbe, peers: readonly Peer[] = known.region.peers)
 
 const passes = ({ bar }: FilterVerdict): boolean => bar === null;
 
-/** Finds what PD would do about repairs, replica balance and leader balance, in that order. */
+/** Determines what PD would do about repairs, replica balance and leader balance, in that order. */
 export function explainInaction(
   query: Query,
   region: RegionId,
@@ -157,7 +157,7 @@ export function explainInaction(
     ...(view.isHot(known) && moves.length === 0 ? hotRegionBalance(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
-  // Don't claim that PD is idle while a deleted store is silent. PD will time that store out without leaving a record.
+  // Don't claim that PD will stay idle if a deleted store has gone silent. PD will mark it down without a journal record.
   const deleted = view.stores.all().filter(({ membership }) => membership !== 'Serving');
   const isFading = deleted.some(
     ({ id, liveness }) => liveness !== 'Down' && silentSince(query, storeNode(id)) !== null,
@@ -168,14 +168,14 @@ export function explainInaction(
 
 // ---- what PD would do ----------------------------------------------------------------------------------------
 
-/** The plan of PD's checkers for the Region, or for a neighbor that would merge into it. */
+/** What PD's checkers propose for the Region, or for a neighbor that would merge into it. */
 function checkerPlan({ known }: PdProbe, view: ClusterView): Proposal | null {
   const plans = neighborsOf(view, known).flatMap((other) => checkRegion(view, other) ?? []);
   const merge = plans.find((plan) => mergeStepOf(plan)?.to.id === known.region.id);
   return checkRegion(view, known) ?? merge ?? null;
 }
 
-/** Returns the Region's last operator, if PD abandoned the operator so recently that it still affects scheduling. */
+/** Returns the Region's last operator, if PD abandoned it recently enough that it still affects scheduling. */
 export function recentlyAbandoned({ world }: Query, region: RegionId): OperatorState | null {
   const ended = world.pd.ended.findLast(({ plan }) => plan.regionId === region);
   const since = world.at - FORGOTTEN_AFTER * stallTimeoutOf(world.settings);
@@ -323,7 +323,7 @@ function noTarget(
     .filter(({ store, bar }) => bar !== 'holds' && store.membership !== 'Removed')
     .map(({ store, bar }) => ({ store: store.id, bar }));
   if (verdicts.some(passes)) {
-    // A target store exists, so the move is blocked only if it removes the leader's replica and no other store may lead.
+    // A target store exists, so the move is blocked only if it removes the leader and no other store is eligible to lead.
     const successors = without === known.leader?.storeId ? successorsOf(probe) : [];
     const isStuck = !successors.some(passes) && checkRegion(view, known) === null;
     return isStuck ? barred(need, statement, blockersOf(probe, successors)) : [];
@@ -361,7 +361,7 @@ function missingReplica(probe: PdProbe, fit: RuleFit): PdFinding[] {
 const isLost = ({ view, known }: PdProbe, peer: Peer): boolean =>
   isDead(view, known, peer) || view.stores.get(peer.storeId)?.membership !== 'Serving';
 
-/** Explains a replica on a store that is deleted or silent. */
+/** Explains what PD does about a replica whose store is deleted or has stopped sending heartbeats. */
 function lostReplica(probe: PdProbe, fit: RuleFit, peer: Peer): PdFinding[] {
   const { asked, view } = probe;
   const id = peer.storeId;
@@ -409,7 +409,7 @@ function wrongRoles(probe: PdProbe, { rule, misfits }: RuleFit): PdFinding[] {
 
 /**
  * Explains why PD does not remove replicas that match no placement rule. Returns nothing while a rule is unsatisfied,
- * because that rule's finding covers them.
+ * because the explanation for that rule covers them.
  */
 function extras(probe: PdProbe): PdFinding[] {
   const { view, known } = probe;
@@ -462,7 +462,7 @@ function replicaBalance(probe: PdProbe): PdFinding[] {
     { store: from.id, bar: barToGivingPeers(view, from) },
     { store: to.id, bar: balance.barToTaking(view, known, from.id, to) },
   ]);
-  // A move that passes every filter fails only if it takes the leader's replica, and no other store may lead.
+  // A move that passes every filter can fail only if it removes the leader and no other store is eligible to lead.
   const isOpen = gates.length === 0 && verdicts.some((move) => move.every(passes));
   const blockers = isOpen
     ? [noSuccessor(), ...blockersOf(probe, [...verdicts.flat(), ...successorsOf(probe)])]

@@ -1,5 +1,6 @@
 // Rebuilds PD's view of the cluster from the `World` (the UI's model of the cluster), so that the “Why?” explanation can
-// run PD's real checkers and schedulers. The view has its own random numbers, IDs and tokens, so it has no side effects.
+// run PD's real checkers and schedulers. The view has its own random numbers, IDs and store limit tokens, so using it has
+// no side effects.
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';

@@ -136,7 +136,7 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
 
 /**
  * Explains an uncommitted entry that has no known obstacle. The wait counts as normal only if the entry is recent and the
- * store that appended it still leads. Otherwise the explanation says that the cause is unknown.
+ * store that appended it is still the leader. Otherwise the explanation says that the cause is unknown.
  */
 function unblockedTopic(
   query: Query,
@@ -315,7 +315,7 @@ export const entryName = ({ world }: Query, { region, index }: EntryRef): string
 type Appended = RecordOf<'raft/appended'>;
 type Committed = RecordOf<'raft/committed'>;
 
-/** Finds the record in which a leader, as opposed to a follower, last appended this entry up to `at`. */
+/** Finds the last record up to `at` in which a leader (not a follower) appended this entry. */
 function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros): Appended | null {
   return last(query, 'raft/appended', at, (record) => {
     const entry = record.event.entries.find((each) => each.index === index);
@@ -335,7 +335,7 @@ function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros)
 /** Whether a leader decided this commit, as opposed to a follower learning of it. */
 const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
 
-/** Finds the journal records of the entry's append and of its first commit, both by a leader. */
+/** Finds the records in which a leader appended the entry and a leader first committed it. */
 function historyOf(query: Query, entry: EntryRef, at: Micros) {
   const appended = lastAppend(query, entry, at);
   const covers = ({ event }: Committed): boolean =>

@@ -34,8 +34,8 @@ import { treeOf } from '../answer/chain.ts';
 export interface LeaderGap extends Interval {
   readonly region: RegionId;
   /**
-   * How the gap began. `vacant` means that the Region had no leader. `disabled` means that a fault hit the leader, and
-   * `alone` that faults hit its followers.
+   * How the gap began: the Region had no leader (`vacant`), a fault hit the leader (`disabled`), or faults hit its
+   * followers (`alone`).
    */
   readonly kind: 'vacant' | 'disabled' | 'alone';
   /** The store that led before the gap. */
@@ -97,7 +97,7 @@ function firstGap(query: Query, region: RegionId, next: ElectionWin | null): Lea
   const split = splitOff(query, region, to);
   const starts = during(query, 'raftstore/peer-started', { from: 0, to });
   const made = split ?? starts.find(({ event }) => event.region.id === region);
-  // If the journal has dropped its oldest records, the Region may have had a leader whose election was among them.
+  // If the journal has dropped its oldest records, the Region may have had an earlier leader that no record shows.
   if (made === undefined || (split === null && !hasFullHistory(query))) return null;
   const causes = next === null ? whyLeader(query, region, to) : [electionCause(query, next)];
   return { region, kind: 'vacant', leader: null, from: made.at, to, next, causes };

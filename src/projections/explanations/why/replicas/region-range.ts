@@ -1,4 +1,4 @@
-// Explains a Region's current key range: either the Region absorbed a neighbor, or its reads give no good split key.
+// Explains a Region's current key range: either the Region absorbed a neighbor, or its reads yield no good split key.
 
 import { t } from '../../../../language/translate.ts';
 import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
@@ -12,7 +12,7 @@ import { answer } from '../answer/cause.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import { mergeCause, mergesOf } from '../causes/scheduling.ts';
 
-/** Extends the explanation of a Region's leader with the Region's last merge, and with what keeps it from splitting. */
+/** Extends the explanation of a Region's leader with the Region's last merge and anything that keeps it from splitting. */
 export function withRange(query: Query, region: RegionId, usual: Explanation): Explanation {
   if (query.world.regions[region] === undefined) return usual;
   const merged = lastMerge(query, region);
@@ -67,7 +67,8 @@ function unsplitWords(query: Query, region: RegionId): string | null {
   const share = Math.round((100 * count) / ranges.length);
   return t(
     'Region {region} serves {rate, number} reads a second, which is enough for a split by load. But {isOneKey, select, true {{share}% of them are for {key}, and a split cannot divide one key} other {no key would divide them evenly}}.',
-    // A split needs at least 3/8 of the reads on each side, so a key with under 25% of the reads cannot prevent it.
+    // A load-based split needs at least 3/8 of the reads on each side, so a key with under 25% of them cannot prevent
+    // one.
     { region, rate, isOneKey: share >= 25, share, key: shown(key) },
   );
 }

@@ -1,4 +1,4 @@
-// Explains why a node is not running, why one direction of a link does not work, and why a store is silent.
+// Explains why a node is not running, why one direction of a link does not work, and why a store is not responding.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -34,7 +34,7 @@ export function whyDown(query: Query, id: NodeId): Explanation | null {
       : status === 'destroyed'
         ? t('its disk is gone for good')
         : t('it has been down for {time}', { time });
-  // Only the newest stop explains the node's current status.
+  // Only the most recent stop explains the node's current status.
   const stop = stopsOf(query, id, present(query)).at(-1);
   const isPaused = status === 'paused';
   const known = isPaused ? t('{node} is paused.', { node }) : t('{node} is down.', { node });

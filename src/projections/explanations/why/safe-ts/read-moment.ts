@@ -29,8 +29,8 @@ export interface ReadShift {
 const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
 
 /**
- * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued.
- * The result is capped at the time when PD first issued a greater one.
+ * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued. The
+ * result is capped at the time when PD first issued a higher timestamp.
  */
 function momentOf(query: Query, chosen: StaleTsRecord): Micros | null {
   const { readTs } = chosen.event;
@@ -62,8 +62,8 @@ export function shiftOf(
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
   // Check whether this is the read's second timestamp. A bounded-staleness read computes its bound at the start, and may
-  // then use a safe-ts or PD's last timestamp. If that first choice is in the future, it chooses again like an ordinary
-  // stale read.
+  // then pick a safe-ts or PD's last timestamp. If that pick is in the future, it picks again like an ordinary stale
+  // read.
   const isSecond =
     last(
       query,
@@ -115,8 +115,8 @@ function lastsUntil(query: Query, change: JournalRecord, offset: Micros, since: 
 }
 
 /**
- * Finds the clock change, takeover or pause on `node` that shifted the read. `since` is the earliest moment whose
- * timestamps the read depended on.
+ * Finds the clock change, PD takeover or pause on `node` that shifted the read's timestamp. The read depended only on
+ * timestamps issued at or after `since`.
  */
 function shiftCause(
   query: Query,
@@ -134,7 +134,7 @@ function shiftCause(
   const changes = [set, hasJumped ? start : null].filter(
     (each) => each !== null && lastsUntil(query, each, offset, since),
   );
-  // A PD that resumes answers the waiting calls with timestamps from before its pause.
+  // When a paused PD resumes, it answers the waiting calls with timestamps from before the pause.
   const resumed =
     during(query, 'node/resumed', { from: since, to: chosen.at }, having({ node })).at(-1) ?? null;
   const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? resumed : set));

@@ -73,8 +73,8 @@ export const lastRound = (query: Query, region: RegionId, at: Micros, store?: No
   latest(ROUNDS.map((type) => last(query, type, at, having({ region }, store))));
 
 /**
- * Finds what kept the leader from advancing its resolved timestamp. Returns null if its last round was on time and
- * reached PD's timestamp, or if the records are gone.
+ * Finds what kept the leader from advancing its resolved-ts. Returns null if its last attempt was on time and reached
+ * PD's timestamp, or if the records are gone.
  */
 export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeTsBlocker | null {
   const { interval, trip } = roundTimingAt(query, at);
@@ -239,7 +239,7 @@ function stallBlocker(query: Query, round: Round, why: Stall): SafeTsBlocker {
 }
 
 /**
- * Explains why a store did not confirm the leader. A CheckLeader response lists the confirmed Regions and gives no
+ * Explains why a store did not confirm the leader. A CheckLeader response lists the confirmed Regions but gives no
  * reasons, so this compares the two stores' records.
  */
 function dissent(query: Query, leader: ReplicaRef, store: NodeId, { from, to }: Interval) {

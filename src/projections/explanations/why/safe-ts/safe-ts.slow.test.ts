@@ -1,4 +1,4 @@
-// Tests that “Why?” identifies what holds a safe-ts back, and gives the same reason for a stale read that this blocked.
+// Tests that “Why?” identifies what holds a safe-ts back, and gives the same reason for a stale read blocked as a result.
 import { expect, test } from 'vitest';
 import { why, whyText } from '../why.ts';
 import { labAfter, type ClusterLab } from '../../../../testing/harness/drivers/lab-after.ts';

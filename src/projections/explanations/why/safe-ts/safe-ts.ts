@@ -1,6 +1,6 @@
-// Explains why a replica's safe-ts lags, and why a stale read missed it. A safe-ts advances in three steps: the leader
-// resolves a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search checks
-// these steps in reverse order.
+// Explains why a replica's safe-ts lags, and why it was too old for a stale read. A safe-ts advances in three steps: the
+// leader resolves a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search
+// checks these steps in reverse order.
 
 import { t } from '../../../../language/translate.ts';
 import { idText } from '../../../../sim/record-id.ts';
@@ -61,10 +61,10 @@ import { mayAdvise } from '../../../topics/wording/advice.ts';
 import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
-/** The most keys to list in the read command that is suggested for clearing a transaction's locks. */
+/** The maximum number of keys in the read command that is suggested for clearing a transaction's locks. */
 const KEYS_NAMED = 8;
 
-/** The lag of a replica's safe-ts. The replica had `safeTs` at `to`, and PD issued that timestamp at `from`. */
+/** How far a replica's safe-ts lags. PD issued `safeTs` at time `from`, and the replica still had it at time `to`. */
 interface Lag extends ReplicaRef, Interval {
   readonly safeTs: number;
   /** The longest lag that a healthy replica in this role can have. */
@@ -79,8 +79,8 @@ interface Lag extends ReplicaRef, Interval {
 function lagOf(query: Query, { store, region }: ReplicaRef, limit: Limit, safeTs: number): Lag {
   const past = stateAt(query, { store, region }, limit);
   const to = past.at;
-  // Take the time at which PD issued the timestamp from the journal, if possible. The timestamp's physical part is less
-  // reliable, because PD's clock can be skewed and timestamps can jump ahead when PD restarts.
+  // If possible, look up in the journal when PD issued the timestamp. Its physical part is less reliable, because PD's
+  // clock can be skewed and timestamps can jump ahead when PD restarts.
   const issued = last(query, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
 
@@ -280,8 +280,8 @@ function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | n
   const isOn = settingAt(query, RESOLVED_TS_ENABLE, to);
   const { interval } = roundTimingAt(query, to);
   const rounds = (isLeader ? 1 : 2) * interval;
-  // If the lag is within the normal range, blame only a lock. Don't blame even the lock if the read wanted a time after
-  // the blocked resolved-ts round, because that read would have been too recent anyway.
+  // If the lag is within the normal range, only a lock can be blamed. Even the lock is not blamed if the read asked for a
+  // time after the resolved-ts round that it blocked, because that read would have been too recent anyway.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');

@@ -22,7 +22,7 @@ interface CostliestDelay {
   /** The longest single wait of the costliest kind. `time` is the total for all waits of that kind. */
   readonly delay: Delay;
   readonly time: Micros;
-  /** The disruptive commands, such as faults, behind the waits, costliest first. Empty if no such command explains `delay`. */
+  /** The disruptive commands behind the waits, such as faults, costliest first. Empty if no such command explains `delay`. */
   readonly suspects: readonly Suspect[];
 }
 
@@ -64,7 +64,7 @@ function suspectsOf(delay: Delay): Suspect[] {
   return first === undefined ? [] : [first, ...otherSuspects(first, all)];
 }
 
-/** Returns the costliest wait, with its blame and the fault responsible, or null if the operation never waited. */
+/** Returns the costliest wait, its root cause and the fault responsible, or null if the operation never waited. */
 export function costliestDelay(query: Query, delays: readonly Delay[], called: RegionId | null) {
   const costliest = attributeDelays(delays);
   if (costliest === null) return null;
@@ -110,7 +110,10 @@ export function ordinaryBlame(query: Query, wait: Cause, region: number | null):
   return blameAmong(query, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
-/** Charges each wait to every disruptive command behind it, from the time of that command, and returns the costliest. */
+/**
+ * Finds the disruptive command that cost the most time. Each command is charged for the waits that it contributed to,
+ * counting from when it was issued.
+ */
 function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   const longest = longestOf(delays, []);
   const charges = delays.flatMap((delay) =>
@@ -123,8 +126,8 @@ function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   if (longest === null || topCharges === undefined) return longest;
   const [{ suspect }] = topCharges;
   const waits = topCharges.map(({ delay }) => delay);
-  // Avoid blaming a minor command for a long wait with another cause. A fault must cost at least a quarter as much as the
-  // longest wait, and any other command at least as much.
+  // Avoid blaming a minor command when a long wait has another cause. To be blamed, a fault must cost at least a quarter
+  // as much time as the longest wait, and any other command at least as much as that wait.
   const weight = isFault(commandOfCause(suspect.cause)) ? 4 * timeOf(topCharges) : timeOf(waits);
   // If the longest delay is a discarded transaction attempt, subtract the waits inside it before comparing.
   const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;

@@ -144,7 +144,8 @@ function explained(query: Query, course: OpLifetime): TracedOp {
   const trace = traceOf(query, course);
   const calls = callsIn(trace);
   const delays = delaysIn(query, op, trace);
-  // Collect the rejections that no delay already covers. Only those that reached the client affected the operation.
+  // Collect the rejections that are not already part of a delay. Only those that reached the client affected the
+  // operation.
   const redirects = calls
     .filter(
       ({ facts, from }) =>
@@ -192,8 +193,8 @@ function delayOf(
   const { latency, jitter } = newLink(withZonesAt(query, from, segment.n), sender, receiver);
   if (cost === 'network' && to - from <= latency + jitter) return null;
   const isUsual = isHop(segment) && to - from <= longestUsual(query, cost === 'disk', from);
-  // Ignore a disk write of normal duration. Messages need further checks, because the limit comes from the slowest link,
-  // so a message under the limit may still have been delayed on a faster link.
+  // Ignore a disk write of normal duration. Messages need further checks: the limit is based on the slowest link, so a
+  // message on a faster link may be delayed and still be under it.
   if (cost === 'disk' && isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(query, facts.region ?? 0, segment) : [];
@@ -247,7 +248,7 @@ function reasonsFor(
       if (own.length === 0) return [];
       if (nodes.includes(client)) return withDetour(query, calls, own);
       if (facts.region === undefined) return own;
-      // Also explain the other followers, because a slow link between stores matters only if no other follower was
+      // Also explain what delayed the other followers, because a slow link to one follower matters only if none was
       // faster.
       return [...own, ...noMajority(query, { store, region }, span, need)];
     }
@@ -334,8 +335,8 @@ function reasonsFor(
 
 /**
  * Explains a failed retry at a store that is not the leader. A client that cannot reach the leader tries the other stores
- * in turn. If its link to the leader is still cut, blame the cut instead of the other store's faults (`own`), because the
- * retry could not have succeeded anyway.
+ * in turn. If its link to the leader is still cut, blames the cut instead of the other store's faults (`own`), because
+ * the retry could not have succeeded anyway.
  */
 function withDetour(query: Query, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
   const [sent] = requestsOf(query, calls);
@@ -356,7 +357,7 @@ function withDetour(query: Query, calls: readonly TraceSpan[], own: Cause[]): Ca
 }
 
 /**
- * Prunes a tree of causes. It removes commands issued at or after `to`, and old faults whose only connection is that PD
+ * Prunes a tree of causes. It removes commands issued at or after `to`, and old faults that are related only because PD
  * later rebalanced the cluster.
  */
 export function pruneCauses(causes: readonly Cause[], to: Micros): Cause[] {
@@ -478,7 +479,7 @@ export function deathOf(query: Query, node: NodeId, span: Interval): Cause[] {
 
 /**
  * Returns the significant delays of `ops` during `span`, for an operation that waited for them. A kind of delay is
- * significant if it adds up to at least a quarter of `wait`, and to at least half of the longest kind.
+ * significant if it totals at least a quarter of `wait` and at least half as much as the longest kind.
  */
 function faultsOf(query: Query, ops: readonly number[], span: Interval, wait: Micros): Cause[] {
   const delays = ops
@@ -498,8 +499,8 @@ function faultsOf(query: Query, ops: readonly number[], span: Interval, wait: Mi
 }
 
 /**
- * Finds faults that delayed a transaction's background cleanup of its locks. The transaction's own result does not wait
- * for the cleanup, but other transactions may.
+ * Finds faults that delayed a transaction's background lock cleanup. The transaction itself does not wait for the
+ * cleanup, but other transactions may.
  */
 function stuckCleanups(query: Query, ops: readonly number[], span: Interval): Cause[] {
   const trace = journeyOf(query, ops.at(-1) ?? 0)?.trace;

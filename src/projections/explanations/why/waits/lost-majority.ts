@@ -1,5 +1,5 @@
-// Detects that killing stores left a Region without a majority, so that the “Why?” explanation reports that instead of
-// the resulting time without a leader.
+// Detects when killed stores left a Region without a majority, so that the “Why?” explanation reports that instead of the
+// resulting leaderless period.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';

@@ -17,7 +17,7 @@ export interface PathSegment extends LeafSpan {
 
 export const isHop = ({ cost }: LeafSpan): boolean => cost === 'network' || cost === 'disk';
 
-/** Returns the ten longest waits. The limit leaves room in the list of causes for the reasons behind each wait. */
+/** Returns the ten longest waits. The limit leaves room in the list of causes to explain each one. */
 export const longestFirst = <Item extends PathSegment>(segments: readonly Item[]): Item[] =>
   segments.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 10);
 

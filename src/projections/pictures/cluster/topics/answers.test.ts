@@ -1,4 +1,4 @@
-// Tests that the final picture of each chapter opening and closing shows its outcome, even without the lesson's text.
+// Tests that each chapter's opening and closing ends on a picture that shows the outcome, even without the lesson's text.
 
 import { expect, test } from 'vitest';
 import { OPENINGS } from '../../../../lessons/openings/all.ts';

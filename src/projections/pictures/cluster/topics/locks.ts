@@ -28,7 +28,7 @@ const newestWriter = ({ transactions }: World): TrackedTxn | undefined =>
 const keysOf = ({ buffer, keys }: TrackedTxn): Bytes[] =>
   [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
 
-/** The `min_commit_ts` of each lock of an async commit, in key order. */
+/** The `min_commit_ts` of each lock in an async commit, in key order. */
 const minimumsOf = ({ keys }: TrackedTxn): PlainTs[] =>
   keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
 
@@ -102,8 +102,8 @@ function checkOf(
   key: Bytes,
 ): string | null {
   const checker = checkedKeys?.includes(key) === true ? encounter.at(-1)?.client : undefined;
-  // Show nothing while an async commit is undecided, because a reader also checks the primary while its lock is still
-  // live.
+  // Show nothing while an async commit is undecided. A reader also checks an unexpired primary lock, which settles
+  // nothing.
   if (checker === undefined || (path === 'async' && checked === null)) return null;
   if (checked === 'committed') return t('{checker} found a decision', { checker });
   return keys.some((each) => each.key === key && each.lockedAt !== null)
@@ -188,7 +188,7 @@ export const LOCKS: PictureTopic = {
   },
   overview: (world, usual) => ({
     ...usual,
-    // Hide the labels of slow links, which would cover the prewrite traveling along them.
+    // Hide the labels on slow links, because they would cover the prewrite traveling along the link.
     faults: usual.faults.filter(
       ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
     ),

@@ -1,5 +1,5 @@
 // Adapts the cluster picture to lessons about Region sizes. It shows how full each Region is, and which boundaries each
-// store and client knows.
+// store and client knows about.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';

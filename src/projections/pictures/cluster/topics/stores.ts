@@ -15,7 +15,7 @@ import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { PictureTopic } from './topic.ts';
 
-/** The maximum number of rows that get a key count. With more, the rows are too thin for labels. */
+/** The maximum number of rows that get a key count. Beyond that, the rows are too thin for labels. */
 const MOST_COUNTED = 24;
 
 function keysOn(world: World, store: NodeId, range: Bounds): Remark {
@@ -28,7 +28,7 @@ function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   return { kind: count === 0 ? 'empty' : 'keys', words, tone: 'plain' };
 }
 
-/** Returns a label with the replica's term and vote. Used when there is only one Region, so key counts would all be the same. */
+/** Returns a label with the replica's term and vote. Used when there is only one Region, where all key counts would be equal. */
 function voteOf({ term, votedFor }: Replica): Remark {
   const vote = votedFor === null ? [] : [t('voted for {store}', { store: nodeName(votedFor) })];
   return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };

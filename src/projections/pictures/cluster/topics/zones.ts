@@ -97,7 +97,7 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }
 
-/** Whether a follower's store has just restarted, and the follower has applied as much as the leader. */
+/** Whether a follower's store has just restarted and the follower has caught up with the leader's applied index. */
 function hasCaughtUp(world: World, now: Micros, { store, region, status }: CardModel): boolean {
   const bootedAt = world.nodes[store]?.bootedAt ?? 0;
   const isBack = status === 'follower' && bootedAt > FRESH_FOR && now < bootedAt + FRESH_FOR;

@@ -11,7 +11,7 @@ import type { PictureTopic } from '../topics/topic.ts';
 import { trafficPicture, type TrafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffic-words.ts';
 
-/** Whether to show a Region's status label while traffic runs. “Hot” is shown only if it has most of the load. */
+/** Whether to show a Region's status label while traffic runs. “Hot” is shown only if the Region has most of the load. */
 const isWorthShowing = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
@@ -31,7 +31,8 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
   return Object.fromEntries(
     Object.entries(stores).map(([store, { replicas }]) => [
       store,
-      // A Region can have both a raw and a transactional row. Loads send raw requests, so the first row gets the rate.
+      // A Region can have both a raw and a transactional row. Workloads send raw requests, so the rate goes on the first
+      // row.
       rows.map(({ region }, i) =>
         amount(rows[i - 1]?.region === region ? 0 : replicas[region]?.served),
       ),

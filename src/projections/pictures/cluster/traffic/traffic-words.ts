@@ -16,10 +16,10 @@ export const percentWords = (percent: number): string => t('{percent}%', { perce
 export const waitingWords = (count: number): string =>
   t('{count, plural, one {# waits} other {# wait}}', { count });
 
-/** A queue of at least this length is labeled with its count. Fewer dots can be counted at a glance. */
+/** A queue at least this long is labeled with its length. In a shorter one, the dots can be counted at a glance. */
 export const COUNTED = 3;
 
-/** Returns alternative labels for the writes that wait for a key. The last one leaves out the key's name. */
+/** Returns alternative labels for the writes waiting on a key. The last label leaves out the key's name. */
 export const keyWaitWordings = ({ count, key }: KeyWaits): string[] =>
   key === null
     ? [t('{count} wait for keys', { count })]
@@ -28,7 +28,7 @@ export const keyWaitWordings = ({ count, key }: KeyWaits): string[] =>
         t('{count, plural, one {# waits} other {# wait}} for a key', { count }),
       ];
 
-/** Returns alternative labels for the requests that clients skip, the longest first. */
+/** Returns alternative labels for the requests that clients skip, longest first. */
 export const skippedWordings = (rate: number): [long: string, short: string] => [
   t('{rate} a second skipped', { rate }),
   t('{rate}/s skipped', { rate }),
@@ -37,7 +37,7 @@ export const skippedWordings = (rate: number): [long: string, short: string] => 
 export const skipReason = (): string =>
   t('Clients skip a request while too many of their earlier ones are still unanswered.');
 
-/** Returns alternative labels for the number of requests served per second, the longest first. */
+/** Returns alternative labels for the number of requests served per second, longest first. */
 export const servesWordings = (rate: number): string[] => [
   t('serves {rate} a second', { rate }),
   t('serves {rate}/s', { rate }),
@@ -45,8 +45,8 @@ export const servesWordings = (rate: number): string[] => [
 ];
 
 /**
- * Returns alternative labels for the replication rate, the longest first. The last is empty, because a bare number
- * would be mistaken for the rate of requests served.
+ * Returns alternative labels for the replication rate, longest first. The last is empty, because a bare number would be
+ * mistaken for the rate of requests served.
  */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
@@ -55,9 +55,9 @@ export const copiesWordings = (rate: number): string[] => [
 ];
 
 /**
- * Returns alternative labels for a store's workload. If the store has a utilization bar, they name the kinds of work in
- * it. Otherwise they give the request rate, or the writes that wait for a key, because no drawn queue shows those. A
- * store that rejects requests gets a warning instead.
+ * Returns alternative labels for a store's workload. With a utilization bar, they name the kinds of work in the bar.
+ * Without one, no queue is drawn, so they give the number of writes waiting on a key, or else the request rate. A store
+ * that is rejecting requests gets a warning instead.
  */
 export function workRemarks(
   { served, copied, refused, keyWaits }: StoreTraffic,

@@ -56,7 +56,7 @@ function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): 
     : { kind: 'waiting' };
 }
 
-/** Returns the voters that decided the election: those that the winner's request reached before a rival's did. */
+/** Returns the voters that decided the election: those that got the winner's request before any rival's. */
 export function decidersOf({ rounds, leaders: [leader] }: ElectionFacts): NodeId[] {
   const round = rounds.findLast(({ isPre, term }) => !isPre && term === leader?.term);
   const won = round?.candidacies.find(({ store }) => store === leader?.store);

@@ -1,4 +1,4 @@
-// Decides what the Election figure hides, so that a lesson step shows only its subject and gives no answers away.
+// Decides what the Election figure hides, so that a lesson step shows only its subject and does not give away answers.
 
 import type { ElectionFacts } from './election-facts.ts';
 import { isOpen, type Candidacy, type VoteRound, type Vote } from './vote-rounds.ts';

@@ -120,7 +120,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   }
 }
 
-/** Returns alternative titles for a round, from the longest to the shortest. The round's result is set in bold. */
+/** Returns alternative titles for a round, from longest to shortest. The round's result is in bold. */
 export function roundTitles(round: VoteRound, facts: ElectionFacts): TextPart[][] {
   const { term, candidacies } = round;
   const winners = winnersOf(round);
@@ -191,7 +191,7 @@ function refusalWords(voter: string, { refusal }: Vote): string[] {
   }
 }
 
-/** Returns alternative labels for a ballot, from the longest to the shortest. */
+/** Returns alternative labels for a ballot, from longest to shortest. */
 export function ballotWords(vote: Vote, round: VoteRound): string[] {
   const voter = nodeName(vote.voter);
   switch (vote.state) {

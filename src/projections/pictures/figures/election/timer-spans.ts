@@ -14,7 +14,7 @@ interface Interval {
 
 export interface TimerWait extends Interval {
   readonly kind: 'wait';
-  /** The timeout, and the time at which it expires unless it is reset. */
+  /** The timeout's length, and when it expires unless it is reset. */
   length: Micros;
   deadline: Micros;
   end: 'running' | 'ran-out' | 'reset' | 'stopped';
@@ -108,7 +108,7 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
 interface Timing {
   readonly now: Micros;
   readonly tick: Micros;
-  /** A follower that hears from its leader this often counts as following, not as waiting. */
+  /** A follower that hears from its leader at least this often counts as following, not waiting. */
   readonly gap: Micros;
 }
 

@@ -31,7 +31,7 @@ export interface Vote {
   /** The time at which the voter decided, or null if the request has not reached it. */
   at: Micros | null;
   /**
-   * A vote is `uncounted` if it was granted, but got lost or arrived after the round was decided. The state is `asked`
+   * A vote is `uncounted` if it was granted but was lost or arrived after the round was decided. The state is `asked`
    * while the candidate's request is on its way to the voter.
    */
   state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'asked' | 'silent';
@@ -184,10 +184,7 @@ function receive(
   votes.splice(countVotes(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
 }
 
-/**
- * Marks the requests and votes that are still on their way. This includes a vote that has been granted, but that the
- * voter is still writing to its disk.
- */
+/** Marks the requests and votes that are still in flight. This includes a granted vote that the voter is still persisting. */
 function markInFlight({ world, region, newest }: Tally, now: Micros): void {
   for (const { round, candidacy } of [...newest.values()].flat()) {
     const request = round.isPre ? 'pre-vote' : 'vote';
@@ -219,7 +216,7 @@ function markInFlight({ world, region, newest }: Tally, now: Micros): void {
 }
 
 /**
- * Ends a round with a split vote, once all answers have arrived and no candidate can win. No record marks this moment,
+ * Ends a round as a split vote once all answers have arrived and no candidate can win. No record marks this moment,
  * because in Raft the stores remain candidates until their election timers run out.
  */
 function closeIfTied({ world, region }: Tally, round: VoteRound): void {

@@ -1,5 +1,5 @@
-// The Freshness figure. It shows each replica's safe timestamp, up to which the replica can serve reads on its own, and
-// how long reads took.
+// The Freshness figure. It shows how long reads took, and each replica's safe-ts, the timestamp up to which it can serve
+// reads on its own.
 
 import { paragraph, rich, t } from '../../../../language/translate.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';

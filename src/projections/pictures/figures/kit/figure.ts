@@ -29,7 +29,7 @@ export interface FigureVerdict {
 
 export const verdict = (parts: TextPart[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
-/** The options with which a lesson or the user selects what a figure shows. */
+/** The options that a lesson or the user sets to select what a figure shows. */
 export interface FigureOptions {
   readonly region: RegionId;
   /** The optional parts to draw, as listed in the `show` field of a lesson's scene. */

@@ -16,8 +16,8 @@ export interface FigureRun {
 }
 
 /**
- * Event types that figures do not need. With `network/sent` they make up most of a journal, and `world` already has the
- * messages in flight.
+ * Event types that figures do not need. Together with `network/sent`, they make up most of a journal, and `world` already
+ * has the messages in flight.
  */
 const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
   'network/delivered',
@@ -26,8 +26,8 @@ const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
 ]);
 
 /**
- * Checks for the messages whose send events figures need: nothing else shows PD's lease renewals, or how long a
- * MsgTimeoutNow was in flight.
+ * Whether figures need this message's send event. Nothing else shows PD's lease renewals or how long a MsgTimeoutNow was
+ * in flight.
  */
 function isAboutLease(message: NodeMessage): boolean {
   if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';

@@ -14,7 +14,7 @@ export interface ClientWrite {
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
-/** The maximum number of writes to show, which matches the figure's number of columns. */
+/** The maximum number of writes to show, one per column of the figure. */
 const WRITES_KEPT = 5;
 
 const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;

@@ -11,7 +11,7 @@ export interface RegionLogs {
   readonly world: World;
   readonly region: RegionId;
   readonly logs: readonly ReplicaLog[];
-  /** The newest entries that any replica has applied. They were committed, whatever happened to that replica later. */
+  /** The newest entries that any replica has applied. They count as committed, no matter what happened to that replica later. */
   readonly applied: readonly FigureEntry[];
 }
 
@@ -52,7 +52,7 @@ export function regionLogsOf(
 }
 
 /**
- * Returns the Region's highest commit index. Applied entries count too, because a store's commit index can move back
+ * Returns the Region's highest commit index. Applied entries count too, because a store's commit index can go backward
  * after a power cut.
  */
 export const commitIn = ({ logs, applied }: RegionLogs): number =>
@@ -62,8 +62,8 @@ export const commitIn = ({ logs, applied }: RegionLogs): number =>
   );
 
 /**
- * Returns the terms of the entries committed at `index`. There can be two if a Raft rule was switched off or after a
- * recovery, and then the newer term wins.
+ * Returns the terms of the entries committed at `index`. There can be two after a recovery or with a Raft rule switched
+ * off, in which case the newer term wins.
  */
 function committedTerms({ logs, applied }: RegionLogs, index: number): number[] {
   const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
@@ -98,7 +98,7 @@ export function entryOutcomeOf(group: RegionLogs, entry: FigureEntry): EntryOutc
   return { entry, disks, hasMajority, kind: kindOf() };
 }
 
-/** The outcomes of the different entries that the logs have at an index, the committed or most widespread one first. */
+/** The outcome of each distinct entry that the logs have at an index. The committed or most replicated one comes first. */
 export function outcomesAt(group: RegionLogs, index: number): EntryOutcome[] {
   const entries = group.logs.flatMap((log) => rememberedAt(log, index) ?? []);
   const weight = ({ kind, disks }: EntryOutcome): number =>
@@ -109,7 +109,7 @@ export function outcomesAt(group: RegionLogs, index: number): EntryOutcome[] {
     .toSorted((a, b) => weight(b) - weight(a));
 }
 
-/** The newest write that was committed and is lost. */
+/** The newest write that was committed and then lost. */
 export function lostWriteIn(group: RegionLogs): EntryOutcome | null {
   const writes = [...recoveryLosses(group).slice(-APPLIED_READ), ...group.applied].filter(isWrite);
   const isEverywhere = (entry: FigureEntry): boolean =>

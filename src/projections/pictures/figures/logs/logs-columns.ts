@@ -21,7 +21,7 @@ export interface LogsColumn {
   readonly to: number;
   /** One cell for each row. */
   readonly cells: readonly (LogsCell | null)[];
-  /** The entry's outcome, or null for a column of several entries. */
+  /** The entry's outcome, or null if several entries share the column. */
   readonly outcome: EntryOutcome | null;
 }
 

@@ -64,7 +64,7 @@ export interface LogsFacts {
   readonly writes: readonly ClientWrite[] | null;
   /** The newest read, or null unless the `read` option is on. */
   readonly read: NewestRead | null;
-  /** Each store's value of the key being read or, with the `data` option, of the key that `subject` writes. */
+  /** Each store's value for the key being read or, with the `data` option, for the key that `subject` writes. */
   readonly data: StoreData | null;
   readonly link: MarkedLink | null;
   /** Whether the number of disks is shown below each column. */
@@ -78,7 +78,7 @@ const START = RAFT_INIT_LOG_INDEX + 1;
 const COLUMNS = 5;
 const FEW_COLUMNS = 3;
 const TERM_COLORS = 3;
-/** A link with this latency is slow enough to explain why a follower is behind. */
+/** A link with at least this latency is slow enough to explain why a follower is behind. */
 const SLOW: Micros = 300_000;
 
 function statusOf(
@@ -143,7 +143,7 @@ function newestWrite(
   return subjectAt(group, end, writes);
 }
 
-/** Picks the terms that get a color. If there are too many, terms with only replaced entries are dropped first. */
+/** Picks the terms that get a color. If there are too many, terms whose entries were all replaced are dropped first. */
 function termsIn(columns: readonly LogsColumn[]): number[] {
   const shown = columns.flatMap(({ cells, outcome }) =>
     cells.flatMap((cell) => {

@@ -13,7 +13,7 @@ import type { FigureEntry } from './replica-logs.ts';
 export const contentLabel = ({ content, isSetup }: FigureEntry): string =>
   isSetup ? setupLabel() : entryLabel(content, 40);
 
-/** Names an entry in a sentence: a put by what it writes, and any other entry by its index. */
+/** Names an entry for use in a sentence. A put is named by what it writes, and any other entry by its index. */
 export const entryName = (entry: FigureEntry): string =>
   entry.content.type === 'put' && !entry.isSetup
     ? contentLabel(entry)

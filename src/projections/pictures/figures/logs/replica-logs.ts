@@ -19,7 +19,7 @@ export interface ReplicaLog {
   readonly isSetup: (entry: LogEntry) => boolean;
   readonly isVoter: boolean;
   readonly isDestroyed: boolean;
-  /** The first index. Earlier entries were compacted, or arrived in a snapshot. */
+  /** The first index. Earlier entries were compacted or arrived in a snapshot. */
   readonly first: number;
   readonly isFromSnapshot: boolean;
   /** The last index. A store that is down has only what is on its disk. */
@@ -86,7 +86,7 @@ export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): F
 export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>
   a !== null && a.index === b?.index && a.term === b.term;
 
-/** Only committed entries are compacted, so a log that begins after a committed entry counts as having it. */
+/** Whether the log has the entry. A committed entry from before the log's start counts, since only those are compacted. */
 export function holds(log: ReplicaLog, entry: FigureEntry, isCommitted: boolean): boolean {
   if (entry.index > log.last) return false;
   const own = entryAt(log.replica.log, entry.index);

@@ -16,7 +16,7 @@ import { linkKey, type StableWorld } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { LoggedPut } from './majority-groups.ts';
 
-/** A store's newest value of the key. It is `open` if not committed, and `missed` if the store lacks the last committed write. */
+/** A store's newest value for the key. It is `open` if uncommitted, and `missed` if the store lacks the last committed write. */
 export interface ValueCopy {
   readonly value: Bytes | null;
   readonly state: 'current' | 'open' | 'missed';
@@ -27,7 +27,7 @@ export interface StoreCard {
   /** The store's status. `vacant` means that it has no replica, and `tombstone` that it has deleted its replica. */
   readonly standing: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
-  /** The leader, if this store cannot reach it. Without a leader, any running member that this store cannot reach. */
+  /** The leader, if this store cannot reach it. If there is no leader, any running member that this store cannot reach. */
   readonly cannotReach: NodeId | null;
   /** The other running stores in the figure that this store can reach, or null while this store is down. */
   readonly reaches: readonly NodeId[] | null;
@@ -37,7 +37,7 @@ export interface StoreCard {
   readonly peer: PeerId | null;
   readonly copy: ValueCopy | null;
   readonly zone: string | null;
-  /** The latency of a message from the leader. */
+  /** The latency from the leader to this store. */
   readonly delay: Micros | null;
   readonly atPd: StoreState | null;
 }

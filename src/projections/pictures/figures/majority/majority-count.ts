@@ -1,5 +1,5 @@
-// Counts a Region's voters for the Majority figure: how many are working, how many more may fail, and which replicas
-// disagree about the membership.
+// Counts a Region's voters for the Majority figure: how many are working, how many more failures they can tolerate, and
+// which replicas disagree about the membership.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { canDecide, leaderOf, membersIn, replicasOf } from '../../../topics/cluster/selectors.ts';
@@ -19,7 +19,7 @@ export interface VoterCount {
   readonly working: number;
   /** Some voters are running but cannot be reached by the others. */
   readonly isTorn: boolean;
-  /** How many more of the working voters may fail. Negative if there is no majority. */
+  /** How many more voter failures the Region can tolerate. Negative if there is no majority. */
   readonly spare: number;
   /** The zone whose loss would stop all writes, and how many voters it has. */
   readonly weakZone: { readonly zone: string; readonly voters: number } | null;
@@ -61,7 +61,7 @@ export function voterCountOf(world: StableWorld, newest: MappedRegion): VoterCou
   };
 }
 
-/** Sorts Regions by how few voters they can spare. On a tie, those that depend on a single zone come first. */
+/** Sorts Regions by how many voters they can spare, fewest first. On a tie, those that depend on a single zone come first. */
 export const regionsByRisk = untilChange((world): MappedRegion[] =>
   mapRegions(world)
     .map((region) => {

@@ -1,4 +1,5 @@
-// Computes the data for the Majority figure: one Region's stores, the majorities among them, and how many may still fail.
+// Computes the data for the Majority figure: one Region's stores, the majorities among them, and how many more failures
+// it can tolerate.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -83,7 +84,7 @@ export interface MajorityFacts {
   readonly exchange: StoreExchange | null;
   /** The last two replica counts that were requested. */
   readonly targets: readonly number[];
-  /** The last cluster command requested a membership change, but there is no majority to make it. */
+  /** The last cluster command requested a membership change, but there is no majority to commit it. */
   readonly isChangeBlocked: boolean;
   /** The replica that PD is moving. */
   readonly move: { readonly from: NodeId | null; readonly to: NodeId | null } | null;

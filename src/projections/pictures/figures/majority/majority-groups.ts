@@ -18,9 +18,9 @@ export interface LoggedPut {
 }
 
 export interface SavedGroup extends LoggedPut {
-  /** The stores that had the write on disk at the instant of its commit. */
+  /** The stores that had the write on disk when it was committed. */
   readonly stores: readonly NodeId[];
-  /** The time from the proposal to the commit. */
+  /** The time from proposal to commit. */
   readonly took: Micros;
   /** The index of the commit in the run's records. */
   readonly place: number;

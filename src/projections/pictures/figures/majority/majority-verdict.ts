@@ -1,4 +1,5 @@
-// The summary line of the Majority figure: whether the Region accepts writes, and how many more stores may fail.
+// The Majority figure's summary line: whether the Region accepts writes, and how many more store failures it can
+// tolerate.
 
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
@@ -39,8 +40,8 @@ function upSentence(count: VoterCount, write: LatestRequest | null): string {
 }
 
 /**
- * Says how many more stores may fail. `isOutlined` means that the figure already shows the size of a majority, so the
- * sentence need not repeat it.
+ * Says how many more store failures the Region can tolerate. `isOutlined` means that the figure already shows the size of
+ * a majority, so the sentence need not repeat it.
  */
 function marginVerdict(
   count: VoterCount,

@@ -106,7 +106,7 @@ export function majorityHeading(facts: MajorityFacts): { title: string; about: s
   return shows(facts, 'region') ? { title, about: '' } : null;
 }
 
-/** The number of failures that a group of this many replicas survives. */
+/** The number of failures that a group of this many replicas can survive. */
 export const spareOf = (replicas: number): number => Math.floor((replicas - 1) / 2);
 
 /** Returns the replica counts to compare side by side: from 1 up to the number of stores, but at least 3 and at most 7. */

@@ -1,4 +1,4 @@
-// Tests that the Majority figure matches the journal at every step and with every control moved, and copes with any
+// Tests that the Majority figure matches the journal at every step and in every position of its controls, and handles any
 // randomized fault run.
 
 import { expect, test } from 'vitest';
@@ -102,8 +102,8 @@ function check(facts: MajorityFacts, journal: readonly JournalRecord[], where: s
 }
 
 /**
- * Lists the moves to test: each position alone, each control after one store has died, and each store turned off and on
- * again.
+ * Lists the control moves to test: each position alone, each control after one store has died, and each store turned off
+ * and on again.
  */
 function positions({ handles }: StepTry): HandleMove[][] {
   const moves = handles.flatMap(({ name, values }) => values.map((value) => ({ name, value })));

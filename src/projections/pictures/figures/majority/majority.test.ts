@@ -1,5 +1,5 @@
-// Tests that the Majority figure shows the numbers in its lessons, and stays correct with a safety rule disabled or an
-// empty cluster.
+// Tests that the Majority figure shows the numbers that its lessons cite, and stays correct with a safety rule disabled
+// or an empty cluster.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

@@ -13,7 +13,7 @@ import type { FigureRun } from '../kit/run.ts';
 import type { MergeFocus } from './merge-subject.ts';
 
 export interface KeyRow {
-  /** The key to show, or null in a row that only counts the keys left out. */
+  /** The key to show, or null for a row that just counts the omitted keys. */
   readonly key: string | null;
   readonly count: number;
   /** A past, present or future Region boundary lies just above this row. */

@@ -40,7 +40,7 @@ const READS: ReadonlySet<ClientRequest['type']> = new Set([
   'read',
 ]);
 
-/** Returns the operations in progress during this interval that have reached a store or still may. */
+/** Returns the operations in progress during this interval that have reached a store or may yet reach one. */
 export const operationsIn = (world: World, from: Micros, until: Micros): Operation[] =>
   Object.values(world.clients)
     .flatMap(({ open, ended }) => [...ended, ...open])
@@ -95,8 +95,8 @@ export function mergeOperationsOf(
         event.type === 'raftstore/request-refused' ||
         event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
       ) {
-        // An operation lists only its latest calls, so an older call is attributed to it unless another operation lists
-        // it.
+        // An operation lists only its latest calls, so assume that an unlisted call is its own unless another operation
+        // lists it.
         const isOwn = calls.includes(event.request) || !others.has(event.request);
         const answer = 'error' in event ? event.error.type : 'accepted';
         if (event.client === client && isOwn)

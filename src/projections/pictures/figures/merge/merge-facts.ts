@@ -25,7 +25,7 @@ export interface LockInterval {
 export interface MergeFacts {
   /** The merge or split to show. If there has been none, this is null and the figure shows only the current state. */
   readonly subject: MergeFocus['subject'] | null;
-  /** The origin from which times are measured. */
+  /** The zero point of the time axis. */
   readonly from: Micros;
   /** The current time, or the time of the last event if nothing is in progress. */
   readonly to: Micros;

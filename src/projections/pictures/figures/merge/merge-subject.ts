@@ -21,7 +21,7 @@ export interface MergeSubject {
   /** The time at which the first store merged or rolled back, or PD gave up. */
   readonly endedAt: Micros | null;
   readonly voters: readonly NodeId[];
-  /** The frozen replicas that found that the target had changed, and requested a rollback. */
+  /** The frozen replicas that requested a rollback after finding that the target had changed. */
   readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
   /** Whether the source Region's leader has proposed a rollback. */
   readonly isRollingBack: boolean;
@@ -148,10 +148,7 @@ function proposalsIn({ records }: FigureRun, mark: MergeMark) {
   return { isRollingBack, hasRefusedSplit };
 }
 
-/**
- * Finds a lease on the source Region that outlived the freeze. Such a lease lasts until its store drops it or applies the
- * freeze too.
- */
+/** Finds a source Region lease that outlived the freeze. Such a lease lasts until its store drops it or applies the freeze. */
 function survivingLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
   let lease: MergeSubject['lease'] = null;
   for (const { at, id, event } of records) {

@@ -1,5 +1,5 @@
-// Tests that the Merge figure shows the numbers in its lessons, does not give away a mystery's answer, and copes with a
-// cluster that has no merge.
+// Tests that the Merge figure shows the numbers that its lessons cite, does not give away a mystery lesson's answer, and
+// handles a cluster with no merge.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

@@ -17,8 +17,8 @@ import { isDeadlocked, roundsOf, type RaceAttempt, type AttemptRound } from './r
 export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
 /**
- * The client and transaction that the summary line is about. Both are needed, because only a client can die or miss a
- * response.
+ * The client and transaction that the summary line is about. The client is needed too, because it is the client that can
+ * die or miss a response.
  */
 export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
@@ -48,13 +48,13 @@ export interface RaceRound extends AttemptRound {
   readonly outcome: RoundOutcome;
   /** The round's transaction mode, or null if the round has no transactions or mixes both modes. */
   readonly way: 'optimistic' | 'pessimistic' | null;
-  /** The attempt that committed last, once all have ended. */
+  /** The attempt that committed last. Set only once all attempts have ended. */
   readonly last: { readonly client: NodeId; readonly from: Micros; readonly to: Micros } | null;
 }
 
 export interface RaceFacts {
   readonly rounds: readonly RaceRound[];
-  /** Whether each round has a heading with its transaction mode and shows its duration. */
+  /** Whether each round shows its duration and a heading with its transaction mode. */
   readonly isTimed: boolean;
 }
 
@@ -207,7 +207,7 @@ function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
   return held.length > 0 ? { kind: 'holding', keys: held } : { kind: 'running' };
 }
 
-/** Returns the values at the end of the round, or none while a key is locked, since a lock may hide a newer value. */
+/** Returns the values at the end of the round, or nothing while a key is locked, since a lock may hide a newer value. */
 export function finalValues({ keys }: AttemptRound): ReadPair[] {
   if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
   return keys.flatMap(({ key, values }) =>

@@ -39,7 +39,7 @@ function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
   return starts.map((start, i) => journal.slice(start, (starts[i + 1] ?? Infinity) - 1));
 }
 
-/** The most serious event of a round, based on the stores' writes and the clients' responses. */
+/** Returns a round's most serious event, based on the stores' writes and the responses that the clients got. */
 function oracle(round: readonly JournalRecord[]): Partial<RoundOutcome> {
   const begun = eventsOf(round, 'client/txn-begun');
   const clientOf = (startTs: unknown) => begun.find((each) => each.startTs === startTs)?.by ?? '';

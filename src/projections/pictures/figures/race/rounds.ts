@@ -24,7 +24,7 @@ import { conflictCause, type ConflictCause } from '../../../topics/transactions/
 import { conflictOf } from '../../../topics/attempts/steps.ts';
 
 export interface RaceAttempt extends Readonly<TxnAttempt> {
-  /** The name that the figure's summary uses for this attempt: its client in a lesson, and otherwise its transaction. */
+  /** What the figure's summary calls this attempt: the client's name in a lesson, and the transaction's name otherwise. */
   readonly actor: string;
   /** The key on which the attempt failed, and what the other transaction had done to that key. */
   readonly conflict: { readonly key: Bytes; readonly cause: ConflictCause } | null;
@@ -43,7 +43,7 @@ export interface ClientLane {
   /** The time at which the client died, or null while it is running. */
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
-  /** The intervals in which the client removes its locks in the background after a failure, until none is left. */
+  /** The intervals that the client spends removing its locks in the background after a failure. */
   readonly cleanups: readonly Pick<AttemptStage, 'from' | 'to'>[];
 }
 
@@ -216,7 +216,7 @@ function keysShown(
   return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
 }
 
-/** Picks the clients that get a lane. Idle clients fill up to the minimum, so that the lanes do not shift when they start. */
+/** Picks the clients that get a lane. Idle clients pad the list to the minimum, so that lanes do not shift when they start. */
 function clientsShown(world: World, attempts: readonly RaceAttempt[]): NodeId[] {
   const acting = [...new Set(attempts.map(({ client }) => client))].slice(-CLIENTS_SHOWN.most);
   const all = [...new Set([...acting, ...Object.keys(world.clients)])];

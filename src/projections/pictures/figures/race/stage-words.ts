@@ -1,4 +1,4 @@
-// Produces the labels for the Race figure's bars. Each list runs from the longest wording to the shortest.
+// Produces the labels for the Race figure's bars. Each list of alternatives goes from longest to shortest.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -58,8 +58,8 @@ export function stageWords(
       if (named(long).length > 0 || values === '') return [...named(long), verb];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
-      // Label an optimistic prewrite as a check, because that is where conflicts, the subject of this figure, are
-      // detected.
+      // Label an optimistic prewrite as a check, because this figure is about conflicts and the prewrite is what detects
+      // them.
       return isPessimistic ? [verb, t('Write')] : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)

@@ -7,7 +7,7 @@ import type { TimestampsFacts } from './timestamps-facts.ts';
 
 export type TsFinding =
   | { readonly kind: 'stale-read'; readonly read: LaneOperation; readonly missed: OpKeyValue }
-  /** `rival` is another value of the key, whose write was still in progress when the read began. */
+  /** `rival` is another value that was still being written to the key when the read began. */
   | { readonly kind: 'read'; readonly read: LaneOperation; readonly rival: OpKeyValue | null }
   /** An unanswered read. `store` is set if the client is waiting for a leader that has no lease. */
   | { readonly kind: 'unanswered'; readonly read: LaneOperation; readonly store: NodeId | null }

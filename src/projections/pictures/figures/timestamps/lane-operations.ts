@@ -60,7 +60,7 @@ const BUFFERED = /^(?:txn-put|txn-delete|insert)$/;
 interface StartedOp {
   readonly operation: Operation;
   readonly from: Micros;
-  /** The time that the operation reads as of. Inside a transaction, this is the time of `begin`. */
+  /** The point in time that the operation reads from. Inside a transaction, this is the time of `begin`. */
   readonly asOf: Micros;
   readonly pairs: readonly OpKeyValue[];
 }
@@ -156,8 +156,8 @@ function missedBy(
 }
 
 /**
- * Returns the time since which all operations are known. Each client keeps only its newest ones, and an external
- * program's are not recorded.
+ * Returns the time from which the operation history is complete. Each client keeps only its newest operations, and an
+ * external program's are not recorded.
  */
 function knownSince({ clients, program }: FigureRun['world']): Micros {
   if (program !== undefined) return Infinity;

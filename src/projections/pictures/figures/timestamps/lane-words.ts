@@ -1,4 +1,4 @@
-// Produces the labels for the Timestamps figure's lanes. Each list runs from the longest wording to the shortest.
+// Produces the labels for the Timestamps figure's lanes. Each list of alternatives goes from longest to shortest.
 
 import { assertNever } from '../../../../base/assert.ts';
 import { t } from '../../../../language/translate.ts';

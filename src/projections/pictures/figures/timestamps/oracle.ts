@@ -30,7 +30,7 @@ export interface Takeover {
   /** The physical time at which the new leader's timestamps start. */
   readonly startMs: number;
   readonly clockMs: number;
-  /** The time and clock reading since which the leader's clock has run steadily. */
+  /** When the leader's clock began running steadily, and what it read then. */
   readonly clockFrom: { readonly at: Micros; readonly ms: number };
 }
 
@@ -49,7 +49,7 @@ function clockAt({ records }: FigureRun, member: NodeId, at: Micros) {
   for (const { at: when, event } of records)
     if (event.type === 'node/clock-set' && event.node === member && when <= at)
       setClock(clock, when, event);
-  // A clock that was set back stays frozen until it has caught up.
+  // A clock that was set back stays frozen until it catches up to its earlier reading.
   const steady = Math.min(at, clock.since + Math.max(0, clock.shown - clock.base));
   const msAt = (when: Micros): number => Math.floor(readClock(clock, when) / 1000);
   return { clockFrom: { at: steady, ms: msAt(steady) }, clockMs: msAt(at) };
@@ -60,8 +60,8 @@ function takeoverAt(run: FigureRun, bounds: readonly SavedBound[], index: number
   const first = bounds[index];
   if (last === undefined || first === undefined) return null;
   const startMs = first.ms - run.world.settings['pd.lease'];
-  // Find the bound that the new leader actually loaded. It may be an older one, if the last bound was lost when its
-  // writer died.
+  // Find the bound that the new leader actually loaded. It may be an older one, if the member saving the last one died
+  // first.
   const found = bounds.slice(0, index).findLast(({ ms }) => ms + 1 === startMs) ?? last;
   return { at: first.at, member: first.by, found, startMs, ...clockAt(run, first.by, first.at) };
 }
@@ -104,6 +104,6 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
   };
 }
 
-/** Whether the successor jumped above the saved bound because its clock had not reached it yet. */
+/** Whether the new leader's timestamps jumped past the saved bound, because its clock had not reached the bound yet. */
 export const hasJumped = ({ startMs, clockMs, found }: Takeover): boolean =>
   startMs > found.ms && clockMs <= found.ms;

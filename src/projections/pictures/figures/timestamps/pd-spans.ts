@@ -9,8 +9,8 @@ import { transitsIn } from './transits.ts';
 import { SpanList, type LaneSpan } from './spans.ts';
 
 /**
- * Returns when the lease that a member held at `at` will end unless renewed. The lease runs from when the member sent the
- * latest heartbeat that a majority had acknowledged. Returns null if there is no such heartbeat.
+ * Returns when the lease that a member held at `at` will end unless renewed. The lease starts when the member sent the
+ * latest heartbeat that a majority acknowledged. Returns null if there is no such heartbeat.
  */
 export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros | null {
   const { world, records } = run;

@@ -11,10 +11,10 @@ export type LaneSpanKind =
   | 'lease-left'
   /** A PD member has won the election, and is waiting for the previous leader's lease to expire. */
   | 'waits-out'
-  /** A store leads and holds a lease for local reads. This span can extend into the future. */
+  /** A store is the leader and holds a lease for local reads. This span can extend into the future. */
   | 'lease'
   | 'no-lease'
-  /** A store leads, but has suspended its lease to transfer leadership. */
+  /** A store is the leader, but has suspended its lease to transfer leadership. */
   | 'suspended'
   /** A MsgTimeoutNow, which tells this store to take over, is in flight. */
   | 'order';
@@ -32,7 +32,7 @@ export interface LaneInstant {
   readonly node: NodeId;
   readonly kind: 'died' | 'restart' | 'vote' | 'cut';
   readonly at: Micros;
-  /** The candidate of a vote, or the stores at the far end of the cut links. */
+  /** The candidate that got the vote, or the stores at the far end of the cut links. */
   readonly others: readonly NodeId[];
 }
 

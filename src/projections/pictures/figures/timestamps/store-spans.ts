@@ -7,7 +7,7 @@ import type { FigureRun } from '../kit/run.ts';
 import { transitsIn } from './transits.ts';
 import { SpanList, type LaneSpan, type LaneSpanKind } from './spans.ts';
 
-/** The end of a lease, on its holder's clock and in virtual time. */
+/** When a lease ends, by its holder's clock and in virtual time. */
 interface LeaseEnd {
   readonly own: Micros;
   readonly at: Micros;

@@ -1,4 +1,4 @@
-// Tests that the Timestamps figure shows the numbers from real runs, and does not give away a mystery's answer.
+// Tests that the Timestamps figure shows the numbers from real runs, and does not give away a mystery lesson's answer.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

@@ -17,7 +17,7 @@ export interface OddsState {
   readonly stage: 'running' | 'canceled' | 'refused' | 'done';
   readonly run: OddsRun | null;
   readonly offers: readonly TimedOutcome[];
-  /** Has only some of its points until the stage is `done`. */
+  /** Some of its points are missing until the stage is `done`. */
   readonly odds: Odds | null;
   readonly done: number;
   readonly planned: number;
@@ -34,7 +34,7 @@ const BLANK: OddsState = {
   problem: null,
 };
 
-/** How many browser history entries keep their results. Older ones are measured again from their URL. */
+/** How many browser history entries keep their results. Older results are recomputed from the URL. */
 const RESULTS_MAX = 5;
 
 const useResults = create<Readonly<Record<string, OddsState>>>()(() => ({}));

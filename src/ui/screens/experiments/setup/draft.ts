@@ -38,7 +38,7 @@ export function draftIn(tab: SetupDraft['tab'], draft: SetupDraft): SetupDraft {
   return read.ok ? draftOf(read.experiment, tab) : draft;
 }
 
-/** A draft outlives its dialog, so that Escape, a click outside the dialog or a language change loses nothing. */
+/** A draft outlives its dialog, so that nothing is lost on Escape, a click outside the dialog or a language change. */
 export const unfinishedDrafts = new WeakMap<Experiment['file'], SetupDraft>();
 
 const COMMENTARY: readonly string[] = ['about', 'same', 'conclusion', 'note', 'ask'];

@@ -1,4 +1,4 @@
-// The form of "Change the setup": what to vary, what happens in each run, and what to measure.
+// The "Change the setup" form: what to vary, what happens in each run, and what to measure.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';

@@ -10,7 +10,7 @@ import { killLeaderWords } from '../../../../projections/explanations/actions/fi
 import { Brand, NextButton, FirstColumn } from '../opening-parts.tsx';
 import { sameDataHeadline } from '../../../../projections/explanations/narrator/same-data.ts';
 
-/** The live page chooses its layout by script. Here every layout is rendered, and a media query shows one (early.css). */
+/** The live page chooses its layout in JavaScript. Here every layout is rendered, and a media query shows one (early.css). */
 const LAYOUTS = ['wide', 'tight', 'phone'] as const;
 /** The default number of stores. The static screen is skipped if the URL asks for a different number. */
 const STORES = 3;

@@ -18,7 +18,7 @@ const STEP_GAP = 4;
 export const actorHeight = ({ width, height }: Size): number =>
   height < 560 || isNarrow(width) ? 60 : 76;
 
-/** Places the client and PD cards in rows across `area`. The height of `area` is that of the whole picture. */
+/** Places the client and PD cards in rows across `area`, whose height is the whole picture's. */
 export function planActors(
   { clients, pd }: Pick<Overview, 'clients' | 'pd'>,
   area: Box,
@@ -26,7 +26,7 @@ export function planActors(
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = actorHeight(area);
   const member = isNarrow(area.width) ? 62 : 72;
-  // A transaction's steps need as much width as possible.
+  // Give clients as much width as possible if they show a transaction's steps.
   const hasSteps = clients.some(({ startTs }) => startTs !== null);
   const share = clients.length > 2 ? 0.2 : clients.length > 1 || hasSteps ? 0.31 : 0.45;
   const usual = clamp(110, area.width * share, 300);

@@ -47,7 +47,7 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   const usual = isNarrow(plan.width)
     ? 50
     : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
-  // A tile with little height shows its name and value side by side, so it has to be wider.
+  // A short tile shows its name and value side by side, so it has to be wider.
   const tile = height - head - padding - log < LOW_TILE || plan.hasLongKeys ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
@@ -63,7 +63,7 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
 
 /**
  * Returns how many keys and log entries each replica's card shows. All replicas in a row show the same keys, so the
- * smallest card limits their number.
+ * smallest card sets the limit.
  */
 export function sharedSpace(plan: PicturePlan): Pick<CardSpace, 'tiles' | 'perCut' | 'cells'> {
   const { tiles, perCut, cells } = cardSpace(plan);
@@ -113,7 +113,7 @@ export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layou
       led.set(region, ledRow);
     }
     // A replica that has not applied a split yet has a card that spans several rows. In the `sizes` picture, its tiles
-    // flow across the whole card. That needs a gutter for the row labels, which would otherwise lie between the rows.
+    // flow across the whole card, but only if the row labels are in a gutter and not between the rows.
     const isOneRun = plan.topic === 'sizes' && plan.gutter > 0;
     const runs = isOneRun
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
@@ -128,7 +128,7 @@ export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layou
       };
       const size = rows[0]?.size;
       const small = size ? smallTiles(area, tiles, perLine, size.limit) : [];
-      // Squeeze in one extra tile rather than wrap to a second line, so that a split divides the card in one place.
+      // Squeeze in one extra tile rather than wrap, so that a split can divide the card with a single straight cut.
       const isSnug =
         tiles.length === perLine + 1 &&
         area.width >= (plan.detail === 'plain' ? 36 : 60) * tiles.length &&

@@ -11,8 +11,8 @@ import type { DrawnCluster, PictureLine } from './lines.ts';
 import { steppedPath, curveThrough, topOf } from './routes.ts';
 
 /**
- * Returns the stores to draw a client's line to: the store that it asked last, if no partition separates them, or else
- * the leaders on its side.
+ * Returns the stores to draw a client's line to: the store it last contacted or, if a partition separates them, the
+ * leaders on its own side.
  */
 function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: DrawnCluster): NodeId[] {
   const { groups, groupedBy, rows, stripes } = overview;
@@ -92,7 +92,7 @@ export function waitLines({
         const lane = plan.shape === 'ring' ? link : steppedPath(from, plan.laneY, endpoint);
         return { ...look, lane, isDashed: true };
       }
-      // Offset the lines of the lock's owner and its waiter, so that they end side by side.
+      // Offset the lock owner's and the waiter's lines, so that they end side by side.
       const side = kind === 'waits' ? 1 : -1;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
       // A line to a lower row runs down the store's edge, where it crosses no other key.

@@ -41,7 +41,7 @@ const MANY = 12;
 /** The column widths. The space saved on minor stores goes to the others. */
 export function widthsOf(overview: Overview, even: number): number[] {
   const { groups, minor = [] } = overview;
-  // The picture of an external program has short cards, so they must be wide enough for two keys side by side.
+  // When showing an external program, the cards are short, so they must be wide enough for two keys side by side.
   const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;

@@ -16,7 +16,7 @@ export const GLIDE_MS = 600;
 export interface Glide {
   readonly starts: Boxes;
   readonly ends: Boxes;
-  /** The cards that are not in the new layout. They are drawn empty until they disappear. */
+  /** The cards that are not in the new layout. They are drawn without their contents until they disappear. */
   readonly leaving: readonly CardModel[];
   /**
    * The Regions that get a leader handover animation. It is skipped if the old leader is cut off or still thinks that it
@@ -81,7 +81,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
   return { starts, ends, leaving, elected };
 }
 
-/** The boxes after the fraction `part` of the glide's duration. */
+/** Returns the boxes at progress `part` (0 to 1) of the transition. */
 export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
   // Ease out but not in, so that the motion does not stall when a new layout interrupts it.
   const eased = Math.sin((part * Math.PI) / 2);

@@ -39,7 +39,7 @@ export interface ActorsPlan {
   readonly bottom: number;
 }
 
-/** The division of the width among the columns and the cards above them. */
+/** How the width is divided among the columns and the cards above them. */
 export interface ColumnWidths extends Pick<PicturePlan, 'width' | 'gutter' | 'caption'> {
   /** The width of a normal column. */
   readonly column: number;
@@ -54,7 +54,7 @@ export interface PicturePlan {
   readonly shape: 'columns' | 'ring';
   readonly detail: CardDetail;
   readonly topic?: TopicName | undefined;
-  /** Whether the rows' boundaries are long keys, in which case the tiles probably need more width. */
+  /** Whether the rows' boundary keys are long, in which case the tiles probably need more width. */
   readonly hasLongKeys?: boolean;
   /** Whether some tiles should be large, in which case they take priority over a labeled log. */
   readonly hasLargeTiles?: boolean;
@@ -64,7 +64,7 @@ export interface PicturePlan {
   /** The boxes of the nodes and the rows. */
   readonly boxes: Boxes;
   readonly stores: readonly NodeId[];
-  /** Messages between clients and stores travel at this height. */
+  /** The y coordinate along which messages travel between clients and stores. */
   readonly laneY: number;
   /** The height of a store's header. It is 0 in a ring, where a store's name is on its card. */
   readonly storeHead: number;
@@ -77,8 +77,8 @@ export interface PicturePlan {
   /** The top of a store's card in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
   /**
-   * Set if the ring is drawn as two stacks, and describes the gap between them. Its width is 0 unless a network partition
-   * separates them.
+   * Set if the ring is drawn as two stacks, and describes the gap between them. The gap's width is 0 unless there is a
+   * network partition.
    */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
 }
@@ -92,7 +92,7 @@ export const clamp = (least: number, value: number, most: number): number =>
 /** The height of a message's pill, of a line's label, and of a row's name on a phone. */
 export const LABEL_HEIGHT = 24;
 export const CAPTION = 22;
-/** The height of the line below a ring that counts the keys without a tile. */
+/** The height of the line below a ring that says how many keys are not shown. */
 export const RING_FOOTER = 20;
 
 export const isNarrow = (width: number): boolean => width < 600;

@@ -22,7 +22,7 @@ export interface PictureLine {
   /** The line's name in the legend. */
   readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'served' | 'message' | 'why';
   readonly isDashed: boolean;
-  /** Whether the link carries no Raft messages, because neither end is the leader or one has no replica. */
+  /** Whether the link carries no Raft messages, because neither end is the leader or one end has no replica. */
   readonly isIdle?: boolean;
   readonly words?: string;
   /** The box for the label, which is omitted if it would cover something. */

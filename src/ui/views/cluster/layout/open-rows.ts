@@ -14,7 +14,7 @@ export interface OpenRowOptions {
   /** The rows that the user or a lesson asked for, which open immediately. */
   readonly chosen: readonly Bytes[];
   readonly eventful: readonly Bytes[];
-  /** Whether the pointer or the focus is in the rows, in which case none may close automatically. */
+  /** Whether the rows have the pointer or keyboard focus, in which case none may close automatically. */
   readonly isHeld: boolean;
 }
 
@@ -26,7 +26,8 @@ export function nextOpenRows(before: OpenRowMap, options: OpenRowOptions): OpenR
   const candidates = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
   const next = [...candidates].filter((row) => exists.has(row)).slice(0, room);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
-  // Only chosen or eventful rows get a minimum time open. A row that merely fills spare space can close at once.
+  // Only rows that were chosen or have activity stay open for a minimum time. A row that merely fills spare space can
+  // close at once.
   const isNew = (row: Bytes): boolean =>
     before.get(row) ?? (chosen.includes(row) || eventful.includes(row));
   return new Map(next.map((row) => [row, isNew(row)]));

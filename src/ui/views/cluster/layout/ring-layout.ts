@@ -18,7 +18,7 @@ import {
   type ActorsPlan,
 } from './layout.ts';
 
-/** In the ring, a store is drawn as a border of this width around its only card, which carries the store's name. */
+/** In the ring, a store is drawn as a border this wide around its single card, which shows the store's name. */
 const RIM = 3;
 const MIN_CARD_HEIGHT = 84;
 
@@ -74,8 +74,8 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
   const free = room.height - actors.bottom - lane - caption - footer;
   const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
-  // If the cards would be too short, fall back to columns, except on a phone, which scrolls instead. A phone's action
-  // bar takes up height whenever the user taps something, so the layout would keep switching.
+  // If the cards would be too short, fall back to columns. A phone scrolls instead, because its action bar changes the
+  // available height on every tap, which would keep switching the layout.
   if (fitting < MIN_CARD_HEIGHT && !narrow) return null;
   const height = Math.floor(
     clamp(

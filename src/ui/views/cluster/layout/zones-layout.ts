@@ -97,8 +97,8 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
 }
 
 /**
- * Places each zone's clients and PD members. Rows fill from the bottom, so that the first clients' requests cross no
- * other card.
+ * Places each zone's clients and PD members. Rows fill from the bottom, so that the first clients' requests do not cross
+ * other cards.
  */
 function actorsInside(zones: readonly Placed[], top: number, height: number): ActorsPlan {
   const perLine = ({ actors = [], width }: Placed): number =>

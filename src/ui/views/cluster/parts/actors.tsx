@@ -39,7 +39,7 @@ export const Actors = ({
 interface ClientProps {
   readonly client: ClientCard;
   readonly box: Box;
-  /** Whether to spell out “Client”, because a beginner does not know yet that c1 is one. */
+  /** Whether to spell out “Client”, because a beginner does not yet know what c1 means. */
   readonly isPlain: boolean;
 }
 
@@ -122,7 +122,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
     title: doing,
     'data-tone': tone,
   };
-  // In zones, each member has a card of its own.
+  // When zones are shown, each PD member has its own card.
   if (members.length === 0 || !boxes.has(idOf.pd))
     return (members.length === 0 ? [null] : members).map((member) => {
       const { node, status } = member ?? pd;

@@ -59,7 +59,7 @@ export function Sides({ overview, layout: { plan, boxes } }: DrawnCluster): Reac
 }
 
 function Tear({ gap, top }: { readonly gap: Box; readonly top: number }): ReactNode {
-  // Keep the drawn gap narrow, because each side's messages travel in the outer quarters of the space.
+  // Keep the drawn gap narrow, because each side's messages travel in the outer quarter of the space between the stacks.
   const half = gap.width >= 240 ? 36 : 2;
   const middle = gap.x + gap.width / 2;
   const edge = (x: number): Point[] =>

@@ -33,7 +33,7 @@ const NOTHING = { key: '', flights: [] as readonly Flight[] };
 const isTick = (flight: Flight): boolean =>
   isRoutine(flight) && flight.heldAt === null && flight.moved === null;
 
-/** Ranks the most informative messages first, so that they are the last to lose their labels. */
+/** Ranks messages by how informative they are, so that the most informative lose their labels last. */
 function rankOf(flight: Flight): number {
   if (isTick(flight)) return 4;
   if (flight.doomed !== null) return 3;

@@ -30,7 +30,7 @@ export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark 
 interface MeterProps {
   readonly share: number;
   readonly tone: Tone;
-  /** The fraction at which a tick mark is drawn. */
+  /** Where to draw a tick mark, as a fraction of the meter's length. */
   readonly usual?: number;
 }
 

@@ -35,7 +35,7 @@ export interface CardProps extends CardStyle {
   /** The boxes of the card's tiles, relative to its corner. */
   readonly places: readonly Box[];
   readonly column: number;
-  /** In a ring, the width of the header that the store's name takes up. */
+  /** In the ring layout, how much of the header's width the store's name takes up. */
   readonly indent: number;
   readonly isSelected: boolean;
   /** Whether to outline a new card, which replaces the transition if the user prefers reduced motion. */
@@ -96,8 +96,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
       </div>
       {tiles.map((tile, i) => (
         <ReplicaKey
-          // Leave the key space out of the React key, so that a tile survives a switch between raw and transactional. The
-          // suffix tells duplicates apart.
+          // Leave the key space out of the React key, so that a tile stays mounted when it switches between raw and
+          // transactional. The suffix distinguishes duplicates.
           key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}

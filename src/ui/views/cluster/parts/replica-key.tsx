@@ -67,7 +67,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
   const named = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
-  // If there is no room for the status line, the lock's expiry matters more than its role.
+  // If there is no room for the status line, show the lock's expiry in preference to its role.
   const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
   const tagRoom = box.width < 170 ? beside : beside - 30;
@@ -77,8 +77,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
   const { before, main, after: waiting } = valuesOf(tile);
   const width = isLow ? beside : room;
-  // A narrow tile would truncate the text, so it shows a dash for a missing value and omits the arrow before the next
-  // one.
+  // To avoid truncation on a narrow tile, show a dash for a missing value and omit the arrow before the pending one.
   const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
   const now = tile.state === 'absent' && !fits(main) ? '–' : main;
   const after =
@@ -86,7 +85,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
       ? nextWords(tile.next ?? null)
       : waiting;
   const then = before + after;
-  // The pending value is smaller than the current value, but never under 12 px.
+  // The pending value uses a smaller font than the current value, but at least 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
       width / (textWidth(now, 1, true) + 0.75 * textWidth(small, 1, true)),
@@ -124,7 +123,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
 }
 
 export function ReplicaKey(rawProps: Props): ReactNode {
-  // Showing how a read treats the lock would give away the total that it returns.
+  // Until the lesson reveals the total, hide that a read would get this lock's pending value, which would give it away.
   const isSecret = useIsAhead('mark:total') && rawProps.tile.isNextRead === true;
   const props = isSecret
     ? { ...rawProps, tile: { ...rawProps.tile, isNextRead: false, news: [t('still locked')] } }

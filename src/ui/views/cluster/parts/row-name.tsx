@@ -1,5 +1,5 @@
-// Renders the label of an open row in the cluster picture: its key range (which opens the Region), its id, its status,
-// and the number of keys without a tile.
+// Renders the label of an open row in the cluster picture: its key range (a link to the Region), its id, its status, and
+// the number of keys not shown.
 
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -58,8 +58,8 @@ export const useIsRegionSelected = (region: RegionId): boolean =>
   useViewer(({ selection }) => selection?.type === 'region' && selection.region === region);
 
 /**
- * A link that opens the Region, whose cards have more room. Inside a Region it opens the Keys view, if there are tabs to
- * return with.
+ * A link that opens the Region, where cards have more room. Inside a Region it opens the Keys view, provided there are
+ * tabs for getting back.
  */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
   const { phone } = useScreenKind();

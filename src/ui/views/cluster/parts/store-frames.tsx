@@ -59,12 +59,12 @@ const FEW_ROWS = 3;
 export interface PlacedStoreHeader {
   readonly node: NodeId;
   readonly remark: Remark | null;
-  /** The number of the “Why?” explanation's current step, if it happens on this store. */
+  /** The current step number of the “Why?” explanation, if that step happens on this store. */
   readonly step: number | null;
   readonly box: Box;
 }
 
-/** Lays out the stores' headers. `costs` says what using the active fault tool on each store would cause. */
+/** Lays out the store headers. `costs` gives the effect of using the active fault tool on each store. */
 export function useStoreHeaders(
   { overview, layout }: DrawnCluster,
   costs: Readonly<Record<NodeId, Remark>>,
@@ -97,7 +97,7 @@ export function useStoreHeaders(
       words: fitting(wordings, 13, store.width - 60),
       tone: 'plain',
     };
-    // Hide a lying disk in a challenge, where finding it may be the task.
+    // In a challenge, hide the “lying disk” fault, because finding it may be the task.
     const isSecret = isChallenge && own?.kind === 'lying';
     // A store's own fault is more informative than a note that losing it would cost nothing.
     const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];

@@ -115,10 +115,10 @@ export function Stripes(props: Props): ReactNode {
 }
 
 const AXIS_LINE = 16;
-/** A stripe at least this tall shows its row's name, above the stripe if there is no gutter. */
+/** A stripe at least this tall shows its row's name, which goes above the stripe if there is no gutter. */
 const NAMED = 28;
 
-/** Labels a start key only where a line of text fits beside collapsed rows. */
+/** Labels the start keys of collapsed rows wherever there is room for a line of text. */
 function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { words?: string })[] {
   let free = 0;
   return closed.flatMap((each, i) => {

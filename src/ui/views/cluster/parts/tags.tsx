@@ -8,13 +8,13 @@ import { styleOf } from './place.ts';
 
 /** A frame around an entity, with a short label on its edge. */
 export interface Tag {
-  /** The first three styles show a store's role in a question. */
+  /** The first three styles mark a store as a possible, chosen or right answer to a question. */
   readonly look: 'option' | 'chosen' | 'right' | 'note';
   readonly words: string | null;
   readonly tone?: Tone;
 }
 
-/** The keys are the ids of the layout's boxes. */
+/** Tags keyed by layout box id. */
 export type Tags = Readonly<Record<string, Tag>>;
 
 export const TagLayer = ({ tags, boxes }: { tags: Tags; boxes: Boxes }): ReactNode =>

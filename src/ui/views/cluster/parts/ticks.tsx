@@ -16,7 +16,7 @@ import type { Routes } from '../layout/routes.ts';
 import { wallClock } from '../../../clock/wall-clock.ts';
 
 const TICKS_MAX = 24;
-/** A tick that drifts further than this from the moment shown is resynchronized. */
+/** A tick is resynchronized if it drifts more than this from the displayed time. */
 const DRIFT_MS = 300;
 /** All ticks step at the same instants, so that the screen changes only 30 times a second. */
 const STEP_MS = 1000 / 30;
@@ -30,7 +30,7 @@ interface Props {
 interface Trip {
   readonly id: string;
   readonly lane: Lane;
-  /** The fraction of the lane at which the tick ends. */
+  /** Where the tick stops, as a fraction of its path. */
   readonly end: number;
   readonly sentAt: Micros;
   readonly steps: number;
@@ -80,7 +80,7 @@ function animate(element: Element, { lane, end, steps }: Trip): Animation {
   let turn = 0;
   const transform = range(pieces + 1).map((i) => {
     const { x, y, heading } = pointOn(lane, (end * i) / pieces);
-    // A tick looks the same upside down, so it rotates by the smallest angle.
+    // A tick looks the same upside down, so rotate it by the smallest equivalent angle.
     turn = heading + 180 * Math.round((turn - heading) / 180);
     // Untranslated: this is CSS.
     return `translate(${x}px, ${y}px) rotate(${turn}deg)`;

@@ -27,7 +27,7 @@ function wordings({ kind, left }: TimeLeft, mayBeBare: boolean): string[] {
   return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), ...last];
 }
 
-/** Each heartbeat resets the timer, so it is drawn outside React. */
+/** The timer is updated outside React, because every heartbeat resets it. */
 export function Timer({
   card: { store, region, status, notes },
   isAlways,
@@ -43,7 +43,7 @@ export function Timer({
     const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
     // Show no countdown text for a candidate, which is already asking for votes and shows their count instead.
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
-    // Allow an unlabeled time only if the card has no notes, or it would seem to belong to the last note.
+    // Show the time without a label only if the card has no notes. Otherwise it would look like part of the last note.
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
     setText(label.current, words);
     const { share = 0, kind = '' } = time ?? {};

@@ -1,4 +1,4 @@
-// The key tile contents that only some pictures need: small tiles with just a name, and large tiles with lock details.
+// Key tile contents that only some pictures need: small tiles with just a name, and large tiles with lock details.
 
 import type { ReactNode } from 'react';
 import { cutsAround, printable } from '../../../../base/printable.ts';
@@ -24,8 +24,8 @@ interface Props {
 }
 
 /**
- * Renders a small tile with only the key's name. Numbered keys are shortened to their end, where they differ, and others
- * to their start.
+ * Renders a small tile with only the key's name. When shortened, a numbered key keeps its end, which is the part that
+ * differs, and other keys keep their start.
  */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);

@@ -19,7 +19,7 @@ import { namesOf, styleOf } from '../parts/place.ts';
 import { PILE, pileOf, type Pile } from './traffic-layout.ts';
 import { TrafficWhy } from './traffic-why.tsx';
 
-/** A queue of this length is highlighted. Shorter queues come and go by chance. */
+/** A queue at least this long is highlighted. Shorter ones come and go at random. */
 export const LONG = 10;
 /** The minimum width for a count. */
 const COUNT_WIDTH = 60;
@@ -30,7 +30,7 @@ const OUTLINED = 10;
 /** How far a count beside its pile may extend past its queue. The last store's count extends into the margin. */
 const OVERHANG = 14;
 
-/** The room for a count of two digits and its gap, in the current language. */
+/** The width needed for a two-digit count and its gap in the current language. */
 const countWidth = (): number => Math.max(COUNT_WIDTH, textWidth(waitingWords(88), 14, true) + 6);
 
 export const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
@@ -44,7 +44,7 @@ interface Props {
   readonly isMarked: boolean;
   /** Whether the picture has a margin that the last store's count can extend into. */
   readonly hasMargin: boolean;
-  /** Whether labels of faulty links occupy the space above the queues. If so, the count must fit in the queue's box. */
+  /** Whether faulty links have labels in the space above the queues. If so, the count must fit in the queue's box. */
   readonly isLaneTaken: boolean;
 }
 

@@ -1,5 +1,4 @@
-// Shows how many requests the clients skip, beside their rate. The label keeps its space while there are none, so nothing
-// shifts.
+// Shows how many requests the clients skip, beside their rate. Its space is reserved even at zero, so nothing shifts.
 
 import type { ReactNode } from 'react';
 import {

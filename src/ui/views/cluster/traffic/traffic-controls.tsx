@@ -21,7 +21,7 @@ import { Skipped } from './skipped.tsx';
 const RATE_STEP = 10;
 /** A rate set with the arrow keys is applied after this long without a key press. */
 const KEYS_DEBOUNCE_MS = 600;
-/** How long to wait for a change to show up in the cluster before discarding the optimistic value. */
+/** How long to wait for a change to take effect in the cluster before discarding the optimistic value. */
 const SHOWN_MS = 1000;
 
 interface Props extends TrafficSender {
@@ -40,7 +40,7 @@ function usePendingLoad({ client, load, isRunning }: Props): [Load, Change] {
   const issue = async (next: Load): Promise<void> => {
     setPending(next);
     await act(session, { type: 'load', client, load: next });
-    // Clear the pending load after a timeout, because a refused one never arrives.
+    // Clear the pending value after a timeout, because a rejected change never takes effect.
     postpone(SHOWN_MS, () => setPending((newest) => (newest === next ? null : newest)));
   };
   return [pending ?? load, (change) => void issue(changedLoad(pending ?? load, change))];

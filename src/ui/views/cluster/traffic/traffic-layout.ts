@@ -28,12 +28,12 @@ const TOUCH_TARGET = 44;
 /** The width that the picture's title and links take up in the first line. */
 const CORNER = 330;
 export const NOTE = 22;
-/** A queue's dots pile up to this height, even if they then extend into the lane. */
+/** The maximum height of a queue's pile of dots, even if it then extends into the space for messages. */
 export const PILE = 52;
 
 /** The number of lines that the controls need, or 0 if they open in a bottom sheet. */
 export function controlLines(width: number, load: Load | null): number {
-  // A mix of reads and writes adds two percentages to the buttons.
+  // With a mix of reads and writes, the two buttons also show percentages, which takes more width.
   const room = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
   return load?.kind !== 'traffic' || room < 590 ? 0 : room < 960 ? 2 : 1;
 }
@@ -44,7 +44,7 @@ export const queueId = (store: NodeId): string => `queue/${store}`;
 function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: LayoutSpace): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
-  // Always show PD in a picture without controls. That is a lesson's picture, and the lesson has chosen to include it.
+  // A picture without controls belongs to a lesson, so always show PD if the lesson included it.
   const isRelevant =
     (!canSteer && pd !== null) ||
     clients.some(({ steps }) => steps.length > 0) ||

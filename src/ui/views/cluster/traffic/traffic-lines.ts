@@ -1,5 +1,5 @@
-// Computes the lines that differ under traffic: the clients' links drop straight to the stores, and the line joining a
-// short row's replicas runs behind its cards.
+// Computes the lines that are drawn differently under traffic: the clients' links drop straight to the stores, and the
+// line joining a short row's replicas runs behind its cards.
 
 import { connects } from '../../../../projections/pictures/cluster/columns.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -48,7 +48,7 @@ function trafficRoutes({ overview, rows, layout, routes: usual }: DrawnCluster):
   };
 }
 
-/** A link is solid while it carries requests. A faulty link is drawn as its fault instead. */
+/** A link is solid while it carries requests. A faulty link shows its fault instead. */
 function feedLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   const { traffic, faults, groups, groupedBy } = overview;
   const from = traffic?.sender?.client;

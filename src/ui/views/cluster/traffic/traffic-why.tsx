@@ -17,7 +17,7 @@ function useHasWhy(): boolean {
 
 interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'title' | 'children'> {
   readonly className: string;
-  /** The statistic as text, which starts the button's accessible name. */
+  /** The statistic as text, used as the start of the button's accessible name. */
   readonly says: string;
   readonly isPlain?: boolean;
 }

@@ -20,7 +20,7 @@ export type ElectionProps = DrawingProps<ElectionFacts>;
 
 type BarStyle = Omit<LaneBar, 'key' | 'from' | 'to'>;
 
-/** A shorter wait is just the gap between two messages, so it is drawn only if it is highlighted. */
+/** A wait shorter than this is just the gap between two messages, so it is drawn only if highlighted. */
 export const MIN_WAIT: Micros = 150_000;
 
 /** Whether the wait was cut short by a vote request in the newest round. */

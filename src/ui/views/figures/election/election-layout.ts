@@ -30,7 +30,7 @@ import {
 interface ElectionHandle {
   readonly held: HandleRef;
   readonly store: NodeId;
-  /** The timer whose end the handle sets, or null for a handle that sets when a store returns. */
+  /** The timer whose expiry the handle sets, or null if the handle sets when a store comes back. */
   readonly wait: TimerWait | null;
   readonly at: (value: HandleValue) => Micros;
 }
@@ -67,14 +67,14 @@ export const hasListBeside = (
   { candidacies }: VoteRound,
 ): boolean => candidacies.length === 1 && room.width / facts.opened.length >= 400;
 
-/** The height of the row below a lane in which the handle for a store's return moves. */
+/** The height of the row below a lane for the handle that sets when its store comes back. */
 const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
-/** Time reserved for the election that follows a store's return, so that the axis need not grow during a drag. */
+/** Time reserved for the election after a store comes back, so that the axis does not have to grow during a drag. */
 const AFTER_RETURN: Micros = 2_600_000;
 /**
- * The time reserved after a store's return if PreVote is on. It is shorter, because only the client's write follows and
- * no election.
+ * The time reserved after a store comes back if PreVote is on. It is shorter, because no election follows, only the
+ * client's write.
  */
 const AFTER_QUIET_RETURN: Micros = 700_000;
 const SHORTEST: Micros = 2_000_000;
@@ -135,7 +135,7 @@ function endOf(
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
 }
 
-/** Returns the axis's zero point: the start of the first timer, so that the axis reads that timer's length where it ends. */
+/** Returns the axis's zero point. This is the start of the first timer, so that its length can be read off the axis. */
 function zeroOf({ facts }: ElectionProps): Micros {
   const waits = facts.stores.flatMap(({ spans }) =>
     spans.filter(({ kind, from, to }) => kind === 'wait' && to - from >= MIN_WAIT),
@@ -196,7 +196,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       return hasListBeside(props, round) ? Math.max(above, below) : above + below;
     }),
   );
-  // The space below a lane holds the handle for its store's return, or else the label for its cut.
+  // The space below a lane holds either the handle for when its store comes back, or the label for its network cut.
   const rowBelow = ({ store }: ElectionStore): number => {
     if (returns.includes(store)) return returnRow(narrow);
     return facts.cuts.some((cut) => cut.store === store) ? minFontSize(narrow) + 2 : 0;

@@ -13,7 +13,7 @@ import { nameCardOf } from './election-layout.ts';
 
 const EDGE = 6;
 
-/** The stores go clockwise through two rows, so three of them form the same triangle as in the cluster picture. */
+/** The stores are arranged clockwise in two rows, so three of them form the same triangle as in the cluster picture. */
 function boxOf({ facts: { stores }, room }: ElectionProps, i: number): Box {
   const above = Math.floor(stores.length / 2);
   const below = stores.length - above;

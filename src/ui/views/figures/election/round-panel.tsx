@@ -46,7 +46,7 @@ const WIDEST_COLUMN = 340;
 
 interface StackProps extends PanelProps {
   readonly candidacy: Candidacy;
-  /** Granted votes stack upward from the top of this box, and the others are listed downward from the top of `list`. */
+  /** Granted votes stack upward from the top of this box. Other votes are listed downward from the top of `list`. */
   readonly foot: Box;
   readonly list: Box;
   readonly slot: number;

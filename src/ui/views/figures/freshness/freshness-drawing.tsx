@@ -32,7 +32,7 @@ const SECOND = 1_000_000;
 /** The height above the lanes for the read's handle. */
 const HEAD = 44;
 const GAP = 6;
-/** Labels keep this distance from the read's line, to clear the badge on it. */
+/** The distance between labels and the read's line, so that they clear its badge. */
 const BADGE_MARGIN = 10;
 
 const FreshnessDrawing = (props: Props): ReactNode =>
@@ -81,8 +81,8 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
 
 const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row[] =>
   keys.map(({ name, versions, lockedFrom, isRolledBack }, row) => {
-    // End the values where the lock starts, but not before the newest version, which a pessimistic transaction may
-    // predate.
+    // End the value bars where the lock starts, but not before the newest version, because a pessimistic transaction may
+    // have started before that version.
     const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
     const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
     const bars = versions.map(({ from, value }, i): LaneBar => {
@@ -104,7 +104,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
   });
 
-/** Returns the stores that served a stale read after it was refused and the client retried it as an ordinary read. */
+/** Returns the stores that served a refused stale read when the client retried it as an ordinary read. */
 const fallbackStores = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
   isSecret || read === null || read.refusedAt === null ? [] : read.servedBy;
 
@@ -140,7 +140,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     };
   });
 
-/** Moves the label of any bar that the read's line crosses to the wider side. */
+/** For each bar that the read's line crosses, moves its label to whichever side of the line is wider. */
 function besideLine(layout: LanesLayout, x: number): LanesLayout {
   const narrowed = ({ box, ...bar }: PlacedBar): PlacedBar => {
     const before = x - BADGE_MARGIN - box.x;

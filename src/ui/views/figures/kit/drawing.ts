@@ -1,5 +1,4 @@
-// The props that every figure's drawing receives. Drawings use units that are pixels in a lesson and larger on a
-// projector.
+// The props that every figure's drawing receives. A drawing unit is one pixel in a lesson, and larger on a projector.
 
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -8,7 +7,7 @@ import type { HandlePlacement, HandleState } from '../../../drawing/handle.tsx';
 
 export interface HandleRef extends HandleState<HandleValue> {
   readonly name: string;
-  /** The two parts of the handle's `on`. For example, `timer:s1` has the place `timer` and is `of` `s1`. */
+  /** The two parts of the handle's `on` field. For `timer:s1`, `place` is `timer` and `of` is `s1`. */
   readonly place: string | null;
   readonly of: string | null;
   /** The time at which a run changed by this handle diverges from the lesson's original run. */
@@ -19,7 +18,7 @@ export type FigureHandle = HandlePlacement<HandleValue>;
 
 export interface DrawingProps<Facts> {
   readonly facts: Facts;
-  /** The size to fill. A drawing that needs more height takes it and scrolls. */
+  /** The size to fill. A drawing that needs more height grows and scrolls. */
   readonly room: Size;
   /** Whether the space is as narrow as a phone, where the font size may drop from 14 to 12. */
   readonly narrow: boolean;

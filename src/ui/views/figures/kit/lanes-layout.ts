@@ -23,7 +23,7 @@ export interface LaneBar extends LaneInterval {
   /** Alternative labels, from longest to shortest. */
   readonly labels: readonly string[];
   readonly refs?: readonly string[];
-  /** A marked bar fills the height of its lane and has the largest font. */
+  /** A highlighted bar fills its lane's height and uses the largest font. */
   readonly isMarked?: boolean;
 }
 
@@ -67,7 +67,7 @@ export interface PlacedLane extends Omit<FigureLane, 'bars'> {
 
 export interface LanesLayout {
   readonly narrow: boolean;
-  /** Instants outside the axis are clamped to the nearer end. The domain includes both ends of each cut. */
+  /** Instants outside the axis are clamped to the nearer end. The domain includes both ends of each compressed interval. */
   readonly x: ScaleLinear<number, number>;
   readonly lanes: readonly PlacedLane[];
   readonly top: number;
@@ -85,7 +85,7 @@ export function axisEnd(from: Micros, to: Micros): Micros {
 /** The duration that a compressed interval (cut) takes up on the axis. */
 const CUT_TO: Micros = 500_000;
 
-/** The amount of time that the cuts remove from the axis before an instant. */
+/** The amount of time that compressed intervals (cuts) remove from the axis before `at`. */
 export const cutBefore = (cuts: readonly LaneInterval[], at: Micros): Micros =>
   cuts.reduce((sum, { from, to }) => sum + (to <= at ? to - from - CUT_TO : 0), 0);
 
@@ -144,7 +144,7 @@ interface LaneOverlay {
   readonly notes?: readonly NoteRequest[];
 }
 
-/** Places each label inside its bar if it fits, and a marked label wherever it can be large. */
+/** Places each label inside its bar if it fits. A highlighted label goes wherever it has room for a large font. */
 export function labelLanes(
   layout: LanesLayout,
   { boxes = [], lines, notes: requests = [] }: LaneOverlay,

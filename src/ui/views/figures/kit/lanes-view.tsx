@@ -37,7 +37,7 @@ type KeyBarProps = Omit<PlacedBar, 'key' | 'from' | 'to' | 'look'> & { readonly 
 /** `KeyTile` draws the value this much larger than the name. */
 const VALUE = 1.15;
 
-/** Draws a key over an interval in which it has one value or one lock. */
+/** Draws a key as a bar spanning an interval in which its value or lock does not change. */
 export function KeyBar(props: KeyBarProps): ReactNode {
   const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
   const most = Math.min(box.height - 8, (isMarked ? 24 : 18) * (narrow ? 0.7 : 1));
@@ -86,7 +86,7 @@ export function TimeAxis({
     const left = x(from);
     const right = x(to);
     const isCut = i % 2 === 1;
-    // A short piece between two cuts has no room for ticks.
+    // A short section between two compressed intervals has no room for ticks.
     const isBare = zero === null || isCut || right - left < TICKS_APART;
     const count = Math.max(3, (right - left) / TICKS_APART);
     const times = isBare ? [] : ticks(from - zero, to - zero, count);

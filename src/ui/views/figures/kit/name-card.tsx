@@ -58,7 +58,7 @@ export function NameCard(props: NameCardProps): ReactNode {
   const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
   const words =
     status !== null && before + textWidth(status, small, look === 'leader') <= room ? status : null;
-  // A long name without a status shrinks before it is truncated.
+  // If there is no status, shrink a long name before truncating it.
   const size =
     words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
   return (

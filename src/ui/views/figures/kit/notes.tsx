@@ -9,18 +9,18 @@ import { minFontSize } from './drawing.ts';
 import { Label, Markable } from './primitives.tsx';
 
 interface TextStyle {
-  /** The text's color. Text without one is muted, and any color except the neutral `cloth` is also bold. */
+  /** The text's color, which is muted by default. Every color except the neutral `cloth` also makes it bold. */
   readonly hue?: Hue;
   readonly refs?: readonly string[];
   /** Whether the lesson highlights this note. Such notes are placed first, and are shortened before their font shrinks. */
   readonly isMarked?: boolean;
   readonly isCentered?: boolean;
-  /** Whether the text is on a solid tile of its hue. */
+  /** Whether the text sits on a solid tile of the same hue. */
   readonly isOnSolid?: boolean;
 }
 
 export interface NoteRequest extends TextStyle {
-  /** The wordings, from longest to shortest. Lines after a line break are in the regular font. */
+  /** Alternative wordings, from longest to shortest. Text after a line break uses the regular font. */
   readonly texts: readonly string[];
   /** Font sizes from largest to smallest, to override the defaults. */
   readonly sizes?: readonly number[];
@@ -91,7 +91,7 @@ export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
         text={text}
       />
     ));
-    // A note without its own refs lets pointer events through to the entity below it.
+    // A note with no highlight names (`refs`) lets pointer events through to the entity below it.
     return refs.length === 0 ? (
       <g key={key} pointerEvents="none">
         {drawn}

@@ -59,7 +59,7 @@ function useMarkable(refs: readonly string[]) {
   return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...highlightOnHover(ref) };
 }
 
-/** An entity that a lesson's text can refer to. It is highlighted together with the words that have the same mark. */
+/** An entity that a lesson's text can refer to. It is highlighted along with the words that refer to it. */
 export const Markable = ({ refs, children }: { refs: readonly string[]; children: ReactNode }) => (
   <g className="figure-thing" {...useMarkable(refs)}>
     {children}
@@ -110,7 +110,7 @@ interface LabelProps extends Point {
   readonly size: number;
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** Text uses its hue's color, unless it is `on` a solid tile of that hue. */
+  /** Text is drawn in its hue's color. Use `on` for text on a solid tile of that hue. */
   readonly ink?: 'on' | 'muted' | undefined;
   readonly hue?: Hue | undefined;
 }

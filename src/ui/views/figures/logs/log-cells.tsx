@@ -37,7 +37,7 @@ interface CellContent extends CellText {
 interface WordBoxProps extends CellText {
   readonly box: Box;
   readonly narrow: boolean;
-  /** Without a state, the box is drawn as a remark beside the logs instead of as an entry. */
+  /** If omitted, the box is drawn as a remark beside the logs instead of as an entry. */
   readonly state?: CellContent['state'];
   readonly isLarge: boolean;
   readonly isMarked: boolean;
@@ -205,7 +205,7 @@ const HEARD_HUES = {
 export function ClientRow({ sheet }: { readonly sheet: LogsContext }) {
   const { facts, columns, marked, layout, isMarked } = sheet;
   const { narrow, client, cards } = layout;
-  // The row shows the client that wrote last.
+  // The row shows the client that wrote most recently.
   const node = facts.writes?.[0]?.client;
   if (node === undefined) return null;
   const ref = `client:${node}`;

@@ -132,7 +132,7 @@ function ColumnFooter({
   );
 }
 
-/** A column shows its disk count only while no log has compacted its entry. */
+/** A column shows how many disks have its entry, but only until some log compacts that entry. */
 export const isCounted = ({ outcome, cells }: LogsColumn): boolean =>
   outcome !== null && !cells.some((cell) => cell?.kind === 'compacted');
 
@@ -152,8 +152,8 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsContext }) {
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
     const name = fitted(names, [minFontSize(narrow), most], box.width - 8);
-    // Outline the majority only for the entry under discussion, because outlining every committed entry would highlight
-    // none.
+    // Outline the majority only for the entry under discussion. If every committed entry were outlined, none would stand
+    // out.
     const isOpen = outcome?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
     const isInQuestion =

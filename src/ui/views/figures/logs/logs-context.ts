@@ -1,4 +1,4 @@
-// The data and layout that every part of the Logs figure is drawn from.
+// The data and layout shared by all parts of the Logs figure.
 
 import type { LogsColumn } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
 import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';

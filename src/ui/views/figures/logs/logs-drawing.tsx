@@ -108,7 +108,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[])
   return { columns, copy, needs };
 }
 
-/** Returns the layout with the most columns that are still readable. With a link or copy panel, a phone fits only two. */
+/** Returns the layout with as many columns as remain readable. With the link or copy panel open, only two fit on a phone. */
 function bestPlan(props: DrawingProps<LogsFacts>) {
   const { columns, fewColumns } = props.facts;
   const all = planFor(props, columns);

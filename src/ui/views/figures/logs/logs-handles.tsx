@@ -18,9 +18,9 @@ export interface CopyHandlePlan {
   readonly held: HandleRef;
   readonly column: number;
   readonly source: number;
-  /** The rows that are among the handle's values and still lack the entry. */
+  /** The rows that are valid drop targets and do not have the entry yet. */
   readonly targets: readonly number[];
-  /** The row whose empty cell the handle rests in, or null to rest beside the logs. */
+  /** The row whose empty cell holds the handle when it is not being dragged, or null if it sits beside the logs. */
   readonly home: number | null;
 }
 

@@ -11,7 +11,7 @@ export interface LogsNeeds {
   readonly room: Size;
   readonly narrow: boolean;
   readonly rows: number;
-  /** Whether each column is marked. A marked column is wider than the others. */
+  /** Whether each column is highlighted, which makes it wider than the others. */
   readonly marked: readonly boolean[];
   readonly side: LogsSidePanel | null;
   readonly hasClient: boolean;
@@ -33,7 +33,7 @@ interface Band {
 
 export interface LogsLayout extends Size {
   readonly narrow: boolean;
-  /** The y of the title's center, or null if there is not enough height for a title. */
+  /** The y coordinate of the title's center, or null if there is no room for a title. */
   readonly title: number | null;
   /** The strip for the “Committed” label, above the column headings. */
   readonly tab: Band;

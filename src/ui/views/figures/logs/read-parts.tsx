@@ -25,7 +25,7 @@ interface Props {
   readonly read: NewestRead;
 }
 
-/** Draws each store's own commit index, which is the one that a read on that store depends on. */
+/** Draws each store's own commit index, which is what a read on that store depends on. */
 export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): ReactNode =>
   read.stores.map(({ store, commit }, at) => {
     const last = columns.findLastIndex(({ to }) => to <= commit);

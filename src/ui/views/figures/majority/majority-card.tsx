@@ -1,4 +1,4 @@
-// Draws a store's card in the Majority figure, with its button for switching the store off or cutting it off.
+// Draws a store's card in the Majority figure, with a button to power the store off or isolate it.
 
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -70,12 +70,12 @@ function actionOf(card: Card, { place }: HandleRef): keyof typeof ACTIONS {
   return lookOf(card) === 'down' ? 'restart' : 'kill';
 }
 
-/** The whole card is the button, so that it is easy to tap even with seven cards. */
+/** The whole card acts as the button, so that it is easy to tap even with seven cards in a row. */
 function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   const action = actionOf(card, held);
   if (!held.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
-  // Ignore a repeated click. The card updates only after the cluster responds, so it would send the command twice.
+  // Ignore a repeated click, which would send the command twice because the card updates only after the cluster responds.
   const press = (): void => void (held.value === action || held.move(action));
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>

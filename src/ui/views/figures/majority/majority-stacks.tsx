@@ -1,5 +1,5 @@
-// Draws the Majority figure's stacks, which show how many failures each number of replicas survives, and the slider that
-// picks the number.
+// Draws the Majority figure's stacks, which show how many failures each replica count tolerates, and the slider that sets
+// the count.
 
 import { range } from 'd3';
 import { useRef, type ReactNode } from 'react';
@@ -26,7 +26,7 @@ export function Stacks(props: Props): ReactNode {
   const names = narrow ? 76 : 190;
   const column = Math.min(180, (room.width - names) / sizes.length);
   const now = facts.count?.voters.length ?? 0;
-  // An even number of replicas survives no more failures than the odd number before it.
+  // An even number of replicas tolerates no more failures than the odd number below it.
   const even = now + (now % 2);
   const style = {
     height: stacksHeight(props),

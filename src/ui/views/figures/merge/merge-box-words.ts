@@ -27,11 +27,11 @@ export function remarksOf({ subject, show, from }: MergeFacts, box: PlacedBox): 
   return [t('serves the keys of both Regions'), t('serves all these keys')];
 }
 
-/** The stores that have and have not completed a step. */
+/** The stores, and whether each has completed a step. */
 export interface Tally {
   readonly stores: readonly { readonly store: string; readonly isDone: boolean }[];
   readonly captions: readonly string[];
-  /** The status label for a store that has completed it. */
+  /** The status label for a store that has completed the step. */
   readonly done: string;
   readonly hue: Hue;
   readonly refs: readonly string[];

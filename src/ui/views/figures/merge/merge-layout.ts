@@ -27,7 +27,7 @@ export interface PlacedHandle extends FigureHandle {
 
 export interface MergeLayout {
   readonly clients: LanesLayout;
-  /** Each row has the height of its key’s tile, and the width of all boxes. */
+  /** Each row is as tall as its key's tile and spans all the boxes. */
   readonly rows: readonly (KeyRow & { readonly box: Box })[];
   /** The height for text above a Region's keys. If it is 0, the keys are drawn on the left instead of in their Regions. */
   readonly head: number;
@@ -45,7 +45,10 @@ const MEASURES = {
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-/** Row heights. Below `inside`, keys are drawn outside their Region, because so thin a tile would look like a bar. */
+/**
+ * Row heights. In a row shorter than `inside`, keys are drawn outside their Region, because such a thin tile would look
+ * like a bar.
+ */
 const ROW = { least: 20, inside: 32, most: 72 };
 const HEAD = { least: 42, most: 104 };
 
@@ -85,7 +88,7 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
 const rowOf = ({ rows }: MergeFacts, { of }: HandleRef): number =>
   rows.findLastIndex(({ key }) => key !== null && key < (of ?? '')) + 1;
 
-/** Divides the height: first enough for the key rows to be comfortable, and the rest for the text above them. */
+/** Divides up the height. The key rows get a comfortable height first, and the text above them gets the rest. */
 function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof MEASURES.wide) {
   const { pad } = measures;
   const held = handles.filter(({ place }) => place !== 'start').map((each) => rowOf(facts, each));

@@ -18,7 +18,7 @@ import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {
   readonly hue: Hue;
-  /** The badge that the stroke ends in. Without one, it ends in an arrowhead. */
+  /** The badge at the end of the stroke. Without one, the stroke ends in an arrowhead. */
   readonly badge?: { readonly icon: IconName; readonly radius: number };
   readonly refs: readonly string[];
 }
@@ -102,7 +102,7 @@ function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): MergeB
 
 const WIDEST_KEY = 200;
 
-/** Each Region shows tiles for the keys that it serves, wherever no band covers them. */
+/** Each Region shows tiles for the keys that it serves, except where a lock or lease band covers them. */
 function keyTiles(
   { narrow }: MergeProps,
   { rows, head, boxes, ground }: MergeLayout,
@@ -137,8 +137,8 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand
     const gap = { x: ground.x, y, width: ground.width, height };
     const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
     return own.flatMap((attempt): AttemptStroke[] => {
-      // Skip attempts before the axis. Also hide a stale read during a question, because its arrow would either give away
-      // the cause or point at the wrong Region.
+      // Skip attempts from before the axis starts. Also hide a stale read during a question, because its arrow would
+      // either give away the cause or point at the wrong Region.
       if (attempt.at < facts.from || (isSecret && attempt === facts.breach)) return [];
       const x = clients.x(attempt.at);
       const shared = { attempt, gap, from: { x, y } };

@@ -54,7 +54,7 @@ function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: 
   ];
 }
 
-/** The size of each form of `RegionName`, using the measurements in its style sheet. */
+/** The size of each variant of `RegionName`, based on the measurements in its style sheet. */
 function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
   const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 19, 16, 14];
   return rowNames(bounds).flatMap((keys) =>
@@ -70,7 +70,7 @@ function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
   );
 }
 
-/** The width and the height of a store’s card, from the largest to the smallest. */
+/** The possible sizes of a store's card (width and height), largest first. */
 const CARDS = [
   [124, 64],
   [104, 60],
@@ -193,7 +193,7 @@ function answerWords(layout: MergeLayout, { answer, region, at }: RequestAttempt
   return answer === 'NotLeader' ? t('not the leader') : t('rejected');
 }
 
-/** Returns the labels for the responses to requests. Consecutive identical responses get only one. */
+/** Returns the labels for the responses to requests. Consecutive identical responses share one label. */
 function answerNotes(
   { narrow, isMarked }: MergeProps,
   layout: MergeLayout,
@@ -212,7 +212,7 @@ function answerNotes(
   });
 }
 
-/** The instants that the axis names, the most important first. */
+/** The instants labeled on the axis, most important first. */
 export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] {
   const { subject, boxes, errands, from, to, isUnderWay, splitAskedAt } = facts;
   if (subject === null) return [];

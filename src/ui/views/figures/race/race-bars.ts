@@ -49,7 +49,7 @@ const spanOf = (
   to: to ?? Math.max(round.to + round.least / 4, from + round.least),
 });
 
-/** An arrow from this interval of a client's lane to the lock that it concerns. */
+/** An arrow from an interval in a client's lane to the lock involved. */
 export interface LockArrow extends LaneInterval {
   readonly lane: KeyLane;
   readonly hue: Hue;
@@ -160,7 +160,7 @@ export function keyBars(
   round: RaceRound,
   isMarked: IsMarked,
 ): LaneBar[] {
-  // Label the primary key only once a commit has been sent, because until then it makes no difference.
+  // Label the primary key only once a commit has been sent, because until then it does not matter which key is primary.
   const namesPrimary =
     round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
   const lockRef = `lock:${textOf(key)}`;
@@ -255,8 +255,7 @@ export function captionsOf(
       labels: stampWords(stamp),
       ref: 'mark:timestamps',
     }));
-  // Give a buffered write a caption, because it takes no time and so has no bar. Once it is prewritten, that bar shows
-  // it.
+  // A buffered write takes no time and has no bar, so give it a caption until its prewrite bar appears.
   for (const { steps, stages, writes } of attempts) {
     const at = steps.find(({ isBuffered }) => isBuffered)?.at;
     if (at !== undefined && !stages.some(({ does }) => does === 'prewrite' || does === 'one-phase'))

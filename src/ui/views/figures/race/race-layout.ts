@@ -68,7 +68,7 @@ const HEIGHTS = {
   keyGap: [10, 56],
   /** The gap below a client's lane, for the labels of its short bars. */
   labels: [18, 48],
-  /** The same gap for a lane that may also have captions. */
+  /** The gap below a client's lane if it may also have captions. */
   captions: [26, 76],
   axis: [44, 76],
 } as const;
@@ -134,7 +134,7 @@ const SHORTEST_AXIS: Micros = 800_000;
 /** Idle intervals longer than this are compressed, so that the rest stays readable. */
 const LONGEST: Micros = 1_000_000;
 
-/** While a round is in progress, this fraction of the axis lies after the present. */
+/** While a round is in progress, this fraction of the axis is reserved for the future. */
 const PRESENT = 0.22;
 
 function cutsOf({ from, to, attempts, keys }: RaceRound): LaneInterval[] {
@@ -205,7 +205,7 @@ function laneOf(
 /** The padding between a frame and its bars. */
 const FRAME = 4;
 
-/** Places a caption inside its frame, which then extends below the lane, or else below its interval. */
+/** Places a caption inside its frame, extending the frame below the lane. An unframed caption goes below its interval. */
 function placeCaption(
   caption: Caption,
   lane: PlacedLane,

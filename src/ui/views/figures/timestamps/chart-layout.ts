@@ -39,18 +39,18 @@ export interface TakeoverMarks {
   readonly ring: Point;
   /** The arrow from that reading to the first timestamp, if they differ. */
   readonly jump: Segment | null;
-  /** The timestamps that the new leader's first bound allows. */
+  /** The range of timestamps allowed by the new leader's first saved bound. */
   readonly room: Box;
 }
 
 export interface StampChart {
   readonly plot: Box;
-  /** The round numbers on the value axis. */
+  /** The ticks on the value axis. */
   readonly ticks: readonly { readonly ms: number; readonly y: number }[];
   readonly dots: readonly StampDot[];
-  /** The line that joins the dots in order, unless the staircase of bounds is shown. */
+  /** The line that joins the dots in order. It is omitted if the step line for PD's saved bounds is shown. */
   readonly order: readonly Point[];
-  /** The corners of the staircase of bounds. */
+  /** The corners of the step line that shows PD's saved timestamp bounds. */
   readonly stairs: readonly Point[];
   /** The relevant bound: the one that a new leader found, or else the newest. */
   readonly level: (Segment & { readonly bound: SavedBound }) | null;
@@ -62,7 +62,7 @@ export interface StampChart {
 
 /** The room above the highest value for its label. */
 const HEADROOM = 34;
-/** The handle sits on the clock's line this long before the takeover. */
+/** How long before the takeover the handle sits on the clock's line. */
 const GRIP_MS = 600;
 
 function scaleOf(
@@ -85,7 +85,8 @@ function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): S
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
     const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
-    // Nudge a timestamp that exceeds the bound visibly above it, because the difference of 1 ms is less than a pixel.
+    // Nudge a timestamp that exceeds the bound up, so that it is visibly above it. The real 1 ms difference is less than
+    // a pixel.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
     const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';

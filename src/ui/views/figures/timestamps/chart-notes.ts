@@ -118,7 +118,7 @@ function boundNote(
   };
 }
 
-/** The remark that explains the staircase. It is the first label to be dropped. */
+/** The note that explains the step line of saved bounds. It is the first label to be dropped. */
 function staircaseNote(
   { facts, oracle, narrow }: StampChartProps,
   { level, start, stairs }: StampChart,

@@ -1,4 +1,4 @@
-// Draws the chart of timestamps: dots, the staircase of bounds, and a new leader's clock.
+// Draws the timestamp chart: a dot per timestamp, a step line for PD's saved bounds, and a new leader's clock.
 
 import { area, line } from 'd3';
 import type { ReactNode } from 'react';

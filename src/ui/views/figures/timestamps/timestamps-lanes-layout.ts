@@ -42,7 +42,7 @@ import type { TileStyle } from '../kit/primitives.tsx';
 export interface LanesProps extends DrawingProps<TimestampsFacts> {
   readonly parties: readonly LaneNode[];
   readonly top: number;
-  /** The height of a lane together with its gap. */
+  /** The height of a lane, including its gap. */
   readonly pitch: number;
   readonly to: Micros;
 }
@@ -60,7 +60,7 @@ export interface TimestampsLanes {
   readonly badges: readonly PlacedBadge[];
   /** The arrows from the store that served a read to its client. */
   readonly answers: readonly (Segment & { readonly hue: Hue })[];
-  /** The area in which two stores hold a lease at once. */
+  /** The area in which two stores hold a lease at the same time. */
   readonly overlap: Box | null;
   readonly notes: readonly Note[];
 }
@@ -160,7 +160,7 @@ function operationBars(props: LanesProps, client: string): LaneBar[] {
   });
 }
 
-/** The lease of a member that is still down, and its successor's wait. */
+/** Returns the unexpired lease of a PD member that is still down, and the span in which its successor waits it out. */
 function awaitedLease({ facts }: LanesProps): { lease: LaneSpan; wait: LaneSpan } | null {
   const lease = facts.spans.findLast(({ kind }) => kind === 'lease-left');
   if (lease === undefined) return null;
@@ -190,7 +190,7 @@ function laneOf(props: LanesProps, party: LaneNode): FigureLane {
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
   const lease = awaitedLease(props)?.lease;
-  // Drop the bars after that lease, because its caption takes the place of the “down” bar.
+  // Drop the bars after a down member's lease, because the lease's caption takes the place of the “down” bar.
   const end = lease?.node === node ? lease.from : Infinity;
   const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
   return {
@@ -231,8 +231,8 @@ const isRestartOf = (death: LaneInstant, { node, kind, at }: LaneInstant): boole
   node === death.node && kind === 'restart' && at - death.at < SHORT_WAIT;
 
 /**
- * Returns arrows from stores to the clients that they answered. Only adjacent lanes get one, because it would hide any
- * bars that it crossed.
+ * Returns arrows from stores to the clients that they answered. Only adjacent lanes get an arrow, because a longer one
+ * would hide the bars it crossed.
  */
 function answersOf({ facts }: LanesProps, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
   return facts.operations.flatMap((operation) => {

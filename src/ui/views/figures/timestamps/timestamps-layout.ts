@@ -17,7 +17,7 @@ type Props = DrawingProps<TimestampsFacts>;
 const MIN_PITCH = 27;
 const MIN_CHART = 130;
 const MIN_SPAN: Micros = 2_000_000;
-/** The axis leaves this much time after a handle's last value, so that it does not grow during a drag. */
+/** The axis extends this far past a handle's last value, so that it does not grow during a drag. */
 const AFTERMATH: Micros = 1_200_000;
 
 function participantsOf({ facts, handles, isMarked }: Props): LaneNode[] {
