@@ -51,7 +51,7 @@ async function playWithAllRules(scene: Scene): Promise<Recording> {
     { steps: 0 },
   );
   for (const step of scene.script) {
-    await runLines(lab, step.do);
+    await runLines(lab, [...(step.setup ?? []), ...step.do]);
     await waitFor(lab, step.until, step.within);
     await bindValues(lab, step.bind, {});
   }
@@ -76,8 +76,18 @@ const LONE_LEADER: Run = {
   record: () => playScenario({ title: 'One store', stores: 1, script: 'wait 3s\nput ann 1' }),
 };
 
+/**
+ * A run that exercises `primary-decides`. A client evaluates that rule only at an expired lock on a secondary key. The
+ * lesson that states the rule reads before the lock expires, but the next lesson reads afterward.
+ */
+const EXPIRED_SECONDARY: Run = {
+  teaches: ['txn/primary-decides'],
+  record: () => playWithAllRules(readBuiltIn().find(({ id }) => id === 'txn-client-dies')!),
+};
+
 const RUNS: readonly Run[] = [
   LONE_LEADER,
+  EXPIRED_SECONDARY,
   ...readBuiltIn().map((scene): Run => ({
     teaches: rulesOfScene(scene),
     record: () => playWithAllRules(scene),
