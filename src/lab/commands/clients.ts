@@ -1,4 +1,4 @@
-// Defines, validates and executes the commands for clients: reads, writes, transactions and workloads.
+// Defines the recorded form and console line of each client command: reads, writes, transactions and workloads.
 
 import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';

@@ -1,4 +1,4 @@
-// Defines, validates and executes the commands for network links and in-flight messages.
+// Defines the recorded form and console line of each command for network links and in-flight messages.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';

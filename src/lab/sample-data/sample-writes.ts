@@ -1,4 +1,4 @@
-// Runs a new cluster up to the state in which the page first shows it.
+// Writes a new cluster's sample keys, and runs it up to the state in which the page first shows it.
 
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
