@@ -26,12 +26,12 @@ import { inLanguages } from '../scenes/field-schemas.ts';
 const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
 
-const plain = (most: number) =>
+const plainText = (most: number) =>
   v.pipe(
     v.string(() => t('must be text')),
     v.maxLength(most, () => t('must have at most {most} characters', { most })),
   );
-const words = (most: number) => inLanguages(plain(most));
+const localizedText = (most: number) => inLanguages(plainText(most));
 const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.pipe(
     v.array(item, () => t('must be a list')),
@@ -43,7 +43,7 @@ const expression = v.pipe(
   v.transform(String),
 );
 const value = v.nullable(
-  v.union([v.number(), v.boolean(), plain(60)], () => t('must be a plain value')),
+  v.union([v.number(), v.boolean(), plainText(60)], () => t('must be a plain value')),
 );
 const tooManyLabels = (): string => t('must have at most 6 labels');
 /**
@@ -53,11 +53,11 @@ const tooManyLabels = (): string => t('must have at most 6 labels');
 const labels = v.lazy((given) =>
   Array.isArray(given)
     ? v.pipe(
-        v.array(v.strictObject({ label: words(40), when: expression })),
+        v.array(v.strictObject({ label: localizedText(40), when: expression })),
         v.maxLength(6, tooManyLabels),
       )
     : v.pipe(
-        v.record(plain(40), expression, () => t('must give each label its condition')),
+        v.record(plainText(40), expression, () => t('must give each label its condition')),
         v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
       ),
 );
@@ -66,8 +66,11 @@ const labels = v.lazy((given) =>
  */
 const script = v.lazy((given) =>
   Array.isArray(given)
-    ? list(v.union([plain(500), v.strictObject({ caption: words(300) })], notALine), 100)
-    : plain(5000),
+    ? list(
+        v.union([plainText(500), v.strictObject({ caption: localizedText(300) })], notALine),
+        100,
+      )
+    : plainText(5000),
 );
 const notALine = (): string => t('must be a console line, or have the field caption');
 
@@ -80,18 +83,22 @@ const PROMPT = 'Say yes if';
 export const ExerciseSchema = v.strictObject({
   format: v.literal(FORMAT, () => t('must be {format}', { format: FORMAT })),
   name: v.pipe(
-    plain(40),
+    plainText(40),
     v.regex(/^[a-z][a-z0-9-]*$/, () => t('must be lowercase letters, digits and hyphens')),
   ),
-  title: words(100),
-  intro: v.optional(words(400), ''),
-  prompt: v.optional(words(100), PROMPT),
-  rule: plain(60),
+  title: localizedText(100),
+  intro: v.optional(localizedText(400), ''),
+  prompt: v.optional(localizedText(100), PROMPT),
+  rule: plainText(60),
   facts: v.optional(
     v.record(
       v.string(),
-      v.union([words(100), v.strictObject({ about: words(100), values: list(value, 20) })], () =>
-        t('must be a description, or have the fields about and values'),
+      v.union(
+        [
+          localizedText(100),
+          v.strictObject({ about: localizedText(100), values: list(value, 20) }),
+        ],
+        () => t('must be a description, or have the fields about and values'),
       ),
       () => t('must give each fact its description'),
     ),
@@ -106,14 +113,14 @@ export const ExerciseSchema = v.strictObject({
       ),
     }),
   ),
-  hints: v.optional(list(words(300), 5), []),
+  hints: v.optional(list(localizedText(300), 5), []),
   table: v.optional(v.strictObject({ rows: labels, columns: labels })),
   mistakes: v.optional(
     list(
       v.strictObject({
         when: v.exactOptional(expression),
-        cost: words(300),
-        think: words(300),
+        cost: localizedText(300),
+        think: localizedText(300),
         unsafe: v.exactOptional(v.literal(true, () => t('must be true, or left out'))),
       }),
       10,
@@ -122,7 +129,7 @@ export const ExerciseSchema = v.strictObject({
   scenes: v.optional(
     list(
       v.strictObject({
-        title: words(60),
+        title: localizedText(60),
         script,
         stores: v.optional(
           v.picklist([3, 5], () => t('must be 3 or 5')),

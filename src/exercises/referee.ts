@@ -37,10 +37,10 @@ export async function judgeRule(
 ): Promise<RefereeResult> {
   const checked = checkAnswer(exercise, text);
   if (!checked.ok) return checked;
-  return { ok: true, ...(await new Trial(exercise, checked.rule, onProgress).judge()) };
+  return { ok: true, ...(await new RuleTest(exercise, checked.rule, onProgress).judge()) };
 }
 
-class Trial {
+class RuleTest {
   readonly #exercise: Exercise;
   readonly #rule: FlatRule;
   readonly #onProgress: RefereeListener;

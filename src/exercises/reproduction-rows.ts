@@ -30,6 +30,7 @@ export interface ReproCell {
   readonly index: number | null;
   /** Whether a log entry has reached the disk. The cell's color comes from `look`. */
   readonly state?: 'memory' | 'applied';
+  /** The cell's main label. `when` is its secondary label, such as a term or timestamp. */
   readonly what: string;
   readonly when: string;
   /** The label used in the compact version of the diagram. */
@@ -52,6 +53,7 @@ export interface ReproRow {
   /** Set if the row shows what a client's transaction has done, rather than what is stored. */
   readonly isClient?: true;
   readonly cells: readonly ReproCell[];
+  /** The heading of the row's summary, such as "Without ann". `note` is the sentence that goes with it. */
   readonly head: string;
   readonly note: string;
 }

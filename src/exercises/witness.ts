@@ -43,6 +43,7 @@ const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
 ]);
 
 export class RuleWitness {
+  /** The wrong answers that the student's rule has given. */
   readonly wrong: WrongDecision[] = [];
   /** The first invariant violation or panic after the student's rule gave an answer that was wrong or differed from TiKV's. */
   harm: RuleHarm | null = null;
@@ -53,6 +54,7 @@ export class RuleWitness {
    * exercise's own solution can differ from TiKV too.
    */
   departure: RuleAnswer | null = null;
+  /** How many times the student's rule has been evaluated. */
   asked = 0;
   records = 0;
   readonly #monitor = new InvariantMonitor();

@@ -14,11 +14,11 @@ export interface CurvePoint extends Estimate {
 export function curveOf(
   { points, x }: Experiment,
   summaries: readonly PointSummary[],
-  shown: number,
+  shownSeries: number,
 ): CurvePoint[] {
   const curve = points.flatMap(({ column, series }, point) => {
     const margin = summaries[point]?.margin ?? null;
-    return series === shown && margin !== null ? [{ ...margin, point, column }] : [];
+    return series === shownSeries && margin !== null ? [{ ...margin, point, column }] : [];
   });
   if (!isNumeric(x)) return curve;
   return curve.toSorted((a, b) => Number(x.values[a.column]) - Number(x.values[b.column]));

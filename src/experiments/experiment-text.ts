@@ -30,13 +30,13 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
     readExperiment,
     ALIASES_MAX,
   );
-  const [cut] = read.cuts ?? [];
-  if (cut === undefined) return read;
+  const [truncation] = read.cuts ?? [];
+  if (truncation === undefined) return read;
   // Reject the file if YAML silently dropped part of a value. Losing a leading `!`, for example, would invert a
   // condition.
   return {
-    ...refuse(t('Line {line}: {problem}', { line: cut.line, problem: cut.message })),
-    mistake: cut,
+    ...refuse(t('Line {line}: {problem}', { line: truncation.line, problem: truncation.message })),
+    mistake: truncation,
   };
 }
 

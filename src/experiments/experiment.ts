@@ -34,7 +34,10 @@ export interface Measure {
   readonly range: readonly [number, number] | null;
 }
 
-/** A random draw in the script. Each field is an expression. */
+/**
+ * A random draw in the script: a whole number under `below`, or the items `of` a list, each kept with a `percent` chance.
+ * Each field is an expression.
+ */
 export type ExperimentDraw =
   | { readonly below: string }
   | { readonly of: string; readonly percent: string };

@@ -9,12 +9,16 @@ export interface Estimate {
   readonly high: number;
 }
 
-const rank = (sorted: readonly number[], percent: number): number =>
+const percentile = (sorted: readonly number[], percent: number): number =>
   must(quantile(sorted, percent), 'a sample that is not empty');
 
 /** Returns the median, with a band from the 10th to the 90th percentile. */
 export function medianOf(sorted: readonly number[]): Estimate {
-  return { value: rank(sorted, 50), low: rank(sorted, 10), high: rank(sorted, 90) };
+  return {
+    value: percentile(sorted, 50),
+    low: percentile(sorted, 10),
+    high: percentile(sorted, 90),
+  };
 }
 
 const Z_95 = 1.96;
@@ -36,8 +40,8 @@ export function shareOf(hits: number, runs: number): Estimate {
 export function medianMargin(sorted: readonly number[]): Estimate {
   const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
   return {
-    value: rank(sorted, 50),
-    low: rank(sorted, 50 - percent),
-    high: rank(sorted, 50 + percent),
+    value: percentile(sorted, 50),
+    low: percentile(sorted, 50 - percent),
+    high: percentile(sorted, 50 + percent),
   };
 }

@@ -29,16 +29,16 @@ export function readAssignmentText(
   if (!read.ok) return read;
   // Tolerate text truncated by an unquoted YAML `#` in inline lessons and challenges, which may already have been graded
   // that way. Reject it in the title and description, and anywhere in a file with a custom experiment or puzzle.
-  const refusesCuts = read.assignment.tasks.some(
+  const isStrict = read.assignment.tasks.some(
     (task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn,
   );
   const lines = text.split('\n');
-  const cut = read.cuts?.find(
-    ({ line }) => refusesCuts || /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
+  const truncation = read.cuts?.find(
+    ({ line }) => isStrict || /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
   );
-  return cut === undefined
+  return truncation === undefined
     ? { ok: true, assignment: read.assignment }
-    : refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
+    : refuse(t('Line {line}: {reason}', { line: truncation.line, reason: truncation.message }));
 }
 
 export function writeAssignmentText(assignment: Assignment): string {

@@ -38,9 +38,11 @@ export class Attribution {
   readonly decidedBy = new Map<GradeEntry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
+  /** For each entry, the student on the roster that it appears to be from, if any. */
   readonly #claimed = new Map<GradeEntry, string | null>();
   /** For each student, the distinct senders that claim to be that student: accounts, or submissions without an account. */
   readonly #rivals = new Map<string, Set<string>>();
+  /** The number of entries from each sender, by `senderKey`. */
   readonly #sentBy = new Map<string, number>();
 
   constructor(entries: readonly GradeEntry[], roster: Roster, decisions: Decisions) {

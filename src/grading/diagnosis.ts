@@ -19,6 +19,7 @@ export interface RunDiagnosis extends Omit<Grade, 'result'> {
   readonly kind: GradeResult;
   /** The challenge revision used for grading, with the student's seed. */
   readonly scene: Scene;
+  /** Whether the run was graded against an earlier revision of the challenge. */
   readonly isRetired: boolean;
   /** The number of hints used, as counted by the student's page, or null if the submission omits it. */
   readonly hints: number | null;

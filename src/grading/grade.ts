@@ -53,7 +53,9 @@ const unjudged = (result: GradeResult): Grade => ({ result, attempt: null, run: 
 export class Grader {
   readonly #scene: Scene;
   readonly #build: string;
+  /** The recording of the challenge's setup, by edition. */
   readonly #starts = new Map<number, Recording>();
+  /** Caches replay results, so that an identical run is replayed only once. */
   readonly #known = new Map<string, Replayed>();
 
   constructor(scene: Scene, build: string) {

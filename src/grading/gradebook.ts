@@ -32,6 +32,7 @@ export interface GradeCell {
   best: { readonly diagnosis: Diagnosis; readonly entry: GradeEntry } | null;
   /** The first few other students with an identical run, and their total count. */
   same: { readonly names: readonly string[]; readonly count: number };
+  /** The item that flags this cell for the teacher's review, if any. */
   look: ReviewItem | null;
 }
 
@@ -74,6 +75,7 @@ export interface Gradebook {
   readonly rows: readonly GradeRow[];
   /** Hand-ins that the teacher still has to assign to a student. */
   readonly waiting: readonly GradeRow[];
+  /** Everything that the teacher should review. */
   readonly looks: readonly ReviewItem[];
   /** At least one result per submission, in order of arrival. */
   readonly outcomes: readonly SubmissionResult[];

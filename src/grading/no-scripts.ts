@@ -17,7 +17,7 @@ export const noScriptAdvice = (): NoScriptAdvice => ({
   ),
 });
 
-interface Worded {
+interface Translation {
   readonly locale: string;
   readonly noScripts: NoScriptAdvice;
 }
@@ -25,10 +25,10 @@ interface Worded {
 type Files = Readonly<Record<string, Uint8Array>>;
 
 /** Reads translations from the files that scripts/first-screen.mjs builds, because no message catalog is loaded in Node. */
-const translationsIn = (files: Files): Worded[] =>
+const translationsIn = (files: Files): Translation[] =>
   Object.entries(files)
     .filter(([path]) => /\.language-\w+\.json$/.test(path))
-    .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Worded);
+    .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Translation);
 
 /**
  * Checks whether to include a language. If the title has translations, those languages are included. Otherwise, English

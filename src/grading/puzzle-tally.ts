@@ -12,6 +12,7 @@ export interface PuzzleTally {
   readonly task: PuzzleTask;
   /** The number of people who handed in the assignment, with or without work on this puzzle. */
   readonly people: number;
+  /** How many people found an order that breaks the puzzle. `fixed` counts those whose fix works. */
   readonly broke: number;
   readonly fixed: number;
   /** The working fixes, most common first. They contain only the puzzle's own steps, never text that a student typed. */

@@ -60,13 +60,13 @@ export async function filmOf(
       frames.push({ ...shot, world: keepWorld(lab.world), attempt: referee.attempt });
   };
   let commands = 0;
-  let begun = 0;
+  let actionsBegun = 0;
   const take = (record: JournalRecord): void => {
     if (record.event.type === 'command/given') {
       const timed = recording.commands[commands++];
-      if (timed === actions[begun]?.own[0]) begun++;
+      if (timed === actions[actionsBegun]?.own[0]) actionsBegun++;
     }
-    shootWhile((shot) => shot.at < record.at || shot.actions < begun);
+    shootWhile((shot) => shot.at < record.at || shot.actions < actionsBegun);
     lab.take([record]);
   };
   const { dropped } = await rebase({ ...recording, end: { at: end + 1, after: null } }, null, {
@@ -75,8 +75,8 @@ export async function filmOf(
   });
   shootWhile(() => true);
   const mayDiffer = attempt.solvedAt === null && !run.hasStandIns;
-  const isTrue = mayDiffer || equalPlain(referee.attempt, attempt);
-  return dropped.length === 0 && isTrue ? { actions, frames } : null;
+  const isFaithful = mayDiffer || equalPlain(referee.attempt, attempt);
+  return dropped.length === 0 && isFaithful ? { actions, frames } : null;
 }
 
 async function sampleRun(scene: Scene): Promise<StudentRun | null> {

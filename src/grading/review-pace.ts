@@ -43,6 +43,7 @@ export const LONGEST_REPLAY: Micros = 40 * SECOND;
 interface Segment extends Pick<Shot, 'actions' | 'isSlow'> {
   readonly from: Micros;
   readonly to: Micros;
+  /** How long the segment lasts in playback. `from` and `to` are virtual times in the run. */
   readonly takes: Micros;
 }
 

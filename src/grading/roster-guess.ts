@@ -60,7 +60,7 @@ const variety = ({ body }: PeopleTable, column: number): number =>
   new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
 
 /** Scores how likely a column is to hold names. Names vary by row, have several words and often appear in the email address. */
-const likeness = (table: PeopleTable, column: number): number =>
+const nameScore = (table: PeopleTable, column: number): number =>
   0.75 * hintOf(table, column) +
   3 * variety(table, column) +
   shareOf(table, column, isFullName) +
@@ -125,7 +125,7 @@ export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
     .filter((column) => hasWords(table, column));
   const unknown = spare
     .filter((column) => !meanings[column])
-    .toSorted((a, b) => likeness(table, b) - likeness(table, a));
+    .toSorted((a, b) => nameScore(table, b) - nameScore(table, a));
   const main = headed[0] ?? unknown[0];
   if (main === undefined)
     return { names: headedNames(table), isGuess: !meanings.includes('email') };

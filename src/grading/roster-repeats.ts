@@ -9,9 +9,10 @@ import { nameKey } from './names.ts';
  * Returns an identifier for a person. Prefers the email address, because a form's ID may be just a response number. IDs
  * without digits are ignored as possible placeholders.
  */
-const proofOf = ({ email, id }: Person): string => email.toLowerCase() || (/\d/.test(id) ? id : '');
+const identifierOf = ({ email, id }: Person): string =>
+  email.toLowerCase() || (/\d/.test(id) ? id : '');
 
-const keyOf = (person: Person): string => `${nameKey(person.name)}\n${proofOf(person)}`;
+const keyOf = (person: Person): string => `${nameKey(person.name)}\n${identifierOf(person)}`;
 
 /** Groups the items by person. A matching name alone is not enough to merge two items. */
 export function byPerson<T extends { readonly person: Person }>(all: readonly T[]): [T, ...T[]][] {
@@ -22,8 +23,8 @@ export function byPerson<T extends { readonly person: Person }>(all: readonly T[
     all.flatMap(({ person: { id, name } }) => (holders.get(id) === nameKey(name) ? [] : [id])),
   );
   for (const each of all) {
-    const proof = proofOf(each.person);
-    const key = proof === '' || shared.has(proof) ? each : keyOf(each.person);
+    const identifier = identifierOf(each.person);
+    const key = identifier === '' || shared.has(identifier) ? each : keyOf(each.person);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [each]);
     else group.push(each);

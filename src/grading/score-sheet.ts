@@ -11,6 +11,7 @@ export type TaskProgress = readonly [reached: number, of: number];
 
 export interface ScoreSheet {
   readonly work: StudentWork;
+  /** The progress on each task, by task key. */
   readonly standings: Readonly<Record<string, TaskProgress>>;
   /** The assignment's `predictions` option at the time that progress was computed. */
   readonly predictions?: 'made';

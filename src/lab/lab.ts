@@ -21,7 +21,7 @@ export class ClusterLab extends LabCore {
     return runLine(this, line);
   }
 
-  /** Runs one console line from a lesson's or challenge's `setup` section. */
+  /** Runs one line of a scene's `setup`. `isOpening` marks it as a new cluster's initial data, which Undo keeps. */
   runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
     return runSetupLine(this, line, isOpening);
   }

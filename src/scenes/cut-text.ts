@@ -14,7 +14,7 @@ export interface TruncatedText {
 const SENTENCES = /^(?:say|why|question|task|solved|because|hints|about|intro|cost|think)$/;
 const LABELS = /^(?:title|text|note|name|tag|rule|prompt)$/;
 const LANGUAGE = /^(?!id|do|hi|to|ms)[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
-const ENDS = /[.?!…。？！][)"'”’]*$/;
+const SENTENCE_END = /[.?!…。？！][)"'”’]*$/;
 const NUMBER_WITH_COMMA = /^-?\d+,\d+(?:\.\d+)?$/;
 
 const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
@@ -23,7 +23,7 @@ const shown = (text: string): string => `"${text.length > 70 ? `…${text.slice(
 
 export function cutsIn(document: Document.Parsed, text: string): TruncatedText[] {
   const cuts: TruncatedText[] = [];
-  const comma = (before: Scalar, after: Scalar) => {
+  const reportComma = (before: Scalar, after: Scalar) => {
     const at = before.range?.[0] ?? 0;
     const end = after.range?.[1] ?? 0;
     const whole = text.slice(at, end);
@@ -47,7 +47,7 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
     if (isMap(node) && node.flow === true)
       for (const [i, { key: name, value }] of node.items.entries()) {
         const before = node.items[i - 1]?.value;
-        if (value === null && isScalar(name) && isPlain(before)) comma(before, name);
+        if (value === null && isScalar(name) && isPlain(before)) reportComma(before, name);
       }
     if (isSeq(node) && node.flow === true) {
       const at = (i: number): unknown => node.items[i];
@@ -62,7 +62,7 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
         if (!isPlain(before) || !isPlain(after)) continue;
         const pair = text.slice(before.range?.[0], after.range?.[1]);
         if (isOneNumber(pair, isSpaced) || continuesInNext(wordsOf(before), later, field))
-          comma(before, after);
+          reportComma(before, after);
       }
     }
   });
@@ -79,8 +79,8 @@ const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
 /** Guesses whether two items of a `[...]` list are really one text that a comma has split. */
 function continuesInNext(before: string, later: readonly string[], field: string): boolean {
   if (before.split('(').length > before.split(')').length) return true;
-  if (!SENTENCES.test(field) || ENDS.test(before)) return false;
-  return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
+  if (!SENTENCES.test(field) || SENTENCE_END.test(before)) return false;
+  return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => SENTENCE_END.test(each));
 }
 
 /** Reports text that a `#` has cut off. It is taken for a real comment if a space follows the `#` and the text looks complete. */
@@ -90,8 +90,9 @@ function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const [at = 0, end = 0] = node.range ?? [];
   const [, gap = '', comment] = /^([ \t]*)#(.*)/.exec(text.slice(end, end + 500)) ?? [];
   if (comment === undefined) return [];
-  const isOpen = gap.length <= 1 && !ENDS.test(wordsOf(node));
-  const isCut = /^[^\s#]|^ \d/.test(comment) || (isOpen && (isSentence || ENDS.test(comment)));
+  const isOpen = gap.length <= 1 && !SENTENCE_END.test(wordsOf(node));
+  const isCut =
+    /^[^\s#]|^ \d/.test(comment) || (isOpen && (isSentence || SENTENCE_END.test(comment)));
   const quoted = shown(`${wordsOf(node)}${gap}#${comment}`.trim());
   const message = t(
     '`#` starts a comment, so the rest of this line is lost. Put the text in quotes: {quoted}. Or move the comment to a line of its own.',

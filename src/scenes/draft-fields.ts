@@ -19,7 +19,12 @@ import { SCENE_FORMAT, WITHHELD, type Scene } from './scene-format.ts';
 import { adviceFor, readScene } from './scene-reader.ts';
 import { offsetOf } from './yaml-text.ts';
 
-const LARGEST = { stores: STORES_AT_START, clients: CLIENTS_MAX, pds: 5, accounts: ['ann'] };
+const LARGEST_CLUSTER = {
+  stores: STORES_AT_START,
+  clients: CLIENTS_MAX,
+  pds: 5,
+  accounts: ['ann'],
+};
 
 /**
  * Returns a valid placeholder for a faulty field, or undefined if the field should be removed. If a required field is
@@ -44,10 +49,10 @@ function standIn(path: FieldPath, id: string): unknown {
     wrong: [],
   };
   const fields = {
-    ...LARGEST,
+    ...LARGEST_CLUSTER,
     format: SCENE_FORMAT,
     seed: 1,
-    cluster: LARGEST,
+    cluster: LARGEST_CLUSTER,
     answer: WITHHELD,
     when: 'true',
     goals: [goal],
@@ -66,7 +71,7 @@ const MEANT = new Map(
   Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
 );
 
-const UNNAMED = 'unnamed-by-loom-';
+const PLACEHOLDER_PREFIX = 'unnamed-by-loom-';
 
 const isWithin = (path: FieldPath, outer: FieldPath): boolean =>
   outer.every((key, i) => path[i] === key);
@@ -152,7 +157,7 @@ export class DraftFields {
     const offset = (isAbove ? key.range?.[0] : offsetOf(this.#document, path)) ?? 0;
     const data: unknown = this.#document.toJS({
       reviver: (_, value) =>
-        typeof value === 'string' && value.startsWith(UNNAMED) ? null : value,
+        typeof value === 'string' && value.startsWith(PLACEHOLDER_PREFIX) ? null : value,
     });
     const field = path.filter((each) => typeof each === 'string').slice(-1);
     this.found.push({
@@ -283,7 +288,7 @@ export class DraftFields {
     const key = path.at(-1);
     const isItem = typeof key === 'number';
     const isKnown = isItem || knownAt(outer).includes(String(key));
-    const value = isKnown ? standIn(path, UNNAMED + this.#lost.length) : undefined;
+    const value = isKnown ? standIn(path, PLACEHOLDER_PREFIX + this.#lost.length) : undefined;
     // Replace the parent instead if this field has already been replaced or removed, or if it is a list item without a
     // placeholder. Removing a list item would change the indexes of later items.
     if (this.#lost.some((lost) => isWithin(path, lost.path)) || (isItem && value === undefined))

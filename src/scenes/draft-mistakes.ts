@@ -19,7 +19,7 @@ export interface DraftReport {
   readonly intact: Scene | null;
 }
 
-const READINGS_MAX = 60;
+const PARSE_PASSES_MAX = 60;
 
 /** Finds all the mistakes in a draft that the parser has rejected. `refused` is the parser's error. */
 export function examineDraft(
@@ -60,14 +60,14 @@ function examine(draft: string): DraftReport {
   const { document, lines } = parseScene(text ?? '');
   if (!isMap(document.contents) || aliasIn(document) !== null)
     return { mistakes: syntax.map(withReason), intact: null };
-  const cuts = cutsIn(document, text ?? '').map(({ at, message }) => ({
+  const truncations = cutsIn(document, text ?? '').map(({ at, message }) => ({
     line: lines.linePos(at).line,
     message,
   }));
-  const misread = [...syntax, ...cuts];
+  const misread = [...syntax, ...truncations];
   const mistakes = misread.map(withReason);
   const fields = new DraftFields(document);
-  const scene = fields.read(READINGS_MAX);
+  const scene = fields.read(PARSE_PASSES_MAX);
   for (const typo of scene === null ? [] : typosOf(scene)) fields.report(typo);
   for (const { offset, message, words } of fields.found) {
     const place = lines.linePos(offset);

@@ -14,9 +14,12 @@ export const slug = v.pipe(
     t('must be a name of lowercase letters, digits and hyphens, such as elect'),
   ),
 );
-export const text = (longest: number, wrong = (): string => t('must be text. Put it in quotes')) =>
+export const text = (
+  longest: number,
+  typeMessage = (): string => t('must be text. Put it in quotes'),
+) =>
   v.pipe(
-    v.string(wrong),
+    v.string(typeMessage),
     v.check(
       (value) => value.trim() !== '',
       () => t('is empty. Fill it in or remove it'),
@@ -54,6 +57,7 @@ export const lines = v.optional(
   [],
 );
 
+/** The name of a variable that a step binds, such as `$term`. */
 export const bound = v.pipe(
   v.string(),
   v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, () =>

@@ -27,7 +27,7 @@ import { t } from '../language/translate.ts';
 import { attemptFailureWords, type ChallengeAttempt } from './attempt.ts';
 import { allowanceRefusal, allowanceViolation, type Allowance } from '../lab/commands/allowance.ts';
 
-const FRESH = {
+const NEW_ATTEMPT = {
   broken: [],
   actions: 0,
   rule: null,
@@ -134,7 +134,7 @@ export class Referee {
     this.#never = challenge.never.map(({ when }) => this.#parse(when));
     const before = challenge.moment?.before;
     this.#momentEnd = before === undefined ? null : this.#parse(before);
-    this.#attempt = { ...FRESH, goals: challenge.goals.map(() => null) };
+    this.#attempt = { ...NEW_ATTEMPT, goals: challenge.goals.map(() => null) };
   }
 
   /** Whether the script has issued its last command. All later commands count as the student's. */

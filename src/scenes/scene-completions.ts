@@ -6,8 +6,8 @@ import { linkableRules } from './rule-link.ts';
 import { fieldsUnder } from './scene-fields.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
-const LINES: readonly string[] = ['do', 'solution', 'wrong'];
-const CONDITIONS: readonly string[] = ['until', 'expect', 'answer', 'when', 'bind'];
+const LINE_FIELDS: readonly string[] = ['do', 'solution', 'wrong'];
+const CONDITION_FIELDS: readonly string[] = ['until', 'expect', 'answer', 'when', 'bind'];
 
 export function sceneCompletions(text: string, cursor: number, world: World): Completions {
   const start = text.lastIndexOf('\n', cursor - 1) + 1;
@@ -16,8 +16,8 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const parent = parentOf(text.slice(0, start), indent.length);
   // A list item such as `- put ann 43` has no field name, so it is completed according to the list's field.
   const of = field === undefined || parent === 'bind' ? parent : field;
-  if (LINES.includes(of)) return completeLine(lastItem(value), cursor, world, '');
-  if (CONDITIONS.includes(of))
+  if (LINE_FIELDS.includes(of)) return completeLine(lastItem(value), cursor, world, '');
+  if (CONDITION_FIELDS.includes(of))
     return completeLine(value.replace(/^[["']+/, ''), cursor, world, '{');
   const target = [field, parent].includes('action') ? /\bon: +(.*)/.exec(line)?.[1] : undefined;
   if (of === 'highlight' || target !== undefined)

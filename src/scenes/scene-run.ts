@@ -35,6 +35,7 @@ export interface StepDone {
   readonly at: number;
   /** The console commands that the step ran, as they were recorded. */
   readonly lines: readonly string[];
+  /** The values of the variables bound so far, such as `$term`. */
   readonly bound: Readonly<Record<string, Value>>;
   readonly highlight: readonly string[];
   /** The id of the right answer to the step's question, or null if there is no question or its answer is hidden. */

@@ -18,6 +18,7 @@ import { readWords } from '../lab/syntax/line-tokens.ts';
 import { t } from '../language/translate.ts';
 import { newWorld } from '../projections/state/world.ts';
 
+/** The shape of each variable that the steps have bound so far, such as `$term`. */
 type Bound = Map<string, Shape>;
 
 export function typosOf({ setup = [], script, challenge }: Scene): FieldProblem[] {

@@ -34,11 +34,11 @@ export function readScheduleLink(fragment: string): Read<WrittenPlan> {
   if (!body.ok) return body;
   const {
     schedule: text,
-    mode: named,
+    mode: modeName,
     edition,
     without,
   } = isRecord(body.content) ? body.content : {};
-  const mode = MODES.find((each) => each === named);
+  const mode = MODES.find((each) => each === modeName);
   const isRule =
     without === undefined || (typeof without === 'string' && ruleIdOf(without) === without);
   if (typeof text !== 'string' || typeof edition !== 'number' || mode === undefined || !isRule)

@@ -45,11 +45,11 @@ export async function activeFaultCommands({
       rule,
       text,
     })),
-    ...pairs.flatMap((ends) =>
+    ...pairs.flatMap((direction) =>
       linkFaults(
-        ends,
-        sim.network.link(ends.from, ends.to),
-        healthy.network.link(ends.from, ends.to),
+        direction,
+        sim.network.link(direction.from, direction.to),
+        healthy.network.link(direction.from, direction.to),
       ),
     ),
     ...nodes.flatMap(nodeFaults),
@@ -62,14 +62,14 @@ const qualityOf = (link: NetworkLink) => {
 };
 
 function linkFaults(
-  ends: { from: NodeId; to: NodeId },
+  direction: { from: NodeId; to: NodeId },
   link: NetworkLink,
   healthy: NetworkLink,
 ): Command[] {
   const faults: Command[] = [];
   if (JSON.stringify(qualityOf(link)) !== JSON.stringify(qualityOf(healthy)))
-    faults.push({ type: 'link', ...ends, ...qualityOf(link) });
-  if (link.cut) faults.push({ type: 'cut', ...ends });
+    faults.push({ type: 'link', ...direction, ...qualityOf(link) });
+  if (link.cut) faults.push({ type: 'cut', ...direction });
   return faults;
 }
 

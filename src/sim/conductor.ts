@@ -38,7 +38,9 @@ interface SavedConductor {
   readonly journal: Plain;
   readonly now: Micros;
   readonly lastKey: InputKey | null;
+  /** The number of client operations started so far. */
   readonly ops: number;
+  /** The number of records that the simulator itself has written. */
   readonly worldRecords: number;
   readonly settings: Settings;
   readonly broken: readonly string[];

@@ -23,7 +23,9 @@ export interface InspectedDisk {
 /** A saved state from which a replay can resume. */
 export interface InspectorCheckpoint {
   readonly at: Micros;
+  /** The length of the journal at the checkpoint. */
   readonly records: number;
+  /** The number of commands issued before the checkpoint. */
   readonly commands: number;
   readonly conductor: Plain;
   readonly disks: NonNullable<Recording['base']>;

@@ -47,11 +47,13 @@ const NAMES = [
   'read', 'recentActive', 'refused', 'region', 'regionEpoch', 'regionId', 'request', 'role', 'sent', 'state', 'storeId', 'term', 'to',
   'toPeer', 'type', 'until', 'value', 'verdicts', 'version', 'write',
 ] as const;
+/** The precomputed hash of each field name. */
 const N = Object.fromEntries(NAMES.map((name) => [name, ofText(name)])) as Record<
   (typeof NAMES)[number],
   FieldHash
 >;
 
+/** Like `text`, but cached, for the few values that occur very often. */
 const word = (name: FieldHash, value: string): FieldHash => mix(name, ofName(value));
 const text = (name: FieldHash, value: string): FieldHash => mix(name, ofText(value));
 const time = (name: FieldHash, value: number | null): FieldHash =>

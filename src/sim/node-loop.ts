@@ -80,6 +80,7 @@ interface LoopState {
   wall: NodeClock | null;
   /** The pending timers, sorted so that the next one to fire is last. */
   timers: Timer[];
+  /** The number of timers set so far, which supplies each timer's `n`. */
   timersSet: number;
   disk: DiskState;
   nextRecord: number;

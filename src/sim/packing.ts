@@ -18,6 +18,7 @@ export class Packer {
   #words: Int32Array;
   #length = 0;
   readonly #parts: unknown[] = [];
+  /** The index in `#parts` of each value written with `shared`. */
   readonly #places = new Map<unknown, number>();
 
   constructor(wordsExpected: number) {

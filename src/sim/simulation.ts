@@ -39,6 +39,7 @@ export interface WorldNode {
   diskFault: DiskFault;
   /** The number of commands that the node has received. */
   commands: number;
+  /** The key of the node's next timer or disk completion, if any. */
   next: InputKey | null;
   /** Whether the node is the PD leader in a multi-member PD cluster. */
   leadsPd: boolean;

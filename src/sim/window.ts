@@ -40,8 +40,8 @@ export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Pro
   for (const node of sim.nodeList) {
     const arrivals = arrivalsOf(node, flights);
     if (arrivals.length === 0 && (node.next === null || !isBefore(node.next, until))) continue;
-    const asked = runNode(node, window, arrivals);
-    if (asked !== null) running = pushed(running, asked);
+    const pending = runNode(node, window, arrivals);
+    if (pending !== null) running = pushed(running, pending);
   }
   if (running.length + window.died.length > 0) return mergeLater(sim, window, running);
   merge(sim, window);

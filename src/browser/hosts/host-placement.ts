@@ -37,6 +37,7 @@ export interface HostPlacementOptions {
 
 export class HostPlacement {
   readonly #options: HostPlacementOptions;
+  /** The wall-clock time of the last load check. */
   #lookedMs: number;
   /**
    * The time spent simulating since the last check, when that total was last updated, and how many callers are advancing
@@ -47,9 +48,11 @@ export class HostPlacement {
   #movers = 0;
   /** When the current call or frame started advancing time. */
   #begunMs = 0;
+  /** The number of consecutive checks with low load. */
   #calm = 0;
   /** Whether the workers are starting or ready. */
   #workers: 'none' | 'starting' | 'up' = 'none';
+  /** The wall-clock time at which this thread last resumed after yielding. */
   #turnMs: number;
   /** The disk log write that was in flight when this thread last resumed after yielding. */
   #behind: Promise<void> | null = null;
@@ -62,10 +65,10 @@ export class HostPlacement {
   }
 
   /** Records that a caller has started or stopped advancing time. */
-  moves(does: boolean): void {
+  moves(isAdvancing: boolean): void {
     this.#count();
     if (this.#movers === 0) this.#begunMs = this.#sinceMs;
-    this.#movers += does ? 1 : -1;
+    this.#movers += isAdvancing ? 1 : -1;
   }
 
   #count(): void {

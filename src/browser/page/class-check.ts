@@ -28,6 +28,7 @@ export class ClassCheck {
   readonly #entries: (GradeEntry | undefined)[] = [];
   #started = 0;
   #done = 0;
+  /** The number of `#work` loops that are running. */
   #lanes = 0;
   #reportedMs = performance.now();
   #isStopped = false;

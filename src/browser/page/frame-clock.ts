@@ -23,6 +23,7 @@ export interface ClockSettings {
 }
 
 export class FrameClock {
+  /** Asks the engine to advance virtual time by one step, or as far as it can with `max`. */
   readonly #pump: (stretch: FrameStep | 'max') => Promise<void>;
   #pace = STOPPED_PACE;
   /** Virtual time that animation frames asked for while the engine was busy. */
@@ -30,6 +31,7 @@ export class FrameClock {
   #lag: Lag = NO_LAG;
   /** The virtual time that the previous frame requested. Frames vary in length, so progress is compared with this amount. */
   #asked: Micros = 0;
+  /** The engine's virtual time at the previous frame. */
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
 

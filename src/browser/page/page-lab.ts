@@ -30,7 +30,7 @@ export function newPageLab(
   // Queue reads behind the script's earlier calls, unless those calls are blocked waiting for storage space.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
     session.unlessStorageRefuses(() => program.read(send), send);
-  const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
+  const wrapCalls = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [
         name,
@@ -54,7 +54,7 @@ export function newPageLab(
       return answer.kind === 'pace' ? program.hold(() => session.setPace(answer)) : answer;
     },
     client: program.client,
-    ...through('read', { now, state, events, hash }),
+    ...wrapCalls('read', { now, state, events, hash }),
     async idle() {
       const answer = await read(call.idle);
       if (!answer.idle) return answer;
@@ -64,7 +64,7 @@ export function newPageLab(
     },
     status: session.state,
     dismiss: session.dismiss,
-    clusters: through('hold', {
+    clusters: wrapCalls('hold', {
       list,
       create,
       open,
@@ -85,7 +85,7 @@ export function newPageLab(
         return create({ name: `${name}, afresh`, stores, clients, seed, settings });
       },
     }),
-    histories: through<BrowserLab['histories']>('hold', {
+    histories: wrapCalls<BrowserLab['histories']>('hold', {
       ...session.histories,
       // Replace a non-string `line` with null, which the console rejects. A value such as a function cannot be sent to
       // the worker.
@@ -95,7 +95,7 @@ export function newPageLab(
           'line' in act ? { line: textOrNull(act.line) as string } : act,
         ),
     }),
-    ...through('hold', {
+    ...wrapCalls('hold', {
       export: session.exportRecording,
       import: (recording: unknown) => call.import(recording, 'end'),
       follow: (recording: unknown) => call.import(recording, 'beginning'),

@@ -47,15 +47,20 @@ export class PageSession implements Session {
   readonly #journal = new PageJournal();
   readonly #listeners = new Set<() => void>();
   #engine = STARTING;
+  /** The part of the state that the page owns. `#engine` mirrors the simulation thread's part. */
   #own: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
   #state: SessionState = { ...this.#engine, ...this.#own };
+  /** A speed that overrides the user's choice, or null if there is none. */
   #tempo: number | null = null;
   #visible = true;
   #drawn = true;
+  /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
   #rushes = false;
   #unreported = 0;
+  /** Counts the times that a program has acted or advanced time through `window.lab`. */
   #driven = 0;
+  /** Whether frames advance time only while a condition is being waited for. */
   #onlyToGoal = false;
   /** The number of callers that expect invariant violations. While it is nonzero, a violation does not pause time. */
   #expecting = 0;

@@ -38,9 +38,9 @@ export async function openSession(
   const request = { ...requestOf(query, filled), ...playgroundOf(query) };
   session.open({ ...request, traffic, link: isLink(fragment) ? fragment : null });
   const lab = newPageLab(session, caller, VERSION);
-  const left = new AbortController();
-  void replaceEnded(conductor, { session, caller, request }, left.signal);
-  return { session, showLab: () => void putLab(lab), end: () => left.abort() };
+  const shutdown = new AbortController();
+  void replaceEnded(conductor, { session, caller, request }, shutdown.signal);
+  return { session, showLab: () => void putLab(lab), end: () => shutdown.abort() };
 }
 
 /** A second crash within this time is treated as a persistent failure. */

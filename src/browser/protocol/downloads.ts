@@ -26,6 +26,7 @@ const fetching = new Map<string, Promise<void>>();
 const failed = new Set<string>();
 const waiting = new Set<() => void>();
 const listeners = new Set<Listener>();
+/** How new imports handle a failed download. Only `waits` pauses until the user retries. */
 let mode: 'waits' | 'once' | 'background' | 'startup' = 'waits';
 
 const notify: Listener = (news) => listeners.forEach((listener) => listener(news));

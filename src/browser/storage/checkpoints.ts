@@ -28,6 +28,7 @@ export interface Checkpoint {
   readonly commands: number;
   readonly conductor: Plain;
   readonly disks: readonly (readonly [NodeId, DiskImage])[];
+  /** The saved state of the `JournalReaders`. */
   readonly followers: unknown;
 }
 

@@ -28,9 +28,11 @@ const isEmpty = (image: DiskImage | undefined): boolean => Object.keys(image ?? 
  * avoided.
  */
 export function expendableStores(found: readonly FoundDisk[], history: DiskImages): NodeId[] {
-  const held = new Map(history);
+  const imageByNode = new Map(history);
   const lost = found
-    .filter(({ node, state }) => state === 'lost' && isStore(node) && !isEmpty(held.get(node)))
+    .filter(
+      ({ node, state }) => state === 'lost' && isStore(node) && !isEmpty(imageByNode.get(node)),
+    )
     .map(({ node }) => node);
   const left = history
     .filter(([node, image]) => !isEmpty(image) && !lost.includes(node))

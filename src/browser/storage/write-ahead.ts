@@ -52,10 +52,10 @@ export class WriteAhead {
   }
 
   /** Stores the current clock, at most once per real second unless `now` is set. */
-  clock(stand: () => StoredClock | null, wallMs: number, now = false): void {
+  clock(readClock: () => StoredClock | null, wallMs: number, now = false): void {
     const early = this.#clockWallMs !== null && wallMs - this.#clockWallMs < CLOCK_EVERY_MS;
     if (early && !now) return;
-    const clock = stand();
+    const clock = readClock();
     if (clock === null || clock.at === this.#clock?.at) return;
     this.#clockWallMs = wallMs;
     this.#clock = clock;

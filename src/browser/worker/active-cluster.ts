@@ -19,6 +19,7 @@ export interface ActiveCluster {
   /** The number of calls that are advancing time. */
   movers: number;
   readonly readers: Readers;
+  /** Tracks whether any message or disk write is in flight. */
   readonly underWay: Activity;
   readonly judging: Judging;
   readonly savepoints: Savepoints;

@@ -14,13 +14,14 @@ export interface FrameContext {
   readonly conductor: Conductor;
   /** The recording that is being played back, if any. */
   readonly playback: Playback | null;
+  /** Tracks whether any message or disk write is in flight. */
   readonly underWay: Activity;
   readonly judging: Judging;
   /** The condition that time is advancing toward, if any. Time stops when it is met or times out. */
   readonly goal: Goal | null;
 }
 
-/** How a frame's step ended: normally, at the end of a playback or wait, or at an invariant violation. */
+/** How a frame's step ended: normally (`went`), at the end of a playback or wait (`there`), or at an invariant violation. */
 type End = 'went' | 'there' | 'promise-broken';
 
 /** Advances time by one frame's step. Returns true if a playback or wait has ended. */

@@ -35,6 +35,7 @@ export interface BackgroundReplay {
   readonly readers: Readers;
   readonly conductor: Conductor;
   readonly hosts: MemoryHosts;
+  /** Describes the recorded commands that the replay had to drop. */
   readonly dropped: readonly string[];
   /** The number of records that the replay's journal shares with the live journal. */
   readonly shared: number;

@@ -94,6 +94,7 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
 class ConductorService {
   /** The RPC handlers. The replay handlers are added once their code has loaded. */
   readonly calls: RpcHandlers<ConductorCalls>;
+  /** The exports of lazy-code.ts, or null until it has loaded. */
   #later: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
   readonly #cluster: RunningCluster;

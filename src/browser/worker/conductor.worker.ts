@@ -10,13 +10,13 @@ import { reportDownloads } from '../protocol/worker-downloads.ts';
 
 // The page uses this lock to detect that the thread is alive.
 // Untranslated: it names a lock.
-const up: ConductorGreeting = {
+const greeting: ConductorGreeting = {
   alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}`,
 };
 await browserLocks()
-  .hold(up.alive)
+  .hold(greeting.alive)
   .catch(() => undefined);
-self.postMessage(up);
+self.postMessage(greeting);
 reportDownloads(self);
 
 serveConductor(self, {

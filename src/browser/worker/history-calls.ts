@@ -7,20 +7,27 @@ import type { ClusterHistories } from './cluster-histories.ts';
 type InTurn = <T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T) => Promise<T>;
 
 export const historyCalls = (
-  none: () => ReturnType<typeof crashFallbacks>,
-  on: InTurn,
+  fallbacks: () => ReturnType<typeof crashFallbacks>,
+  inTurn: InTurn,
 ): HistoryCalls => ({
-  'histories.list': () => on((of) => of.list(), none()['histories.list']),
-  'histories.actAt': (cut, act) => on((of) => of.actAt(cut, act), none()['histories.actAt']),
-  'histories.prepare': (cut) => on((of) => of.prepare(cut), undefined),
-  'histories.backTo': (cut) => on((of) => of.backTo(cut), none()['histories.backTo']),
-  'histories.open': (number) => on((of) => of.open(number), none()['histories.open']),
+  'histories.list': () => inTurn((histories) => histories.list(), fallbacks()['histories.list']),
+  'histories.actAt': (cut, act) =>
+    inTurn((histories) => histories.actAt(cut, act), fallbacks()['histories.actAt']),
+  'histories.prepare': (cut) => inTurn((histories) => histories.prepare(cut), undefined),
+  'histories.backTo': (cut) =>
+    inTurn((histories) => histories.backTo(cut), fallbacks()['histories.backTo']),
+  'histories.open': (number) =>
+    inTurn((histories) => histories.open(number), fallbacks()['histories.open']),
   'histories.adopt': (recording, name) =>
-    on((of) => of.adopt(recording, name), none()['histories.adopt']),
-  'histories.undo': (which) => on((of) => of.undo(which), none()['histories.undo']),
+    inTurn((histories) => histories.adopt(recording, name), fallbacks()['histories.adopt']),
+  'histories.undo': (which) =>
+    inTurn((histories) => histories.undo(which), fallbacks()['histories.undo']),
   'histories.rename': (number, name) =>
-    on((of) => of.rename(number, name), none()['histories.rename']),
-  'histories.remove': (number) => on((of) => of.remove(number), none()['histories.remove']),
-  'histories.export': (number) => on((of) => of.export(number), none()['histories.export']),
-  'histories.link': (number) => on((of) => of.link(number), none()['histories.link']),
+    inTurn((histories) => histories.rename(number, name), fallbacks()['histories.rename']),
+  'histories.remove': (number) =>
+    inTurn((histories) => histories.remove(number), fallbacks()['histories.remove']),
+  'histories.export': (number) =>
+    inTurn((histories) => histories.export(number), fallbacks()['histories.export']),
+  'histories.link': (number) =>
+    inTurn((histories) => histories.link(number), fallbacks()['histories.link']),
 });

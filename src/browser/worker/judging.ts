@@ -22,6 +22,7 @@ export class Judging {
   readonly #newMonitor: () => InvariantMonitor | null;
   #monitor: InvariantMonitor | null = null;
   #unjudged: JournalRecord[] = [];
+  /** The names of the protocol rules that are switched off or replaced. */
   readonly #broken = new Set<string>();
   #violations: readonly ProvenViolation[] = [];
 

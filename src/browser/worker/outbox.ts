@@ -25,10 +25,12 @@ export class RecordOutbox {
   settle: () => Promise<void> | null = () => null;
   /** Resolves once everything that was flushed has been sent. Null if it already has. */
   sent: Promise<void> | null = null;
+  /** Flushed batches that cannot be sent until their records are stored. */
   readonly #waiting = new Set<ConductorEvent>();
   #unread = 0;
   /** Backpressure applies only after the page has acknowledged records at least once. */
   #reports = false;
+  /** Callbacks that resume the simulation once the page has caught up. */
   readonly #held: (() => void)[] = [];
 
   constructor(post: (news: ConductorEvent) => void, wallMs: () => number) {

@@ -23,7 +23,9 @@ export class Playback {
   readonly #recording: Played;
   readonly #onEnd: OnEnd | undefined;
   readonly #dropped: DroppedCommand[] = [];
+  /** False once the replay has failed to arrive at a recorded position exactly. */
   #fits = true;
+  /** The index of the next command to issue. */
   #given = 0;
 
   constructor(conductor: Conductor, recording: Played, onEnd?: OnEnd) {

@@ -61,10 +61,13 @@ export class PlaygroundFollower implements Upstream {
   #state = INITIAL_STATE;
   /** Null once the socket is closed. Messages that it already delivered are still replayed. */
   #socket: FeedSocket | null = null;
+  /** The local cluster that mirrors the playground. */
   #copy: ActiveCluster | null = null;
   #queue: (FeedSegment | FeedBatch)[] = [];
   #playback: Playback | null = null;
+  /** The journal's length when the user began to view the past, or null otherwise. */
   #heldAt: number | null = null;
+  /** The id of the last request sent to the playground. `#answers` is keyed by these ids. */
   #orders = 0;
   readonly #answers = new Map<number, (answered: Answered | null) => void>();
   /** Callbacks waiting for the next message. */

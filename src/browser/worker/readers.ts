@@ -13,6 +13,7 @@ import type { Savepoints } from './savepoints.ts';
 /** The readers' state, as saved in a checkpoint. */
 export interface ReadersState {
   readonly lab: ReturnType<LabCore['save']>;
+  /** The virtual time at which the last in-flight message or write completes. */
   readonly underWay: Micros;
   readonly judging: ReturnType<Judging['save']>;
 }

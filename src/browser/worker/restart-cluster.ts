@@ -48,6 +48,7 @@ export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
 /** Where a cluster was when this page switched away from it, so that it can resume without a power cut. */
 export interface ParkedPosition {
   readonly commands: readonly TimedCommand[];
+  /** The simulation's position in virtual time. */
   readonly stand: StoredClock;
   readonly hash: string;
 }

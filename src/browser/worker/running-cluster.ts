@@ -83,7 +83,9 @@ export class RunningCluster {
   /** Where each cluster left off when the page switched away from it, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
+  /** The id of the newest notice. */
   #notices = 0;
+  /** Set when the user cancels a replay, to the error that ends it. */
   #rerunEnds: RerunEnded | null = null;
   /** Resolves when an abandoned cluster's nodes have released their disks. */
   #ending: Promise<void> | undefined;

@@ -49,7 +49,7 @@ export async function startRecording(
   const { recording } = opened;
   const { cluster, home } = place;
   if (from === 'beginning') {
-    const onEnd = async (fitted: RebaseCheck) => void (await compare(opened, fitted, place));
+    const onEnd = async (check: RebaseCheck) => void (await compare(opened, check, place));
     await cluster.run(
       (environment) => startAtBeginning(home, planOf(recording), environment),
       (live) => new Playback(live.conductor, recording, onEnd),
@@ -57,17 +57,17 @@ export async function startRecording(
     return null;
   }
   let result: RebaseCheck | undefined;
-  const onRun = (fitted: RebaseCheck) => void (result = fitted);
+  const onRun = (check: RebaseCheck) => void (result = check);
   await cluster.run((environment) => startFromRecording(home, recording, environment, onRun));
   return compare(opened, must(result, 'the result of the replay'), place);
 }
 
 async function compare(
   { recording, hash, build }: ImportedRecording,
-  fitted: RebaseCheck,
+  check: RebaseCheck,
   { cluster, historyStore, id }: ImportTarget,
 ): Promise<Divergence | null> {
-  const divergence = divergenceOf(fitted, hash);
+  const divergence = divergenceOf(check, hash);
   if (divergence === null) return null;
   await saveHistory(
     historyStore,

@@ -30,12 +30,13 @@ export interface Axes extends ChartSize {
   readonly value: ValueAxis;
   readonly columns: readonly ChartColumn[];
   readonly columnLabels: readonly ColumnLabel[];
+  /** The strips above and below the plot. */
   readonly shelves: readonly ChartStrip[];
   readonly hasLegend: boolean;
 }
 
 const NARROW = 880;
-const LINE = 18;
+const LINE_HEIGHT = 18;
 const GAP = 10;
 /** The maximum combined height of the column labels and the axis title. */
 const FOOTER_MAX = 72;
@@ -70,10 +71,12 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
   const right = hasLegend ? width : width - LABELS_WIDTH;
   const columns = chartColumnsOf(experiment.x, left, right);
   const named = columnLabels(experiment.x, columns, { width, type });
-  const base = height - FOOTER_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE);
-  const headerHeight = LINE + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
+  const base = height - FOOTER_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE_HEIGHT);
+  const headerHeight = LINE_HEIGHT + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
   const stripHeight = (kind: StripKind): number =>
-    kind === 'yes' || kind === 'no' ? Math.max(LINE, (base - headerHeight) / 9) : LINE;
+    kind === 'yes' || kind === 'no'
+      ? Math.max(LINE_HEIGHT, (base - headerHeight) / 9)
+      : LINE_HEIGHT;
   const taken = (kinds: readonly StripKind[]): number =>
     sum(kinds, (kind) => stripHeight(kind) + GAP);
   const stacked = (kinds: readonly StripKind[], from: number): ChartStrip[] =>
@@ -83,7 +86,7 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
       height: stripHeight(kind),
     }));
   const top = headerHeight + taken(above);
-  const bottom = Math.max(top + LINE, base - taken(below));
+  const bottom = Math.max(top + LINE_HEIGHT, base - taken(below));
   const shelves = [...stacked(above, headerHeight), ...stacked(below, bottom + GAP)];
   const value = valueAxis(span, top, bottom);
   return {
@@ -127,7 +130,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
     nameMark(axes, STRIP_NAMES[kind](), top + height / 2),
   ]);
   const names = axes.columnLabels.map(({ text, x, row }): ChartMark => {
-    const y = base + (row + 1) * LINE;
+    const y = base + (row + 1) * LINE_HEIGHT;
     return { kind: 'text', x, y, text, size: type, fill: 'muted', anchor: 'middle' };
   });
   const title = clippedTo(experiment.x.label, type + 1, right - left, true);

@@ -11,7 +11,7 @@ import type { PlacedPoint } from './place-points.ts';
 import type { PlotData } from './plot-data.ts';
 
 const LINE_WIDTH = 3;
-const STRIPE = 14;
+const DASH_LENGTH = 14;
 const BAND_OPACITY = 0.12;
 
 const bySeries = (points: readonly PlacedPoint[]): [number, PlacedPoint[]][] =>
@@ -96,7 +96,10 @@ export function seriesLines({ experiment }: PlotData, points: readonly PlacedPoi
     const common = segments.filter((other) => meet(other.from, from) && meet(other.to, to));
     const covered = common.indexOf(segment);
     const look = { stroke: seriesStyle(series).paint, strokeWidth };
-    const dash = [(common.length - covered) * STRIPE - LINE_WIDTH, covered * STRIPE + LINE_WIDTH];
+    const dash = [
+      (common.length - covered) * DASH_LENGTH - LINE_WIDTH,
+      covered * DASH_LENGTH + LINE_WIDTH,
+    ];
     return lineMark(from, to, covered === 0 ? look : { ...look, dash });
   });
 }

@@ -25,11 +25,11 @@ export function placePoints(plotted: PlotData, { columns, value }: Axes): Placed
   return columns.flatMap((column) => {
     const points = plotted.points.filter((point) => point.column === column.index);
     const width = column.room / points.length;
-    const among = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
+    const spreadX = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
       column.x + (all.indexOf(point) - (all.length - 1) / 2) * step;
     return points.map((point) => {
       const lane = {
-        x: among(points, point, width),
+        x: spreadX(points, point, width),
         room: points.length > 1 ? width * 0.85 : width,
       };
       const { x, room } = sharesColumn ? column : lane;
@@ -38,7 +38,7 @@ export function placePoints(plotted: PlotData, { columns, value }: Axes): Placed
       const close = points.filter(
         (other) => Math.abs((heightOf(other) ?? Infinity) - y) < MARKER_RADIUS,
       );
-      const aside = among(close, point, Math.min(width, 2 * MARKER_RADIUS));
+      const aside = spreadX(close, point, Math.min(width, 2 * MARKER_RADIUS));
       return { ...point, x, room, lane, marker: { x: sharesColumn ? aside : x, y } };
     });
   });

@@ -42,9 +42,10 @@ const THEORY_LINES: readonly ChartMarkStyle[] = [
   { stroke: 'ink', strokeWidth: 2, dash: [0.1, 5] },
 ];
 
-const inTurn = <T>(all: readonly T[], index: number): T => must(all[index % all.length], 'a look');
+const cyclicAt = <T>(all: readonly T[], index: number): T =>
+  must(all[index % all.length], 'a look');
 
-export const seriesStyle = (series: number): SeriesStyle => inTurn(SERIES, series);
+export const seriesStyle = (series: number): SeriesStyle => cyclicAt(SERIES, series);
 
 export const MARKER_RADIUS = 6;
 
@@ -61,8 +62,8 @@ export const seriesMarker = (series: number, at: ChartPoint): ChartMark =>
   shapeMark(seriesStyle(series).shape, at, seriesStyle(series).paint);
 
 export const theoryMarker = (theory: number, at: ChartPoint): ChartMark =>
-  shapeMark(inTurn(THEORY_SHAPES, theory), at, 'ink');
+  shapeMark(cyclicAt(THEORY_SHAPES, theory), at, 'ink');
 
-export const theoryLine = (theory: number): ChartMarkStyle => inTurn(THEORY_LINES, theory);
+export const theoryLine = (theory: number): ChartMarkStyle => cyclicAt(THEORY_LINES, theory);
 
 export const GUESS_LINE: ChartMarkStyle = { stroke: 'ink', strokeWidth: 2, dash: [5, 5] };

@@ -6,9 +6,9 @@ import { oddsOf, type OddsStep } from './odds.ts';
 import { drawnValue, type Draw } from './work/draws.ts';
 
 /** A draw counts as significant if it moves the odds by this many standard errors. */
-const CLEAR = 2.5;
+const SIGNIFICANT = 2.5;
 /** The fractions of reruns whose draws count as close to the original. Several are tried, since how close matters varies. */
-const NEAR = [0.05, 0.15, 0.4];
+const NEAR_SHARES = [0.05, 0.15, 0.4];
 
 /** The fallback order if no draw is significant: kinds with the widest range of values come first. */
 const BY_RANGE: readonly Draw['kind'][] = [
@@ -39,7 +39,7 @@ function influenceOf(
   if (base === 0 || base === 1) return 0;
   const distances = values.map((value) => Math.abs((value ?? Infinity) - drawnValue(draw)));
   const sorted = Float64Array.from(distances).toSorted();
-  const reaches = NEAR.map((share) => sorted[Math.floor(share * sorted.length)] ?? 0);
+  const reaches = NEAR_SHARES.map((share) => sorted[Math.floor(share * sorted.length)] ?? 0);
   const groups = [
     ...reaches.map((reach) => distances.map((distance) => distance <= reach)),
     values.map((value) => value !== null && value <= drawnValue(draw)),
@@ -66,7 +66,7 @@ export function responsibleDraws(
       return { draw, influence: influenceOf(draw, values, change) };
     })
     .toSorted((a, b) => b.influence - a.influence);
-  const least = Math.max(CLEAR, (ranked[0]?.influence ?? 0) / 2);
+  const least = Math.max(SIGNIFICANT, (ranked[0]?.influence ?? 0) / 2);
   const clear = ranked.filter(({ influence }) => influence >= least).map(({ draw }) => draw);
   const [first, ...others] =
     clear.length > 0

@@ -31,6 +31,7 @@ export interface OddsStep {
 }
 
 export interface Odds {
+  /** The scan of the original run. */
   readonly survey: RunScan;
   /** The number of reruns from each sampled moment. */
   readonly runs: number;

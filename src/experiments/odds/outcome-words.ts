@@ -12,6 +12,7 @@ export interface OutcomeWords {
   readonly event: string;
   /** A detail that distinguishes the outcome from others of its kind. */
   readonly detail: string;
+  /** The label that offers a rerun in which the outcome does not happen. */
   readonly watchWithout: string;
 }
 

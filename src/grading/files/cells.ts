@@ -30,7 +30,7 @@ export function filledColumns(rows: readonly SheetRow[]): string[][] {
 export const mostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
   cells.filter(test).length > cells.length / 2;
 
-const ANSWERS = new Set(
+const YES_NO_WORDS = new Set(
   `yes, no, y, n, x, true, false, on, off, maybe, n/a, present, absent, late, attended, attending, not attending,
     checked in, not checked in, accepted, declined, tentative, active, inactive, internal, external, ja, nein, wahr,
     falsch, oui, non, vrai, faux, sí, verdadero, falso, sim, não, verdadeiro, vero, nee, nej, nei, kyllä, ei, tak, nie,
@@ -44,5 +44,5 @@ const ANSWERS = new Set(
 export const areYesOrNo = (cells: readonly string[]): boolean =>
   mostly(
     cells.filter((cell) => /\p{L}/u.test(cell)),
-    (cell) => ANSWERS.has(nameWords(cell).join(' ')),
+    (cell) => YES_NO_WORDS.has(nameWords(cell).join(' ')),
   );

@@ -57,6 +57,7 @@ export interface Submission extends Origin {
 
 interface ReadContext extends Origin {
   readonly depth: number;
+  /** How much may still be unpacked from this source. */
   readonly room: UnzipBudget;
 }
 

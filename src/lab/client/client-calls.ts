@@ -21,6 +21,7 @@ class WatchedPromise<T> extends Promise<T> {
 }
 
 export class ClientCalls {
+  /** The pending calls. A parked call advances time only if it is awaited. */
   readonly #open = new Set<{ isAwaited: boolean; isParked: boolean }>();
   readonly #startsParked: boolean;
   readonly #onAwaited: () => void;

@@ -47,9 +47,9 @@ export class ProgramCalls {
     lab: LabCore,
     id: number,
     call: ProgramCall,
-    lines: BeginLine,
+    beginLine: BeginLine,
   ): Promise<ProgramProgress> {
-    const begun = await begin(lab, call, lines);
+    const begun = await begin(lab, call, beginLine);
     const end = (answer: unknown): void => void this.#ended.push({ id, type: begun.type, answer });
     if (begun.type === 'answered') end(begun.answer);
     else if (begun.type === 'again') end(null);
@@ -68,11 +68,11 @@ export class ProgramCalls {
 async function begin(
   lab: LabCore,
   call: ProgramCall,
-  lines: BeginLine,
+  beginLine: BeginLine,
 ): Promise<StartedCall<unknown>> {
   switch (call.type) {
     case 'run':
-      return lines(call.line);
+      return beginLine(call.line);
     case 'until':
       return lab.beginUntil(call.condition, call.within);
     case 'step':

@@ -47,9 +47,11 @@ export class Program {
   readonly #warnings = new Set<string | null>();
   #calls = 0;
   #reads = 0;
+  /** The number of `hold` calls in progress. Virtual time is frozen while it is nonzero. */
   #holds = 0;
   /** Incremented by each `#goOn` call, so that only the most recently scheduled idle check takes effect. */
   #changes = 0;
+  /** Whether a call is being started, so that later ones must wait in `#queue`. */
   #isInTurn = false;
   #isMoving = false;
 

@@ -62,15 +62,15 @@ const read = v.exactOptional(path.schema);
 const printPath = (by: ReadPath | undefined): string =>
   by === undefined ? '' : path.line(by, null);
 
-const written = entry(
+const ofPair = entry(
   { key: bytes, value: bytes },
   ({ type, key, value }) => `${type} ${wordOf(key)} ${wordOf(value)}`,
 );
 const ofKey = entry({ key: bytes }, ({ type, key }) => `${type} ${wordOf(key)}`);
 const printEnd = (req: { type: string; name: string | null }): string =>
   req.name === null ? req.type : `${req.type} ${req.name}`;
-const yes = v.exactOptional(v.literal(true));
-const modes = { pessimistic: yes, asyncCommit: yes, onePc: yes };
+const flag = v.exactOptional(v.literal(true));
+const modes = { pessimistic: flag, asyncCommit: flag, onePc: flag };
 const printModes = (req: TxnMode): string[] => [
   ...(req.readCommitted ? ['read-committed'] : req.pessimistic ? ['pessimistic'] : []),
   ...(req.asyncCommit ? ['async'] : []),
@@ -86,10 +86,10 @@ const printRange = ({ from, to, limit }: { from: string; to: string; limit: numb
 
 const request = unionSpec<ClientRequest>(
   {
-    put: written,
+    put: ofPair,
     get: entry({ key: bytes, read }, (req) => `get ${wordOf(req.key)}${printPath(req.read)}`),
     delete: ofKey,
-    scan: entry({ ...range, read, reverse: yes, keyOnly: yes }, (req) => {
+    scan: entry({ ...range, read, reverse: flag, keyOnly: flag }, (req) => {
       const how = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
       return `scan ${printRange(req)}${how}${printPath(req.read)}`;
     }),
@@ -109,17 +109,17 @@ const request = unionSpec<ClientRequest>(
       const previous = req.previous === null ? '--absent' : wordOf(req.previous);
       return `cas ${wordOf(req.key)} ${previous} ${wordOf(req.value)}`;
     }),
-    begin: entry({ name, ...modes, readCommitted: yes, at: v.exactOptional(timestamp) }, (req) => {
+    begin: entry({ name, ...modes, readCommitted: flag, at: v.exactOptional(timestamp) }, (req) => {
       const at = req.at === undefined ? [] : ['at', req.at];
       const as = req.name === null ? [] : ['as', req.name];
       return ['begin', ...printModes(req), ...at, ...as].join(' ');
     }),
     commit: entry(
-      { name, stepwise: yes },
+      { name, stepwise: flag },
       (req) => `${printEnd(req)}${req.stepwise ? ' --step' : ''}`,
     ),
     rollback: entry({ name }, printEnd),
-    'txn-put': written,
+    'txn-put': ofPair,
     'txn-get': entry(
       { key: bytes, read },
       (req) => `txn-get ${wordOf(req.key)}${printPath(req.read)}`,
@@ -129,8 +129,8 @@ const request = unionSpec<ClientRequest>(
       { ...range, read },
       (req) => `txn-scan ${printRange(req)}${printPath(req.read)}`,
     ),
-    insert: written,
-    lock: entry({ keys, wait: v.nullable(integer(0, 3_600_000)), onlyIfExists: yes }, (req) => {
+    insert: ofPair,
+    lock: entry({ keys, wait: v.nullable(integer(0, 3_600_000)), onlyIfExists: flag }, (req) => {
       const limit = req.wait === 0 ? ' --nowait' : ` --wait ${req.wait}ms`;
       const wait = req.wait === null ? '' : limit;
       const only = req.onlyIfExists ? ' --if-exists' : '';

@@ -12,7 +12,7 @@ import { entry, type SpecTable } from './table.ts';
 
 const perMillion = integer(0, 1_000_000);
 const message = v.strictObject({ node, n: count });
-const someNode = v.nullable(node);
+const nodeOrNull = v.nullable(node);
 const kind = v.nullable(
   v.pipe(
     v.string(),
@@ -34,7 +34,7 @@ const printJitter = (jitter: Micros): string =>
 const oneWay = entry({ from: node, to: node }, ({ type, from, to }) => `${type} ${from} ${to}`);
 const ofMessage = entry({ message }, (command) => `${command.type} ${printId(command.message)}`);
 const ofKind = (word: 'discard' | 'hold' | 'release') =>
-  entry({ kind, from: someNode, to: someNode }, (command) => {
+  entry({ kind, from: nodeOrNull, to: nodeOrNull }, (command) => {
     const from = command.from === null ? '' : ` from ${command.from}`;
     const to = command.to === null ? '' : ` to ${command.to}`;
     return `${word} ${command.kind ?? 'all'}${from}${to}`;
@@ -46,7 +46,7 @@ export const network: SpecTable<Command, NetworkCommand['type']> = {
     return `partition ${sides}${command.oneWay ? ' --oneway' : ''}`;
   }),
   isolate: entry({ node }, (command) => `isolate ${command.node}`),
-  heal: entry({ node: someNode }, (command) =>
+  heal: entry({ node: nodeOrNull }, (command) =>
     command.node === null ? 'heal' : `heal ${command.node}`,
   ),
   latency: entry(

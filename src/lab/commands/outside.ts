@@ -31,7 +31,7 @@ const some = <Item extends v.GenericSchema>(item: Item) =>
     list(item),
     v.minLength(1, () => t('must not be empty')),
   );
-const yes = v.exactOptional(v.literal(true));
+const optionalTrue = v.exactOptional(v.literal(true));
 const key = bytes;
 const keys = some(key);
 
@@ -40,7 +40,13 @@ const raw = unionSpec<RawRequest>(
     'raw-get': part({ key }),
     'raw-put': part({ key, value: bytes }),
     'raw-delete': part({ key }),
-    'raw-scan': part({ startKey: key, endKey: key, limit: amount, reverse: yes, keyOnly: yes }),
+    'raw-scan': part({
+      startKey: key,
+      endKey: key,
+      limit: amount,
+      reverse: optionalTrue,
+      keyOnly: optionalTrue,
+    }),
     'raw-batch-get': part({ keys: list(key) }),
     'raw-checksum': part({ startKey: key, endKey: key }),
     'raw-batch-put': part({ pairs: list(v.strictTuple([key, bytes])) }),

@@ -38,6 +38,7 @@ export interface ProtocolRun {
   readonly trace: Trace;
   /** The time of the commit point, after which the transfer can no longer fail. */
   readonly committedAt: Micros;
+  /** The second client's read, or null unless `kill` was set. */
   readonly reader: FollowUpRead | null;
 }
 
@@ -51,6 +52,7 @@ export interface Comparison {
   readonly transfer: TransferToCompare;
   /** The one-way latency of every link. */
   readonly latency: Micros;
+  /** One run per commit protocol. */
   readonly ways: readonly ProtocolRun[];
 }
 

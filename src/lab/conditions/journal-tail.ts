@@ -42,6 +42,7 @@ export class JournalTail {
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
+  /** The record number from which the per-type lists are complete. */
   #wholeFrom = 0;
 
   /** Returns the record counts, overall and per type. */

@@ -54,8 +54,8 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
     };
   const read = readAsTyped(line, names);
   const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  const today = again.ok ? again : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
-  const meant = edition === FIRST_EDITION ? asFirstEdition(line, names, today) : today;
+  const newest = again.ok ? again : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
+  const meant = edition === FIRST_EDITION ? asFirstEdition(line, names, newest) : newest;
   if (meant.ok || !looksLikeSchedule(line)) return meant;
   const reason = t(
     'This looks like a schedule, which the console does not run. Give it to `loom schedule`, or paste it into the page’s palette.',
@@ -76,19 +76,19 @@ function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
  * Parses a line as engine version 1 did, so that old scripts keep their meaning. If that fails, uses the current parser's
  * result.
  */
-function asFirstEdition(line: string, names: ConsoleNames, today: LineRead): LineRead {
+function asFirstEdition(line: string, names: ConsoleNames, newest: LineRead): LineRead {
   const then = readAsTyped(line, names, { isFirstEdition: true });
-  if (!then.ok) return today;
+  if (!then.ok) return newest;
   const meant = commandLine(then.action);
   const first =
     meant === null
       ? t('Edition 1 accepts this line.')
       : t('Edition 1 reads this line as `{line}`.', { line: meant });
-  const now = today.ok ? commandLine(today.action) : null;
-  if (today.ok && now === meant) return today;
-  const later = today.ok
+  const now = newest.ok ? commandLine(newest.action) : null;
+  if (newest.ok && now === meant) return newest;
+  const later = newest.ok
     ? t('Later editions read `{line}`.', { line: String(now) })
-    : t('Later editions refuse it: {reason}', { reason: today.reason });
+    : t('Later editions refuse it: {reason}', { reason: newest.reason });
   return { ...then, warning: paragraph([first, later]) };
 }
 

@@ -66,7 +66,7 @@ const allKeysWords = (kind: KeySpace): string =>
 const otherThan = (space: KeySpace): KeySpace => (space === 'raw' ? 'txn' : 'raw');
 
 /** Checks whether the key is missing from this key space (raw or transactional) but exists in the other. */
-const isMissed = (world: World, space: KeySpace, key: Bytes): boolean =>
+const isInOtherSpace = (world: World, space: KeySpace, key: Bytes): boolean =>
   kindOfKey(world, key) === otherThan(space) && valueIn(world, space, key) === null;
 
 const isEmptyKind = (world: World, space: KeySpace): boolean =>
@@ -74,7 +74,7 @@ const isEmptyKind = (world: World, space: KeySpace): boolean =>
 
 function meantSplit(world: World, space: KeySpace, key: Bytes): LineSuggestion | null {
   const isEmpty = isEmptyKind(world, space);
-  if (!isEmpty && !isMissed(world, space, key)) return null;
+  if (!isEmpty && !isInOtherSpace(world, space, key)) return null;
   return {
     line: printTry({ type: 'split', key }),
     reason: isEmpty ? allKeysWords(otherThan(space)) : kindWords(key, otherThan(space)),
@@ -97,7 +97,7 @@ function meantRequest(world: World, client: NodeId, request: ClientRequest): Lin
     return isEmptyKind(world, space) && newKeyKind(world) === 'txn'
       ? { line: fitted, reason: allKeysWords('txn') }
       : null;
-  const key = keysNamed(request).find((each) => isMissed(world, space, each));
+  const key = keysNamed(request).find((each) => isInOtherSpace(world, space, each));
   if (key === undefined) return null;
   const effect = effectOf(request, space, shown(key));
   return {
@@ -108,7 +108,7 @@ function meantRequest(world: World, client: NodeId, request: ClientRequest): Lin
 }
 
 function meantStaleRead(world: World, keys: readonly Bytes[], line: string): LineSuggestion | null {
-  const raw = keys.filter((key) => isMissed(world, 'txn', key));
+  const raw = keys.filter((key) => isInOtherSpace(world, 'txn', key));
   const own = raw.find((key) => !world.samples.raw.includes(key));
   const effect = t('A stale read sees only transactional keys.');
   if (own !== undefined) return { line: null, reason: kindWords(own, 'raw'), effect };
@@ -142,7 +142,9 @@ function lineFor(world: World, client: NodeId, request: ClientRequest): string |
     case 'delete':
       return printTry({ type: 'request', client, request });
     case 'move':
-      if (keys.some((each) => isMissed(world, 'txn', each) && !world.samples.raw.includes(each)))
+      if (
+        keys.some((each) => isInOtherSpace(world, 'txn', each) && !world.samples.raw.includes(each))
+      )
         return null;
       // `try move` accepts no commit modes, so just suggest converting the keys. The user can then retype the transfer.
       return request.pessimistic || request.asyncCommit || request.onePc

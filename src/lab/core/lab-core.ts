@@ -97,11 +97,14 @@ export class LabCore {
   } | null = null;
   /** Whether the page should get the records of the current call in a single batch. */
   isUnseen = false;
+  /** The remote cluster that this lab mirrors, or null if it runs its own. */
   upstream: Upstream | null = null;
   /** The engine version, which affects how console lines are parsed. */
   readonly edition: number;
   readonly #options: LabOptions;
+  /** Returns the lazily loaded code from deferred-parts.ts. */
   readonly #parts: () => typeof labParts;
+  /** The cached vocabulary: the names and functions that conditions can use. */
   #known: Vocabulary | null = null;
   /** Variables such as `$term` that expressions can use, in addition to the built-in names. */
   readonly #bound: Record<string, () => Value> = {};

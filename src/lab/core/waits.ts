@@ -45,6 +45,7 @@ interface Pending {
    */
   limit: Micros;
   isCanceled: boolean;
+  /** Whether a `step` wait has taken its step. */
   isTaken: boolean;
 }
 
@@ -61,6 +62,7 @@ export class Waits {
    * so a batch can finish a few simulation inputs late. Programs' journal hashes depend on this exact behavior.
    */
   #lastParts: readonly Pending[] = [];
+  /** The number of waits that have ended so far. */
   #ended = 0;
   #isInSlice = false;
 

@@ -9,17 +9,17 @@ import type { JournalTail } from '../conditions/journal-tail.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 
 export function queryOf(world: World, journal: JournalTail, now: Micros): Query {
-  const asked = { world, records: journal, now };
+  const query = { world, records: journal, now };
   const isAtRisk =
     (world.cluster.broken ?? []).length > 0 ||
     lastCommand(
-      asked,
+      query,
       world.at,
       (command) =>
         ['rule', 'clock'].includes(faultOf(command)?.kind ?? '') ||
         (command.type === 'disk' && command.fault.type === 'lying'),
     ) !== null;
   // Skip the invariant checkers if early records have been discarded, because they need the complete journal.
-  if (!isAtRisk || journal.first > 0) return asked;
-  return { ...asked, violations: new InvariantMonitor().observe(journal.since(0)) };
+  if (!isAtRisk || journal.first > 0) return query;
+  return { ...query, violations: new InvariantMonitor().observe(journal.since(0)) };
 }

@@ -44,6 +44,7 @@ import { isAutomatic, type Command } from '../../sim/command.ts';
 /** A separate copy of the cluster that has been replayed to a chosen moment, but has not replaced the live one yet. */
 export interface HistoryDraft {
   readonly conductor: Conductor;
+  /** One sentence for each command that the replay had to drop. */
   readonly dropped: readonly string[];
   /** Calls `store`, and makes this draft the live history if that succeeds. The current history is paused meanwhile. */
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;

@@ -17,6 +17,7 @@ export interface InMemory {
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
   /** The in-memory node hosts. Pass your own to inspect their disks afterward. */
   readonly hosts?: ReturnType<typeof memoryHosts>;
+  /** Set this to false to skip hashing the journal, which makes the run faster. */
   readonly isHashed?: boolean;
   readonly lab?: Partial<LabOptions>;
 }

@@ -11,6 +11,7 @@ export interface PdNotation {
   readonly memberUrls: (member: NodeId) => { readonly peer: string; readonly client: string };
   /** A store's fields other than its id, labels and state name. */
   readonly storeFields: (store: StoreInfo) => object;
+  /** Converts a Region's start or end key to the form that is printed. */
   readonly bound: (bound: Bytes) => Bytes;
   readonly diskSize: (bytes: number) => number | string;
   readonly regionSize: (bytes: number) => number;

@@ -20,16 +20,16 @@ export function unitsOfBase64Url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const units = new Uint8Array(Math.floor((text.length * 3) / 4));
   let bits = 0;
-  let held = 0;
+  let bitCount = 0;
   let next = 0;
   for (const char of text) {
     const digit = DIGITS.indexOf(char);
     if (digit < 0) return null;
     bits = ((bits << 6) | digit) & 0xffffff;
-    held += 6;
-    if (held < 8) continue;
-    held -= 8;
-    units[next] = (bits >>> held) & 0xff;
+    bitCount += 6;
+    if (bitCount < 8) continue;
+    bitCount -= 8;
+    units[next] = (bits >>> bitCount) & 0xff;
     next += 1;
   }
   return units;

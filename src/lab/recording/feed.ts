@@ -46,6 +46,7 @@ export type FromPlayground =
       readonly records: number;
     };
 
+/** What a tab can ask the playground to do: issue a command, pause or resume, or take one step. */
 const ORDER = v.variant('type', [
   // The lab validates the rest of the command (gate.ts).
   v.object({

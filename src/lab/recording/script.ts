@@ -40,7 +40,7 @@ export interface ScriptLine {
   readonly text: string;
 }
 
-interface Head {
+interface Header {
   stores: number;
   clients: number;
   seed: number;
@@ -57,7 +57,7 @@ export function readScript(
   text: string,
   given: number | null = null,
 ): Read<{ readonly script: Script }> {
-  const head: Head = { stores: 3, clients: 1, seed: 1, settings: {} };
+  const head: Header = { stores: 3, clients: 1, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
   const warnings: string[] = [];
   let named: number | null = null;
@@ -155,7 +155,7 @@ function readEditionLine(
 }
 
 /** Checks whether engine version 1 treated this capitalized header line as a command. For example, `Set a 1` wrote a key. */
-function wasCommand([typed = '', ...args]: readonly string[], { stores }: Head): boolean {
+function wasCommand([typed = '', ...args]: readonly string[], { stores }: Header): boolean {
   const word = typed.toLowerCase();
   if (word === typed) return false;
   return word === 'set' || (word === 'stores' && Number(args.join(' ') || NaN) <= stores);
@@ -163,7 +163,7 @@ function wasCommand([typed = '', ...args]: readonly string[], { stores }: Head):
 
 /** Applies a header line. Returns null on success, an error message, or `IS_COMMAND`. */
 function readHead(
-  head: Head,
+  head: Header,
   [typed = '', ...args]: readonly string[],
 ): string | null | typeof IS_COMMAND {
   const word = typed.toLowerCase();

@@ -43,8 +43,8 @@ export class ClusterEffect {
 
   isOver(): boolean {
     const world = this.#world;
-    const isOrder = this.#has('admin', 'campaign', 'pd');
-    if (isOrder && world.flights.some((flight) => carriesCommand(flight, this.#since)))
+    const isAdmin = this.#has('admin', 'campaign', 'pd');
+    if (isAdmin && world.flights.some((flight) => carriesCommand(flight, this.#since)))
       return false;
     const regions = mapRegions(world);
     return (

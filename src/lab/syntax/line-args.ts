@@ -38,8 +38,10 @@ type LinePlace = Pick<Token, 'from' | 'to'>;
 
 export class Args {
   readonly #tokens: Token[];
+  /** The position in the line at which a missing argument is reported. */
   readonly #end: number;
   readonly #wholeUsage: string;
+  /** The tokens as typed, before options are split into their parts. */
   readonly #typed: readonly Token[];
   readonly names: ConsoleNames;
   /** Whether the line begins with `pd-ctl`, and so should get pd-ctl's output format. */

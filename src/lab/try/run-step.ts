@@ -23,6 +23,7 @@ export type IssueCommand = (command: Command, mark: Mark) => Promise<RunAnswer &
 
 /** The time limit for a step, long enough for an election. After that, the page shows what the step is waiting for. */
 export const STEP_WITHIN: Micros = 8_000_000;
+/** The time limit for each request of `spreadKeys`. */
 const SPREAD_WITHIN: Micros = 2_000_000;
 
 interface StepPlan extends Pick<ActionPlan, 'commands' | 'hint'> {

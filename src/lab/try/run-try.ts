@@ -46,6 +46,7 @@ const POLL_INTERVAL: Micros = 10_000;
 const WITHIN_A_HOP: Micros = 1000;
 /** Extra time for followers to apply an entry, which they do one message delay after the leader. */
 const SETTLED: Micros = 100_000;
+/** The longest wait for a stale read to become possible. */
 const STALE_READY_WITHIN: Micros = 10_000_000;
 /** A margin for the client's estimate of PD's time, which lags by the network delay. */
 const ESTIMATE_LAG: Micros = 500_000;

@@ -28,9 +28,9 @@ function adminAction(args: Args, region: number, request: AdminRequest): LineAct
   return toAction({ type: 'admin', node: leader.text, region, request });
 }
 
-type Simple = RequestedChange['do'];
+type ChangeKind = RequestedChange['do'];
 
-const changeVerb = (word: Simple, what: () => string): Verb => ({
+const changeVerb = (word: ChangeKind, what: () => string): Verb => ({
   usage: `${word} [REGION] STORE [at STORE]`,
   what,
   example: `${word} r1 s3 at s1`,

@@ -13,11 +13,12 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import { labelValue } from './pd.ts';
 import { readStepRequest } from './try-step.ts';
 
-type Fitted = (typeof ADAPTED_REQUESTS)[number];
+type RequestVerb = (typeof ADAPTED_REQUESTS)[number];
 
-const isFitted = (word: string): word is Fitted => ADAPTED_REQUESTS.some((each) => each === word);
+const isRequestVerb = (word: string): word is RequestVerb =>
+  ADAPTED_REQUESTS.some((each) => each === word);
 
-function readRequest(word: Fitted, args: Args, client: NodeId): TryRequest {
+function readRequest(word: RequestVerb, args: Args, client: NodeId): TryRequest {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
   // Reject a keyless `read at 12`, which parses as a query rather than a client request.
@@ -48,7 +49,7 @@ function readTryRequest(args: Args, client: NodeId): TryRequest {
     ],
     'action',
   );
-  if (isFitted(type)) return readRequest(type, args, client);
+  if (isRequestVerb(type)) return readRequest(type, args, client);
   if (type === 'step') return readStepRequest(args, client);
   if (type === 'zone') return { type, node: anyNode(args), zone: labelValue(args, 'zone') };
   if (type === 'write') return { type, restartsStores: args.flag('restart') };

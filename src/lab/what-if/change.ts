@@ -23,6 +23,7 @@ import { ruleIdOf } from '../../sim/broken-rules.ts';
 export interface RecordedAction extends TimedCommand {
   /** The recording index of the action's first command, not counting its setup or an enclosing `begin`. */
   readonly index: number;
+  /** The action's main commands, without its setup or an enclosing `begin` and `commit`. */
   readonly asked: readonly Command[];
 }
 

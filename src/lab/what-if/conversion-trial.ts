@@ -46,6 +46,7 @@ export class ConversionTrial {
   readonly #operations = new Map<string, Operation>();
   /** Maps each operation number, and each client's latest workload, to the index of the command that started it. */
   readonly #origins = new Map<number | string, number>();
+  /** The index of the recorded command that is being issued, or -1. */
   #giving = -1;
 
   readonly listeners: RebaseOptions = {

@@ -26,6 +26,7 @@ import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.
 interface Variation {
   /** Checks whether the command at `index` comes after the histories diverge, and so may be replaced. */
   readonly isFree: (index: number) => boolean;
+  /** The recording index of the action that the change applies to, if any. */
   readonly moved?: number;
   /** Runs the changed history from the beginning, and reports commands by their index in the recording. */
   readonly run: (replaced: Replacements, options: RebaseOptions) => Promise<unknown>;
@@ -46,7 +47,7 @@ export async function fitConversion(recording: Recording, variation: Variation):
   const { run, onProgress = () => undefined } = variation;
   const fitting = new Fitting(recording, variation);
   if (!fitting.isNeeded()) return fitting;
-  let meant: readonly StrayWrite[] | undefined;
+  let originalStrays: readonly StrayWrite[] | undefined;
   // Dry-run again after each repair, because a repair changes the rest of the run.
   for (;;) {
     const trial = new ConversionTrial(recording);
@@ -54,12 +55,14 @@ export async function fitConversion(recording: Recording, variation: Variation):
     const found = trial.strays();
     // Ignore wrong-kind writes that the original run also has, since the user may have mixed raw and transactional keys
     // on purpose.
-    if (found.length > 0 && meant === undefined) {
+    if (found.length > 0 && originalStrays === undefined) {
       const original = new ConversionTrial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
-      meant = original.strays();
+      originalStrays = original.strays();
     }
-    const strays = found.filter((stray) => !meant?.some((each) => equalPlain(each, stray)));
+    const strays = found.filter(
+      (stray) => !originalStrays?.some((each) => equalPlain(each, stray)),
+    );
     if (!fitting.repair(trial, strays)) return fitting;
   }
 }

@@ -17,7 +17,7 @@ export interface KeyContent {
   readonly locked: boolean;
 }
 
-/** One key in both histories. */
+/** One key in both histories: `yours` is the original run, and `other` is the changed one. */
 export interface KeyPair {
   readonly space: KeySpace;
   /** The key's display name. A raw key is labeled as raw if a transactional key has the same name. */

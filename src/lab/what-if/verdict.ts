@@ -44,10 +44,10 @@ interface Clause {
   readonly beginsWithName: boolean;
 }
 
-const afterName = (text: string): Clause => ({ text, beginsWithName: true });
-const inOwnWords = (text: string): Clause => ({ text, beginsWithName: false });
+const nameClause = (text: string): Clause => ({ text, beginsWithName: true });
+const plainClause = (text: string): Clause => ({ text, beginsWithName: false });
 
-const NAMED = 3;
+const LISTED_MAX = 3;
 /** The smallest difference in waiting time to report. Latency is random, so any change shifts later waits a bit. */
 const NOTICEABLE: Micros = 50_000;
 
@@ -93,7 +93,7 @@ export function whatIfVerdict(
   const [first, ...more] = [
     ...invariants,
     ...rates,
-    ...(data === null ? [] : [afterName(data)]),
+    ...(data === null ? [] : [nameClause(data)]),
     ...rest,
   ];
   if (first === undefined) {
@@ -128,11 +128,11 @@ function noDifferenceWords(isRuleOff: boolean, isUnsettled: boolean): string {
 const sentence = ({ text, beginsWithName }: Clause): string =>
   asSentence(beginsWithName ? text : capital(text));
 
-/** Keeps the first `NAMED` clauses, and replaces any others with one clause that says how many there are. */
+/** Keeps the first `LISTED_MAX` clauses, and replaces any others with one clause that says how many there are. */
 function few(clauses: readonly string[], rest: (count: number) => string): Clause[] {
-  const named = [...new Set(clauses.slice(0, NAMED))];
+  const named = [...new Set(clauses.slice(0, LISTED_MAX))];
   const left = clauses.length - named.length;
-  return [...named, ...(left > 0 ? [rest(left)] : [])].map(afterName);
+  return [...named, ...(left > 0 ? [rest(left)] : [])].map(nameClause);
 }
 
 function invariantClauses(
@@ -159,7 +159,7 @@ function invariantClauses(
         : t('{checks} would have passed. In {run}, {harm}', { checks, run: RUNS[actor](), harm }),
     );
   }
-  return clauses.map(inOwnWords);
+  return clauses.map(plainClause);
 }
 
 const RUNS: Readonly<Record<Actor, () => string>> = {
@@ -202,7 +202,7 @@ function rateClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   const actual = doneIn(yours);
   const would = doneIn(other);
   return [
-    inOwnWords(
+    plainClause(
       Math.abs(would - actual) > actual / 20
         ? t('the cluster would now do {would} a second instead of {actual}', { would, actual })
         : t('the cluster would now do about {would} a second either way', { would }),
@@ -212,7 +212,7 @@ function rateClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
 
 function dataClause(pairs: readonly KeyPair[]): string | null {
   if (pairs.length === 0) return null;
-  const named = pairs.length > NAMED ? pairs.slice(0, NAMED - 1) : pairs;
+  const named = pairs.length > LISTED_MAX ? pairs.slice(0, LISTED_MAX - 1) : pairs;
   const each = named.map(({ name: key, yours: { value: was }, other: { value } }) => {
     if (value === null) return t('{key} would not exist', { key });
     return was === null
@@ -233,8 +233,10 @@ function lockClauses(pairs: readonly KeyPair[]): Clause[] {
     const count = names.length;
     if (count === 0) return [];
     const keys =
-      count > NAMED ? t('{count, plural, one {# key} other {# keys}}', { count }) : listed(names);
-    return afterName(
+      count > LISTED_MAX
+        ? t('{count, plural, one {# key} other {# keys}}', { count })
+        : listed(names);
+    return nameClause(
       locked
         ? t('{keys} would still be locked', { keys })
         : t('{keys} would not be locked', { keys }),
@@ -397,7 +399,7 @@ function loadClauses({ load: yours }: HistoryOutcome, { load: other }: HistoryOu
         { count: other.ok, actual: yours.ok },
       ),
     );
-  return clauses.map(afterName);
+  return clauses.map(nameClause);
 }
 
 function electionClauses(
@@ -405,12 +407,12 @@ function electionClauses(
   { elections: count }: HistoryOutcome,
 ): Clause[] {
   if (was === count) return [];
-  if (count === 0) return [inOwnWords(t('no new leader would have been elected'))];
+  if (count === 0) return [plainClause(t('no new leader would have been elected'))];
   const text = t(
     'there would have been {number} {count, plural, one {leader} other {leaders}} elected instead of {actual}',
     { number: counted(count), count, actual: was === 0 ? t('none') : counted(was) },
   );
-  return [inOwnWords(text)];
+  return [plainClause(text)];
 }
 
 /**
@@ -425,10 +427,10 @@ function leaderClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
     return store === undefined ? null : nodeName(store);
   });
   if (actual === leader) return [];
-  if (leader === null) return [inOwnWords(t('there would be no leader'))];
+  if (leader === null) return [plainClause(t('there would be no leader'))];
   const text =
     actual === null
       ? t('{leader} would be the leader', { leader })
       : t('{leader} would be the leader, not {actual}', { leader, actual });
-  return [afterName(text)];
+  return [nameClause(text)];
 }

@@ -50,8 +50,8 @@ export function foldPendingCall(
   if (client === undefined) return;
   const { calls, backoffs, active } = pendingOf(world, from);
   const add = (op: number, request: PendingCall['request']): void => {
-    const least = request?.type === 'acquire-pessimistic-lock' ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
-    const timesOutAt = at + Math.max(least, microsOf(world.settings['client.rpc-timeout']));
+    const minTimeout = request?.type === 'acquire-pessimistic-lock' ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
+    const timesOutAt = at + Math.max(minTimeout, microsOf(world.settings['client.rpc-timeout']));
     const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
     // Replace any call with the same ID, because a lookup keeps its ID when it is retried at another PD member.
     update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });

@@ -33,13 +33,13 @@ export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[]
   return [...reads.filter((each) => each !== repeated), next];
 }
 
-type Credit = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
+type ServedBy = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
 
 /**
  * Works out which stores served a successful read. A read retries until it has every key, so the last call for each key
  * is the one used.
  */
-export function creditFor(world: World, operation: Operation): Credit {
+export function creditFor(world: World, operation: Operation): ServedBy {
   const { reads = [] } = operation;
   const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
   const used = [...new Set(lastCalls.values())].filter(({ path, error }) => path && !error);

@@ -73,10 +73,10 @@ export function foldGenerated(
   // If there are too many snapshots, drop one from the middle, because a hung store resumes with one of the oldest or
   // newest.
   const earlier = snapshots.filter((each) => each.to === to);
-  const spare = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
+  const evicted = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(
     (each) =>
-      each !== spare &&
+      each !== evicted &&
       (each.at > at - SNAPSHOT_TTL ||
         regions[each.region]?.region.peers.some(
           ({ storeId }) => (replicas[storeNode(storeId)]?.[each.region]?.applied ?? 0) < each.index,

@@ -12,7 +12,10 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { slowParts } from '../topics/traffic/slow-parts.ts';
 import { putActivity } from './fold-activity.ts';
 
-/** The displayed diagnosis is replaced once measurements have disagreed with it for this many seconds in a row. */
+/**
+ * The displayed diagnosis (`held`) is replaced once measurements have disagreed with it for this many seconds in a row.
+ * `doubts` counts those seconds.
+ */
 const DOUBTS_MAX = 4;
 /** A rate within this fraction of the displayed one does not count as a change. */
 const DRIFT = 0.1;
@@ -20,7 +23,7 @@ const DRIFT = 0.1;
 const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
   type !== 'measuring' && type !== 'moving' && type !== 'outage';
 
-const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
+const comparedParts = (world: World, diagnosis: Bottleneck): unknown[] => [
   diagnosis.limit,
   diagnosis.idle,
   diagnosis.refused > 0,
@@ -36,11 +39,11 @@ function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck
     return { ...fresh, limit, idle };
   if (limit.type !== 'uneven' || fresh.limit.type !== 'uneven') return fresh;
   const { most, least } = limit;
-  const isStill =
+  const stillHolds =
     fresh.full.includes(most.store) &&
     !fresh.full.includes(least.store) &&
     [most, least].every((share) => equalPlain(share, shareOf(world, fresh, share.store)));
-  return isStill ? { ...fresh, limit } : fresh;
+  return stillHolds ? { ...fresh, limit } : fresh;
 }
 
 /** Updates the displayed traffic diagnosis. Called at the end of each second. */
@@ -56,7 +59,7 @@ export function foldVerdict(world: Writable<World>): void {
     // Replace the diagnosis immediately once PD starts moving load to fix the bottleneck.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
-      equalPlain(gist(world, held), gist(world, next)) &&
+      equalPlain(comparedParts(world, held), comparedParts(world, next)) &&
       Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : current.doubts + 1;
     if (doubts < DOUBTS_MAX && !isOutdated)

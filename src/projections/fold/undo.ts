@@ -24,15 +24,15 @@ export function foldUndo(world: World, command: Command): void {
           (each) => 'client' in each.command && each.command.client === command.client,
         )
       : 0;
-  const answered = world.undo.findIndex(
+  const undoneIndex = world.undo.findIndex(
     ({ back, done }, place) => place >= first && equalPlain(back[done], command),
   );
-  const step = world.undo[answered];
+  const step = world.undo[undoneIndex];
   if (step !== undefined) {
     const done = step.done + 1;
     const steps = own(world, world, 'undo');
-    if (done === step.back.length) steps.splice(answered, 1);
-    else steps[answered] = { ...step, done };
+    if (done === step.back.length) steps.splice(undoneIndex, 1);
+    else steps[undoneIndex] = { ...step, done };
     return;
   }
   const inverse = inverseOf(command, world);

@@ -16,6 +16,7 @@ export type StoppedRole =
 export interface Circumstances extends WithPds {
   /** The PD member that was serving as the leader. */
   readonly pd: NodeId;
+  /** The role of the node that the command stopped, if it had a notable one. */
   readonly standing: StoppedRole | null;
   /** The message that the command names, if it was still known. */
   readonly flight: Pick<Flight, 'from' | 'to' | 'message'> | null;

@@ -66,6 +66,7 @@ export interface WaitShare extends Omit<LoadWait, 'weight'> {
 export interface TrafficReading {
   readonly at: Micros;
   readonly seconds: number;
+  /** The rate that the workloads request. */
   readonly wanted: number;
   readonly done: number;
   readonly failed: number;

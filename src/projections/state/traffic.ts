@@ -34,6 +34,7 @@ export const RECENT_KEPT = 60;
 interface Operations {
   /** When this second starts, in seconds since the history began. */
   readonly second: number;
+  /** How many operations the workloads were meant to start. */
   readonly wanted: number;
   /** How many operations failed or ended with an unknown outcome. */
   readonly failed: number;

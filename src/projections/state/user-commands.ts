@@ -25,6 +25,7 @@ export interface UserCommand {
 }
 
 export interface UserCommands {
+  /** The number of user actions so far. */
   readonly actions: number;
   /** The latest commands, oldest first. */
   readonly list: readonly UserCommand[];

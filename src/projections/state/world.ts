@@ -52,6 +52,7 @@ export interface World {
   readonly regions: Readonly<Record<RegionId, RegionState>>;
   /** The state of every replica, keyed by store and then by Region. A store's replicas stay listed while it is down. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
+  /** The data that each store has applied. */
   readonly stored: Readonly<Record<NodeId, AppliedData>>;
   /** The snapshots that have been generated but not installed yet, oldest first. */
   readonly snapshots: readonly SnapshotRows[];
@@ -63,13 +64,16 @@ export interface World {
   readonly links: Readonly<Record<string, LinkState>>;
   /** The messages in flight, oldest first. */
   readonly flights: readonly Flight[];
+  /** The most recently lost messages. */
   readonly losses: readonly LostMessage[];
   /** The filters that select which messages the network holds back as soon as they are sent. */
   readonly holds: readonly HoldFilter[];
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
   readonly samples: SampleKeys;
+  /** The user's latest commands. */
   readonly deeds: UserCommands;
+  /** The stores that are catching up after a fault. */
   readonly returning: readonly ReturningStore[];
   readonly recovery: RecoveryState;
   /** The requests from an external program that uses the cluster. Absent until a program has sent one. */

@@ -33,14 +33,14 @@ export function tryRequestsBehind(world: World, action: readonly TimedCommand[])
     const offer = offerOf(world, tryRequest);
     if (!offer.ok) return false;
     const from = Math.max(0, action.length - offer.commands.length);
-    const own = action.slice(from).map(({ command }) => command);
+    const issued = action.slice(from).map(({ command }) => command);
     const setup = action.slice(0, from);
     // The setup must match too: `try split` may create keys before splitting at bob, but `try split bob` creates none.
     const prepared = [...(offer.setup?.convert ?? []), ...(offer.setup?.create ?? [])];
     return (
       setup.every(isSetup) &&
       setup.flatMap(keysPutBy).every((key) => prepared.includes(key)) &&
-      equalPlain(own, offer.commands)
+      equalPlain(issued, offer.commands)
     );
   };
   return [

@@ -21,18 +21,21 @@ export function buttonOf({
   request,
   before,
 }: RunSegment): { readonly label: string; readonly on?: string } | null {
-  const seen = commands.filter((each) => !isUnseen(each));
-  if (request?.type === 'step') return { label: fitted(stepLabelOf(request, seen)) };
-  const asked = mainCommandsOf(seen).map(({ command }) => command);
-  const command = asked.find(({ type }) => type === 'request') ?? asked[0];
+  const visible = commands.filter((each) => !isUnseen(each));
+  if (request?.type === 'step') return { label: fitted(stepLabelOf(request, visible)) };
+  const mainCommands = mainCommandsOf(visible).map(({ command }) => command);
+  const command = mainCommands.find(({ type }) => type === 'request') ?? mainCommands[0];
   if (command === undefined) return null;
   const staged =
     request && STAGED_ACTIONS.some((type) => type === request.type)
       ? offerOf(before, request)
       : null;
-  const label = fitted(staged?.ok ? staged.hint : labelOf(command, asked.length > 1, before));
-  const isPower = asked.length === 1 && (command.type === 'kill' || command.type === 'restart');
-  return isPower && before.nodes[command.node]?.kind === 'store'
+  const label = fitted(
+    staged?.ok ? staged.hint : labelOf(command, mainCommands.length > 1, before),
+  );
+  const isKillOrRestart =
+    mainCommands.length === 1 && (command.type === 'kill' || command.type === 'restart');
+  return isKillOrRestart && before.nodes[command.node]?.kind === 'store'
     ? { label, on: `store:${command.node}` }
     : { label };
 }

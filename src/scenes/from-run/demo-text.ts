@@ -8,6 +8,7 @@ import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { opensWithSamples } from '../../sim/mark.ts';
 
+/** `inputs` runs the console command `step`, `count` times. */
 export type DemoStep =
   | { readonly type: 'line'; readonly line: string; readonly isRefused: boolean }
   | { readonly type: 'wait'; readonly time: Micros }

@@ -22,8 +22,8 @@ export function pictureFor(
   view: ViewName | undefined,
   isBank: boolean,
 ): Picture {
-  const own = PICTURES.find((name) => name === view && replacesCluster(name));
-  if (own !== undefined) return own;
+  const openView = PICTURES.find((name) => name === view && replacesCluster(name));
+  if (openView !== undefined) return openView;
   if (isBank) return 'bank';
   const commands = segments.flatMap((segment) => segment.commands.map(({ command }) => command));
   if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';

@@ -54,8 +54,9 @@ export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
 /** The maximum tries per action. `few` applies if the match is close, a workload is running, or an earlier step diverged. */
 const TRIES = { most: 24, few: 3 } as const;
+/** The maximum number of extra steps per action, each pausing at a notable event (a turning point). */
 const TURNS_MAX = 3;
-const ROUNDS = 6;
+const SEARCH_ROUNDS = 6;
 /** The search stops retrying after simulating this many records, which can take half a minute. */
 const RECORDS_MAX = 600_000;
 
@@ -90,7 +91,7 @@ export class Reenactment {
     };
     let best = await this.#playOn([empty]);
     while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
-      if (++this.#round === ROUNDS) break;
+      if (++this.#round === SEARCH_ROUNDS) break;
       const strayed = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
       const again = await this.#playOn(
         best.drafts.slice(0, Math.max(1, strayed + 1 - this.#round)),

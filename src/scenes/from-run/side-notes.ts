@@ -20,16 +20,18 @@ export function unreportedOutcomes(dryRun: LessonDryRun, since: Micros): string[
   const { claims } = dryRun.narration();
   const newest = world.deeds.list.at(-1)?.action;
   return world.deeds.list.flatMap(({ action, op }) => {
-    const asked = op === null || action === newest ? null : operation(world, op);
-    if (!asked?.outcome || (asked.endedAt ?? 0) <= since) return [];
+    const clientOp = op === null || action === newest ? null : operation(world, op);
+    if (!clientOp?.outcome || (clientOp.endedAt ?? 0) <= since) return [];
     const isReported = claims.some((claim) => claim.type === 'op' && claim.op === op);
     // A transaction step may have several requests, but it gets only one sentence.
     if (isReported || (stepAround(world, op)?.asked.op ?? op) !== op) return [];
-    const txn = txnOf(world, asked.txnTs ?? -1);
+    const txn = txnOf(world, clientOp.txnTs ?? -1);
     // Avoid the usual "only the client knows" wording for a buffered write if its transaction has since ended.
-    const isOutdated = isBuffering(asked.request) && txn?.endedAt !== null;
-    const words = txn === null || isOutdated ? null : resultWords(world, asked);
-    return words?.what ?? endedSentence(asked.client, { ...asked, outcome: asked.outcome });
+    const isOutdated = isBuffering(clientOp.request) && txn?.endedAt !== null;
+    const words = txn === null || isOutdated ? null : resultWords(world, clientOp);
+    return (
+      words?.what ?? endedSentence(clientOp.client, { ...clientOp, outcome: clientOp.outcome })
+    );
   });
 }
 

@@ -20,14 +20,14 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
  * transaction step.
  */
 export function stepRequestOf(world: World, action: readonly TimedCommand[]): StepRequest | null {
-  const own = action.flatMap(({ command, mark }) =>
+  const stepCommands = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
   );
-  const [first] = own;
-  const mark = own.at(-1)?.mark;
+  const [first] = stepCommands;
+  const mark = stepCommands.at(-1)?.mark;
   if (first === undefined || mark === undefined) return null;
   const { client, request } = first;
-  const requests = own.map((each) => each.request);
+  const requests = stepCommands.map((each) => each.request);
   const step = stepOf(mark, requests);
   if (step === null) return null;
   const { mode, group: name, expression } = mark;

@@ -23,6 +23,7 @@ import { conditionsMet, firstMet, roundDuration, roundingUnit } from './waits.ts
 export interface LessonStop {
   /** The condition or duration to wait for, or null to stop as soon as the action's lines have run. */
   readonly until: string | null;
+  /** How long the lesson may wait for `until`, such as `30s`. */
   readonly within: string;
   /** Whether only Regions and their leaders have changed since the action's previous stop. */
   readonly isHousekeeping?: boolean;
@@ -38,6 +39,7 @@ interface Moment {
   /** The time since the action. */
   readonly time: Micros;
   readonly narration: Narration;
+  /** The wait conditions that hold at this moment. */
   readonly met: ReadonlySet<string>;
   /** Whether a wait condition has just become true. If not, a lesson can reach this moment only with a fixed delay. */
   readonly isNew: boolean;

@@ -57,13 +57,13 @@ export function plainWrite(
   headline: string,
 ): { readonly title: string; readonly isBuffered: boolean } | null {
   const command = world.deeds.list.at(-1);
-  const asked = command && operationOfCommand(world, command);
-  if (!asked || writeWords(world, asked)?.what !== headline) return null;
-  const writer = txnOf(world, asked.txnTs ?? -1);
-  const isBuffered = asked.request.type !== 'commit';
-  const isLocked = writer?.pessimistic && !asked.isUnlocked && !asked.isLockLost;
+  const clientOp = command && operationOfCommand(world, command);
+  if (!clientOp || writeWords(world, clientOp)?.what !== headline) return null;
+  const writer = txnOf(world, clientOp.txnTs ?? -1);
+  const isBuffered = clientOp.request.type !== 'commit';
+  const isLocked = writer?.pessimistic && !clientOp.isUnlocked && !clientOp.isLockLost;
   if (writer === null || (isBuffered && isLocked)) return null;
-  const { request } = stepAround(world, asked.op) ?? asked;
+  const { request } = stepAround(world, clientOp.op) ?? clientOp;
   const txn = writer.name;
   const key = touchedKeysWords(request);
   const title =

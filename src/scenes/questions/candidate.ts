@@ -34,6 +34,7 @@ export interface DraftQuestion {
   readonly choices: readonly QuestionChoice[];
   /** An expression that gives the id of the right choice. */
   readonly answer: string;
+  /** How instructive the question is, on the scale of `PRIORITY`. */
   readonly interest: number;
   /** Whether students need to know each of the step's requests to answer the question. */
   readonly needsRequests?: true;

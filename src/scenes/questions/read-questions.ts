@@ -22,6 +22,7 @@ import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts
 
 /** The outcome of a read, even if the read is still waiting. */
 interface ReadResult {
+  /** The client operation that performed the read. */
   readonly asked: Operation;
   readonly key: Bytes;
   readonly reason: string | null;

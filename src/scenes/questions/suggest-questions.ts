@@ -45,6 +45,7 @@ export interface QuestionSuggestion {
   readonly earlier?: readonly Rewording[];
   /** The id of the correct option in this run. */
   readonly right: string;
+  /** How instructive the question is, on the scale of `PRIORITY`. */
   readonly interest: number;
 }
 

@@ -34,6 +34,7 @@ export interface RunPicture {
 export interface RunPictureArgs {
   readonly plan: RunPlan;
   readonly crash?: ScheduleCrash | undefined;
+  /** Whether each step of the table is expanded, keyed by `TxnStep.n`. */
   readonly folds?: StepsTableOptions['folds'];
 }
 

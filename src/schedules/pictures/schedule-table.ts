@@ -72,14 +72,14 @@ function remarkOn({ skipped, expression = '' }: StepOutcome, isAlone: boolean): 
 
 export function scheduleTable(
   { lab, plan, results }: SchedulePlayer,
-  ask: Pick<StepsTableOptions, 'folds' | 'verdict'> & { readonly endsEarly?: boolean },
+  options: Pick<StepsTableOptions, 'folds' | 'verdict'> & { readonly endsEarly?: boolean },
 ): ScheduleTable {
   const { schedule, mode } = plan;
   const ids = stepIds(schedule);
-  const own = defaultWriteValues(schedule);
+  const defaultValues = defaultWriteValues(schedule);
   const extraRows = schedule.steps.flatMap((step, index): StepsRow | [] => {
     const result = results[index];
-    if (result === undefined ? ask.endsEarly : result.ops.length > 0) return [];
+    if (result === undefined ? options.endsEarly : result.ops.length > 0) return [];
     return newRow({
       id: ids[index] ?? '',
       type: result === undefined ? 'planned' : 'unsent',
@@ -87,13 +87,13 @@ export function scheduleTable(
       n: (result?.n ?? NOT_YET) - 0.5 + index / 1000,
       client: clientOfTxn(schedule, step.txn),
       txn: nameOfTxn(step.txn),
-      label: plannedLabel(step, own.get(index)),
+      label: plannedLabel(step, defaultValues.get(index)),
       ...(result && remarkOn(result, mode === 'none')),
     });
   });
   const table = stepsTable(lab.world, lab.conductor.now, {
     verdict: null,
-    ...ask,
+    ...options,
     keys: keysOf(schedule),
     keysShown: KEYS_MAX,
     // In the table's text, attribute the kill to the user and the other commands of a crash test to “the experiment”.

@@ -58,9 +58,11 @@ export interface CrashResult {
   readonly read: readonly ReadPair[];
   /** The keys that the crashed transaction still has locked, because the later read did not need to remove those locks. */
   readonly stillLocked: readonly Bytes[];
+  /** The ids of the safety checks that failed. */
   readonly broken: readonly string[];
 }
 
+/** The name of the transaction that reads every key after the crash. */
 export const READER = 'R';
 /**
  * How long a killed store or PD stays down: long enough for an election. PD has only one member here, so the commit has

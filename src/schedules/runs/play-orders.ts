@@ -24,6 +24,7 @@ export interface OrderResult {
 export interface SerialResult extends Pick<OrderResult, 'failed'> {
   /** The values read by each step, by step index. Null for the steps of failed transactions. */
   readonly values: readonly (readonly ReadPair[] | null)[];
+  /** The final value of each key. */
   readonly end: readonly ReadPair[];
 }
 
@@ -51,11 +52,11 @@ async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promi
   const nexts = orders.map(({ indexes }) => player.nextOf(indexes));
   const branches = [...new Set(nexts)];
   for (const index of branches) {
-    const own = index === branches.at(-1) ? player : await player.fork();
+    const branchPlayer = index === branches.at(-1) ? player : await player.fork();
     const group = orders.filter((_, place) => nexts[place] === index);
-    if (await own.playNext({ index })) await playFrom(own, group);
+    if (await branchPlayer.playNext({ index })) await playFrom(branchPlayer, group);
     else {
-      const result = orderResultOf(own);
+      const result = orderResultOf(branchPlayer);
       for (const order of group) order.result = result;
     }
   }

@@ -40,7 +40,7 @@ export interface JudgedCluster {
 }
 
 const STORES = 3;
-const AT_REST: Micros = 800_000;
+const SETTLE_TIME: Micros = 800_000;
 
 /** Use fast links without jitter, so that no lock expires between two steps, and stop PD from moving leaders. */
 const SETTINGS: SettingChanges = {
@@ -100,7 +100,7 @@ async function prepare(
       await sendRequests(lab, client, [{ type: 'read', keys, at }]);
   if (without !== undefined) await issue(lab, { type: 'mutate', rule: without, on: true });
   // Let the followers apply the setup, so that the cluster's copies do not have to include unsynced writes.
-  await lab.pass(AT_REST);
+  await lab.pass(SETTLE_TIME);
   return copierOf({ lab, monitor, disks: hosts });
 }
 

@@ -55,6 +55,7 @@ import {
 export interface StepOutcome {
   /** The length of the journal when the step was started. */
   readonly n: number;
+  /** The numbers of the client operations that the step started. */
   readonly ops: number[];
   /** The reason the step sent no request: its `if` was false, it had no value, or its transaction had failed. */
   readonly skipped?: 'condition' | 'no-value' | 'failure';
@@ -69,6 +70,7 @@ export interface StepOutcome {
 
 interface Program extends StepOwner {
   readonly txn: number;
+  /** The values that the transaction has read so far. */
   readonly read: Map<Bytes, Bytes | null>;
   /** The index of the step that is waiting for a response. */
   open: number | null;
@@ -83,6 +85,7 @@ export class SchedulePlayer {
   readonly results: (StepOutcome | undefined)[];
   readonly #cluster: JudgedCluster;
   readonly #programs: readonly Program[];
+  /** The default value of each write that names none, by step index. */
   readonly #ownValues: ReadonlyMap<number, Bytes>;
 
   private constructor(

@@ -25,6 +25,7 @@ export interface ValidationContext {
   /** The current settings, including changes made by commands. */
   readonly settings: Settings;
   readonly broken: readonly string[];
+  /** The expressions that a student wrote to replace rules, keyed by rule. */
   readonly written: Readonly<Record<string, string>>;
   readonly edition: number;
 }

@@ -37,13 +37,13 @@ export function sameTotal(): Judge {
     change: null as Change | null,
   };
 
-  const take = (key: Bytes, type: string, value: Bytes | null): void => {
+  const setBalance = (key: Bytes, type: string, value: Bytes | null): void => {
     if (accounts.has(key) && isData({ type })) accounts.set(key, amountOf(value));
   };
-  const takeLocks = (past: RaftPast, startTs: Ts): void => {
+  const applyLockedValues = (past: RaftPast, startTs: Ts): void => {
     for (const key of accounts.keys()) {
       const lock = past.txns.keys.get(key)?.lock;
-      if (lock?.startTs === startTs) take(key, lock.type, lock.value);
+      if (lock?.startTs === startTs) setBalance(key, lock.type, lock.value);
     }
   };
 
@@ -87,8 +87,8 @@ export function sameTotal(): Judge {
         const startTs = tsOf(event.startTs);
         const commitTs = tsOf(event.commitTs);
         if (past.txns.torn.has(startTs)) memory.total = null;
-        if (!past.txns.txns.get(startTs)?.commit) takeLocks(past, startTs);
-        take(event.key, event.writeType, event.shortValue);
+        if (!past.txns.txns.get(startTs)?.commit) applyLockedValues(past, startTs);
+        setBalance(event.key, event.writeType, event.shortValue);
         memory.change = { startTs, commitTs };
         return null;
       }

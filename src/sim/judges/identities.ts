@@ -33,7 +33,7 @@ export function epochMonotonic(): Judge {
     find({ event, id }) {
       if (event.type === 'network/sent') {
         const { message } = event;
-        if (message.type === 'raft') raise(sent, message.regionId, message.regionEpoch, id);
+        if (message.type === 'raft') raiseEpoch(sent, message.regionId, message.regionEpoch, id);
         return null;
       }
       const region =
@@ -42,23 +42,23 @@ export function epochMonotonic(): Judge {
           : 'to' in event
             ? event.to
             : event.region;
-      const place = replicaKey(region.id, id.node);
-      const before = (event.type === 'raftstore/peer-started' ? sent : known).get(place);
-      known.set(place, { epoch: region.epoch, by: id });
+      const replica = replicaKey(region.id, id.node);
+      const before = (event.type === 'raftstore/peer-started' ? sent : known).get(replica);
+      known.set(replica, { epoch: region.epoch, by: id });
       return before === undefined ? null : wentBack(before, region, id);
     },
   });
 }
 
 /** Tracks the maximum of each of the epoch's two components separately. */
-function raise(epochs: Epochs, region: RegionId, epoch: RegionEpoch, by: RecordId): void {
-  const place = replicaKey(region, by.node);
-  const before = epochs.get(place)?.epoch;
-  if (before === undefined) return void epochs.set(place, { epoch, by });
+function raiseEpoch(epochs: Epochs, region: RegionId, epoch: RegionEpoch, by: RecordId): void {
+  const replica = replicaKey(region, by.node);
+  const before = epochs.get(replica)?.epoch;
+  if (before === undefined) return void epochs.set(replica, { epoch, by });
   if (epoch.confVer <= before.confVer && epoch.version <= before.version) return;
   const confVer = Math.max(epoch.confVer, before.confVer);
   const version = Math.max(epoch.version, before.version);
-  epochs.set(place, { epoch: { confVer, version }, by });
+  epochs.set(replica, { epoch: { confVer, version }, by });
 }
 
 function wentBack(

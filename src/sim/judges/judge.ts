@@ -39,13 +39,13 @@ export type JudgeMemory = Record<string, unknown>;
 /** Restores a judge's saved state. Maps and sets are refilled in place, because the judge holds references to them. */
 export function restoreMemory(memory: JudgeMemory, saved: JudgeMemory): void {
   for (const [name, was] of Object.entries(saved)) {
-    const own = memory[name];
-    if (own instanceof Map && was instanceof Map) {
-      own.clear();
-      for (const [key, value] of was) own.set(key, value);
-    } else if (own instanceof Set && was instanceof Set) {
-      own.clear();
-      for (const value of was) own.add(value);
+    const current = memory[name];
+    if (current instanceof Map && was instanceof Map) {
+      current.clear();
+      for (const [key, value] of was) current.set(key, value);
+    } else if (current instanceof Set && was instanceof Set) {
+      current.clear();
+      for (const value of was) current.add(value);
     } else memory[name] = was;
   }
 }

@@ -14,6 +14,7 @@ import type { RecordOf } from './record-of.ts';
 /** A leader that has sent MsgTimeoutNow in this term. */
 interface Transfer {
   readonly term: number;
+  /** The record in which the leader aborted the transfer, if it did. */
   abandoned: RecordId | null;
   /** The store that started an election because of the message. */
   obeyed: { readonly node: NodeId; readonly by: RecordId } | null;

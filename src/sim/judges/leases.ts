@@ -35,7 +35,7 @@ export function leaseExclusivity(): Judge {
   const leases = new Map<number, Lease>();
   const transfers: Transfers = new Map();
   const memory = { clocks, leases, transfers, isUsed: SETTINGS[LEASE_READS].teach };
-  const held = (peer: PeerPast, at: Micros): Lease | null => {
+  const usableLease = (peer: PeerPast, at: Micros): Lease | null => {
     const lease = leases.get(replicaKey(peer.region, peer.node));
     if (!memory.isUsed || lease === undefined || !peer.alive || peer.appliedTerm !== peer.term)
       return null;
@@ -85,7 +85,7 @@ export function leaseExclusivity(): Judge {
           }
           leases.set(replicaKey(region, node), { until, by: id });
           const peer = past.peer(region, node);
-          return peer === undefined || held(peer, at) === null
+          return peer === undefined || usableLease(peer, at) === null
             ? null
             : newerLeaderFinding(peer, past, transfers);
         }
@@ -93,7 +93,7 @@ export function leaseExclusivity(): Judge {
           const { region, term } = event;
           for (const peer of past.region(region)?.peers ?? []) {
             if (peer.node === node || peer.term >= term) continue;
-            const lease = held(peer, at);
+            const lease = usableLease(peer, at);
             if (lease !== null) return leaseConflict(peer, { node, term, by: lease.by }, transfers);
           }
           return null;

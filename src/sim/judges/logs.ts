@@ -35,7 +35,7 @@ export const leaderAppendOnly = (): Judge =>
     },
   });
 
-interface Link {
+interface ChainedEntry {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
@@ -68,7 +68,7 @@ export const logMatching = (): Judge =>
     },
   });
 
-function mismatch(region: RegionPast, node: string, mine: Link): Finding | null {
+function mismatch(region: RegionPast, node: string, mine: ChainedEntry): Finding | null {
   const { index, term, previous } = mine;
   for (let i = 0; i < region.peers.length; i++) {
     const other = region.peers[i]!;

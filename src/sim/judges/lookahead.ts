@@ -8,6 +8,7 @@ export class Lookahead {
   readonly #lastWrite = new Map<RegisterValue, number>();
   readonly #lastNeed = new Map<RegisterValue, number>();
   readonly #lastCertainNeed = new Map<RegisterValue, number>();
+  /** The values that some compare-and-swap expects. */
   readonly #swapped = new Set<RegisterValue>();
 
   /** `ops` must be sorted by start time. */

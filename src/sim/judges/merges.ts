@@ -16,22 +16,22 @@ export function mergeHandover(): Judge {
   const merged = new Map<RegionId, { commit: number; target: RegionId; by: RecordId }>();
   const rolledBack = new Map<RegionId, { commit: number; by: RecordId }>();
 
-  const bothEnds = (region: RegionId): Finding | null => {
-    const one = merged.get(region);
-    const other = rolledBack.get(region);
-    if (one === undefined || one.commit !== other?.commit) return null;
+  const conflictingOutcomes = (region: RegionId): Finding | null => {
+    const merge = merged.get(region);
+    const rollback = rolledBack.get(region);
+    if (merge === undefined || merge.commit !== rollback?.commit) return null;
     return {
       says: phrase(
         '{store} merged Region {region} into Region {target}, but {otherStore} rolled the same merge back.',
         {
-          store: nodeLabel(one.by.node),
+          store: nodeLabel(merge.by.node),
           region,
-          target: one.target,
-          otherStore: nodeLabel(other.by.node),
+          target: merge.target,
+          otherStore: nodeLabel(rollback.by.node),
         },
       ),
-      facts: { region, target: one.target, commit: one.commit },
-      witnesses: [one.by, other.by],
+      facts: { region, target: merge.target, commit: merge.commit },
+      witnesses: [merge.by, rollback.by],
     };
   };
 
@@ -69,12 +69,12 @@ export function mergeHandover(): Judge {
           frozen.delete(replicaKey(event.region, node));
           if (event.commit > (rolledBack.get(event.region)?.commit ?? 0))
             rolledBack.set(event.region, { commit: event.commit, by: id });
-          return bothEnds(event.region);
+          return conflictingOutcomes(event.region);
         case 'raftstore/region-merged': {
           const { source, commit, region: target } = event;
           if (!merged.has(source.id)) merged.set(source.id, { commit, target, by: id });
           const wasFrozen = frozen.delete(replicaKey(source.id, node));
-          return bothEnds(source.id) ?? incomplete({ event, id }, wasFrozen);
+          return conflictingOutcomes(source.id) ?? incomplete({ event, id }, wasFrozen);
         }
         case 'raftstore/proposed': {
           const by = frozen.size === 0 ? undefined : frozen.get(replicaKey(event.region, node));

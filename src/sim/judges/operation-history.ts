@@ -12,7 +12,7 @@ import { operationOf, clientResultOf } from './outside-operations.ts';
 
 export type { OperationEntry } from './operation-entry.ts';
 
-interface Open {
+interface OpenOperation {
   readonly timed: Pick<OpTiming, 'op' | 'client' | 'call' | 'calledAt'>;
   readonly request: RawClientRequest;
   /** Set for a request from an external program. */
@@ -23,7 +23,7 @@ interface Open {
 export class OperationHistory {
   readonly #entries: OperationEntry[] = [];
   /** The open operations, keyed by client and operation number. */
-  readonly #open = new Map<string, Open>();
+  readonly #open = new Map<string, OpenOperation>();
   readonly #order = newAppliedOrder();
   readonly #losses: DataLoss[] = [];
 
@@ -128,7 +128,7 @@ export function operationHistoryOf(records: readonly JournalRecord[]): Operation
 
 /** Converts a request to history entries, one per key for a batch. A key-only scan reveals no values, so it yields no entries. */
 function entriesOf(
-  { timed, request }: Open,
+  { timed, request }: OpenOperation,
   end: Pick<OpTiming, 'return' | 'returnedAt' | 'status'>,
   result: ClientResult | null,
 ): OperationEntry[] {

@@ -30,6 +30,7 @@ export class PeerPast {
   readonly region: RegionId;
   readonly id: PeerId;
   alive = true;
+  /** Whether the peer and its disk are permanently gone, and not merely down. */
   gone = false;
   initialized = false;
   role: StateRole = 'Follower';

@@ -35,6 +35,7 @@ export interface TrackedRegion {
 }
 
 export class RangeTracker {
+  /** The Regions that each store has a replica of. */
   readonly held = new Map<NodeId, Map<RegionId, TrackedRegion>>();
 
   on(node: NodeId): ReadonlyMap<RegionId, TrackedRegion> {

@@ -14,7 +14,7 @@ import type { RecordOf } from './record-of.ts';
 
 type Bounds = Pick<Region, 'startKey' | 'endKey'>;
 
-type Seen = Bounds & { readonly by: RecordId };
+type SeenRange = Bounds & { readonly by: RecordId };
 
 const rangeOf = ({ startKey, endKey }: Bounds): Phrase =>
   phrase('"{start}" to "{end}"', { start: printable(startKey), end: printable(endKey) });
@@ -110,12 +110,12 @@ const VERSIONS_MAX = 64;
 type Shape = { readonly range: string; readonly by: RecordId };
 
 export function epochRange(): Judge {
-  const known = new Map<RegionId, Map<number, Seen>>();
+  const known = new Map<RegionId, Map<number, SeenRange>>();
   const recovered = new Set<RegionId>();
   /** The Regions that each client has cached. A client may still hold an epoch version that a recovery has discarded. */
   const cached = new Map<number, { readonly region: Region; readonly by: RecordId }>();
   const check = (region: Region, by: RecordId): Finding | null => {
-    const versions = known.get(region.id) ?? new Map<number, Seen>();
+    const versions = known.get(region.id) ?? new Map<number, SeenRange>();
     known.set(region.id, versions);
     const { version } = region.epoch;
     const first = versions.get(version);

@@ -71,8 +71,9 @@ export function readIndex(): Judge {
         case 'raftstore/region-recreated':
         case 'raftstore/region-salvaged':
           // Stop tracking the Region's pending reads, because they may legitimately miss entries that the recovery loses.
-          for (const asks of [rounds, calls])
-            for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);
+          for (const pending of [rounds, calls])
+            for (const [key, { region }] of pending)
+              if (region === event.region) pending.delete(key);
           return null;
         case 'client/outside-unanswered':
           if (registers !== null && event.why === 'unreachable')

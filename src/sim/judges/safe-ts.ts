@@ -20,7 +20,7 @@ import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
 /** A replica's safe-ts, and the replica's contents when it was set. */
-interface Claim {
+interface SafeTsPromise {
   readonly region: RegionId;
   readonly safeTs: Ts;
   readonly held: ReplicaContents;
@@ -28,7 +28,7 @@ interface Claim {
 }
 
 export function safeTsComplete(): Judge {
-  const claims = new Map<number, Claim>();
+  const claims = new Map<number, SafeTsPromise>();
   /** Transactions that prewrote again after a recovery lost part of them. Their commit_ts may predate the recovery. */
   const relocked = new Set<Ts>();
   return judgeOf({
@@ -92,7 +92,11 @@ export function safeTsComplete(): Judge {
 }
 
 /** Finds a commit at or below this replica's safe-ts that another replica has applied but this one has not. */
-function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): Finding | null {
+function missingCommit(
+  claim: SafeTsPromise,
+  past: RaftPast,
+  excused: ReadonlySet<Ts>,
+): Finding | null {
   const { region, safeTs, held, by } = claim;
   if (!held.isBehind) return null;
   for (const key of keysIn(past, held.range)) {
@@ -125,7 +129,7 @@ function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): 
 /** Reports a new commit whose timestamp is at or below some replica's safe-ts. */
 function lateCommit(
   event: EventOfType<'mvcc/write-written'>,
-  claims: Iterable<Claim>,
+  claims: Iterable<SafeTsPromise>,
   past: RaftPast,
 ): Finding | null {
   const { key, writeType: type } = event;

@@ -18,6 +18,7 @@ export interface AppliedWriteRecord {
   readonly type: string;
   readonly hasRollback: boolean;
   readonly by: RecordId;
+  /** The key's earlier lock, write records and reads. */
   readonly on: KeyPast | undefined;
   readonly txn: TxnPast | undefined;
 }

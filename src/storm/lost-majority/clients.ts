@@ -15,7 +15,7 @@ export const RAW_CLIENT: NodeId = 'c3';
 export class LossClients {
   readonly #rng: Rng;
   readonly #modes: readonly TxnMode[];
-  /** The requests remaining in each client's transaction. */
+  /** The requests remaining in each client's transaction. `life` is the incarnation of the client that began it. */
   readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
   #values = 0;
   /** Whether clients may begin new work. While false, they only finish their open transactions. */
@@ -35,8 +35,8 @@ export class LossClients {
   /** Sends each idle client's next request. */
   async work({ conductor, world }: Storm): Promise<void> {
     const rng = this.#rng;
-    const isIdle = (client: NodeId, most = 0): boolean =>
-      world.nodes[client]?.status === 'up' && (world.clients[client]?.open.length ?? 0) <= most;
+    const isIdle = (client: NodeId, maxOpen = 0): boolean =>
+      world.nodes[client]?.status === 'up' && (world.clients[client]?.open.length ?? 0) <= maxOpen;
     if (this.begins && isIdle(RAW_CLIENT, 2) && chance(rng, 250_000))
       await conductor.give({ type: 'request', client: RAW_CLIENT, request: this.#rawWrite() });
     for (const client of this.#modes.length === 0 ? [] : TXN_CLIENTS) {

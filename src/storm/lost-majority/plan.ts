@@ -18,6 +18,7 @@ export type SurvivorLag =
   | 'slow-disk'
   | 'ahead';
 
+/** The optional complications, each with the percentage of plans that include it. */
 const FEATURES = {
   learner: 15,
   'pd-group': 10,
@@ -53,6 +54,7 @@ export interface LossPlan {
   readonly lag: SurvivorLag;
   /** The transaction modes to use. Empty if the test uses only raw keys. */
   readonly modes: readonly TxnMode[];
+  /** How many new stores join after the recovery, relative to the replicas that are missing. */
   readonly refill: 'enough' | 'too-few' | 'none';
   readonly features: readonly LossFeature[];
 }

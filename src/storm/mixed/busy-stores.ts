@@ -15,6 +15,7 @@ const CHANGES = [
 
 /** A load that a single store can handle even at the highest request cost. */
 const LIGHT: Load = { kind: 'traffic', rate: 5, duration: 3 * SECOND + 1000, reads: 50 };
+/** The number of requests that `LIGHT` sends in all. */
 const LIGHT_COUNT = 15;
 
 export class BusyStores {

@@ -41,9 +41,9 @@ export function splitPd(context: PdFaultContext): Fault {
   const { world, rng } = context;
   const member = somePd(context);
   const others = pdMembers(world).filter((each) => each !== member);
-  const lost = chance(rng, 300_000) ? [...others, ...storesOf(world)] : others;
-  const inward = lost.map((from) => ({ from, to: member }));
-  const outward = lost.map((to) => ({ from: member, to }));
+  const unreachable = chance(rng, 300_000) ? [...others, ...storesOf(world)] : others;
+  const inward = unreachable.map((from) => ({ from, to: member }));
+  const outward = unreachable.map((to) => ({ from: member, to }));
   const links = pick(rng, [inward, outward, [...inward, ...outward], [...inward, ...outward]]);
   const all = (type: 'cut' | 'mend') => links.map((link) => ({ type, ...link }));
   return [all('cut'), all('mend')];
@@ -69,6 +69,7 @@ export function skewPd({ world, rng }: PdFaultContext): Fault {
  */
 export class PdRejoinDriver {
   readonly #rng: Rng;
+  /** The member that is currently cut off, if any. */
   #away: NodeId | null = null;
   #nextAt: Micros = 0;
 

@@ -32,6 +32,7 @@ export class MajorityLoss {
   readonly #rng: Rng;
   /** The stores that stay down. The array is shared with the test driver. */
   readonly #lost: NodeId[];
+  /** Whether the administrator waits for the other faults to end before recovering. */
   readonly #isPatient: boolean;
   readonly #ledger = new RecoveryLedger();
   #dueAt: Micros;
@@ -41,6 +42,7 @@ export class MajorityLoss {
   #open: Attempt | null = null;
   /** The final recovery attempt, which no fault disturbed. */
   #last: Attempt | null = null;
+  /** Whether the majority has been lost yet. */
   hasStruck = false;
 
   constructor(seed: number, lost: NodeId[]) {

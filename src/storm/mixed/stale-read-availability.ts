@@ -34,6 +34,7 @@ interface OpenRead {
   readonly client: NodeId;
   readonly keys: readonly Bytes[];
   ts: Ts;
+  /** The replicas that could still serve the read. */
   servers: CapableReplica[];
   /** Set if the client had to ask PD for the GC safe point, which it needs before returning a result. */
   needsPd?: true;
@@ -41,6 +42,7 @@ interface OpenRead {
 
 export class StaleReadAvailability {
   readonly breaches: StormViolation[] = [];
+  /** `staleOwed` counts the stale reads that were required to succeed. */
   readonly counts = { staleOwed: 0 };
   /** A private copy of the cluster state, because the test driver's copy advances in batches and skips intermediate states. */
   readonly #world = newWorld();

@@ -20,28 +20,31 @@ export function ownersProblems(world: World): StormViolation[] {
   const known = Object.values(world.pd.regions);
   const gap = tilingProblem(known.map(({ region }) => region));
   const problems: StormViolation[] = gap === null ? [] : [`PD: ${gap}`];
-  const held = new Map<RegionId, Region[]>();
+  const replicasByRegion = new Map<RegionId, Region[]>();
   for (const store of storesOf(world))
     for (const { region, described } of Object.values(world.replicas[store] ?? {})) {
       if (described === null) problems.push(`${store} has a replica of ${region} without a range`);
-      else held.set(region, [...(held.get(region) ?? []), described]);
+      else replicasByRegion.set(region, [...(replicasByRegion.get(region) ?? []), described]);
     }
   for (const { region, leader } of known) {
-    const replicas = held.get(region.id) ?? [];
-    held.delete(region.id);
+    const replicas = replicasByRegion.get(region.id) ?? [];
+    replicasByRegion.delete(region.id);
     if (region.peers.some(({ role }) => role !== 'Voter') || region.peers.length !== 3)
       problems.push(`Region ${region.id} has the peers ${JSON.stringify(region.peers)}`);
     if (replicas.length !== 3 || replicas.some((each) => !isSame(each, region)))
       problems.push(`Region ${region.id} is not on the stores as PD knows it`);
-    if (region.peers.some(({ storeId }) => !has(world, storeId, region.id)))
+    if (region.peers.some(({ storeId }) => !hasReplica(world, storeId, region.id)))
       problems.push(`Region ${region.id} is missing on a store`);
     if (leaderOf(world, region.id)?.store !== storeNode(leader.storeId))
       problems.push(`PD takes a store for the leader of Region ${region.id} that is not`);
   }
-  return [...problems, ...[...held.keys()].map((id) => `PD does not know Region ${id}`)];
+  return [
+    ...problems,
+    ...[...replicasByRegion.keys()].map((id) => `PD does not know Region ${id}`),
+  ];
 }
 
-const has = (world: World, store: StoreId, region: RegionId): boolean =>
+const hasReplica = (world: World, store: StoreId, region: RegionId): boolean =>
   world.replicas[storeNode(store)]?.[region] !== undefined;
 
 const isSame = (a: Region, b: Region): boolean => JSON.stringify(a) === JSON.stringify(b);

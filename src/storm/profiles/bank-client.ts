@@ -29,7 +29,9 @@ const MODES: readonly TxnMode[] = [
 
 /** Configures the workload. Most numbers are percentages of the client's actions or payments. */
 export interface BankClientOptions {
+  /** The share of actions that run GC. */
   readonly collects: number;
+  /** The share of actions that sum the accounts at the current timestamp. */
   readonly adds: number;
   /** The share of actions that sum the accounts at an earlier timestamp. */
   readonly looksBack: number;
@@ -53,6 +55,7 @@ export interface BankContext {
   readonly rng: Rng;
   /** Returns a past timestamp at which the accounts already existed. */
   readonly past: () => number;
+  /** Reports a violation. */
   readonly tell: (breach: StormViolation) => void;
 }
 

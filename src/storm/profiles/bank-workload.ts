@@ -41,15 +41,18 @@ interface Plan {
 
 export class BankWorkload {
   readonly #of: Plan;
+  /** The script that generates each client's requests. */
   readonly #counters = new Map<NodeId, BankClientScript>();
   /** Each client's next request and when it is due. A client with no entry is waiting for a response. */
   readonly #asks = new Map<NodeId, { readonly request: ClientRequest; readonly from: Micros }>();
+  /** The number of the operation that each client is waiting for. */
   readonly #waiting = new Map<NodeId, number>();
   /** Each client's latest outcome. It is stored because a buffered write completes before `work` learns its operation number. */
   readonly #ended = new Map<NodeId, { readonly op: number; readonly outcome: ClientOutcome }>();
   /** The acknowledged payments and the commit records actually written, both keyed by `key startTs`. */
   readonly #acknowledged = new Map<string, string>();
   readonly #written = new Map<string, CommittedBalance>();
+  /** The keys that each transaction has written, by start_ts. */
   readonly #buffers = new Map<number, Set<string>>();
   /** The clients that are set to be killed when they reach a certain commit step. */
   readonly trapped = new Set<NodeId>();

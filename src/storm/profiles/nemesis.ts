@@ -19,7 +19,9 @@ export interface Nemesis {
   readonly profile: StormProfile;
   /** The keys that the clients contend for. */
   readonly keys: readonly string[];
+  /** A counter that gives each write a unique value. */
   writes: number;
+  /** The number of stores destroyed so far. */
   destroyed: number;
 }
 

@@ -23,20 +23,20 @@ export function straggle(rng: Rng, world: World): Command {
     // Make the candidate wait as long as possible for its votes.
     return { type: 'set-timer', region: 1, timers: [[slow, 1_900_000]] };
   }
-  const old = votersOn(world, slow);
-  if (leader === undefined || leader === slow || !old.includes(slow))
+  const oldVoters = votersOn(world, slow);
+  if (leader === undefined || leader === slow || !oldVoters.includes(slow))
     return { type: 'disk', node: slow, fault: { type: 'none' } };
   const voters = votersOn(world, leader);
-  const near = [slow, ...old.filter((id) => id !== slow && id !== leader)].slice(
+  const slowSide = [slow, ...oldVoters.filter((id) => id !== slow && id !== leader)].slice(
     0,
-    majorityOf(old),
+    majorityOf(oldVoters),
   );
-  const far = stores.filter((id) => !near.includes(id));
+  const leaderSide = stores.filter((id) => !slowSide.includes(id));
   if (
-    near.length === majorityOf(old) &&
-    far.filter((id) => voters.includes(id)).length >= majorityOf(voters)
+    slowSide.length === majorityOf(oldVoters) &&
+    leaderSide.filter((id) => voters.includes(id)).length >= majorityOf(voters)
   )
-    return { type: 'partition', groups: [near, far], oneWay: false };
+    return { type: 'partition', groups: [slowSide, leaderSide], oneWay: false };
   const other = pick(rng, stores);
   const demotes = voters.includes(other) && voters.length > 3 && other !== slow;
   const changes = [

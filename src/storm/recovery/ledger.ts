@@ -61,6 +61,7 @@ export class RecoveryLedger {
   /** The journal record numbers at which operations ended. */
   readonly endings: number[] = [];
   readonly txns = new Map<number, LedgerTxn>();
+  /** The key ranges that recoveries have restored, in order. */
   readonly restarts: RestoredRange[] = [];
   /** The records that garbage collection has removed from some store, as `key commitTs`. */
   readonly collected = new Set<string>();

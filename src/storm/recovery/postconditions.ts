@@ -28,14 +28,14 @@ const LOCKS_GONE_WITHIN: Micros = 30_000_000;
 /** Captures the data-loss forecast that an administrator would see now. */
 export function takeForecast(storm: Storm, failed: readonly StoreId[]): ForecastSnapshot {
   const { world, conductor } = storm;
-  const left = servingStores(world)
+  const survivors = servingStores(world)
     .filter((id) => !failed.includes(id))
     .map(storeNode);
   const offline = Object.values(world.pd.stores)
     .filter(({ id, state }) => state === 'Offline' && !failed.includes(id))
     .map(({ id }) => storeNode(id));
   const disks = [...storm.disks()].filter(
-    ([node]) => left.includes(node) || offline.includes(node),
+    ([node]) => survivors.includes(node) || offline.includes(node),
   );
   return {
     forecast: forecastRecovery(world, failed),

@@ -11,6 +11,7 @@ export type ProtocolStep = JournalRecord['event']['type'];
 export class FaultScheduler {
   /** The steps to stop at. */
   wanted: readonly ProtocolStep[] = [];
+  /** The first record of a `wanted` step, until `advance` returns it. */
   #reached: JournalRecord | null = null;
   #endings: { readonly at: Micros; readonly node: NodeId | null; readonly command: Command }[] = [];
 

@@ -30,7 +30,9 @@ export const unfinished = (world: World): string[] => [
   ...operationsLeft(world),
   ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
   ...replicasLeft(world),
-  ...Object.values(world.pd.operators).map((each) => `progress:operators: ${named(each)} is left`),
+  ...Object.values(world.pd.operators).map(
+    (each) => `progress:operators: ${operatorText(each)} is left`,
+  ),
   ...Object.values(world.pd.stores)
     .filter(({ state }) => state === 'Offline')
     .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
@@ -39,7 +41,7 @@ export const unfinished = (world: World): string[] => [
 /** Reports replicas on running stores that are stuck in a merge or belong to no Region, including uninitialized ones. */
 const replicasLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
   Object.values(replicas)
-    .flatMap((held) => Object.values(held))
+    .flatMap((byRegion) => Object.values(byRegion))
     .filter(({ store }) => nodes[store]?.status === 'up' && !isTombstone({ nodes, pd }, store))
     .flatMap(({ store, region, peer, initialized, mergingInto }) => {
       const name = store.toUpperCase();
@@ -96,10 +98,10 @@ export const stalledOperators = (world: World, faultsEndedAt: Micros): string[] 
     )
     .map(
       (each) =>
-        `progress:operators: ${named(each)} has not moved for ${STEP_WITHIN / 1e6} s of calm`,
+        `progress:operators: ${operatorText(each)} has not moved for ${STEP_WITHIN / 1e6} s of calm`,
     );
 
-function named({ plan, step, rejected }: OperatorState): string {
+function operatorText({ plan, step, rejected }: OperatorState): string {
   const why = rejected === null ? '' : `, refused: ${rejected.reason}`;
   return `${plan.desc} on Region ${plan.regionId} (at ${plan.steps[step]?.type}${why})`;
 }

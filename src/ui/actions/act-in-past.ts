@@ -21,12 +21,12 @@ export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileViewing(session, source);
   /** Runs actions one at a time, because each may start a new timeline branch in which the next one must run. */
-  let turn: Promise<unknown> = Promise.resolve();
-  let acts = 0;
+  let queue: Promise<unknown> = Promise.resolve();
+  let queuedCount = 0;
   /** Applies the action at the past moment being viewed. Does nothing and returns null if the user is viewing the present. */
   const inPast = (act: Act): Promise<RunAnswer | null> => {
-    acts += 1;
-    const acting = turn.then(async () => {
+    queuedCount += 1;
+    const acting = queue.then(async () => {
       const cut = cutOf(source);
       if (cut === null) return null;
       // Skip the new-branch notice when branching off a playground cluster, because leaving the playground shows its own
@@ -36,10 +36,10 @@ export function actingInPast(session: Session, source: WorldSource): Session {
       if (switched !== null && !isCopy) noteSwitch(session, 'begun', switched);
       return answer;
     });
-    turn = acting.catch(() => undefined).finally(() => (acts -= 1));
+    queue = acting.catch(() => undefined).finally(() => (queuedCount -= 1));
     return acting;
   };
-  const isPresent = (): boolean => source.looking === null && acts === 0;
+  const isPresent = (): boolean => source.looking === null && queuedCount === 0;
   return {
     ...session,
     link: (past) => session.link(past ?? cutOf(source)),

@@ -29,12 +29,16 @@ export function toggleTool(tool: Tool, end: NodeId | null = null): void {
 }
 
 /** Applies the active tool to the target. Returns false if there is no tool, or it does not apply to the target. */
-export function applyTool(live: Live, target: Entity, keep = false): boolean {
+export function applyTool(live: Live, target: Entity, keepsTool = false): boolean {
   const { tool, toolEnd, toolKept } = useViewer.getState();
   if (tool === null) return false;
   if (target.type === 'node' && needsLinkEnd(tool, toolEnd)) {
     if (toolEnd !== null && toolEnd !== target.node)
-      return applyTool(live, { type: 'link', from: toolEnd, to: target.node, both: true }, keep);
+      return applyTool(
+        live,
+        { type: 'link', from: toolEnd, to: target.node, both: true },
+        keepsTool,
+      );
     setViewer({ toolEnd: target.node });
     return true;
   }
@@ -48,7 +52,7 @@ export function applyTool(live: Live, target: Entity, keep = false): boolean {
   }
   issueAll(live, commands);
   setPreview(null);
-  setViewer(toolKept || keep ? { toolEnd: null } : NO_TOOL);
+  setViewer(toolKept || keepsTool ? { toolEnd: null } : NO_TOOL);
   return true;
 }
 
@@ -62,15 +66,15 @@ export function needsLinkEnd(tool: Tool, end: NodeId | null): boolean {
 export function selectEntity({ session, source }: Live, entity: Entity): void {
   if (entity.type === 'message') session.stop();
   // Only stores hold replicas, so selecting a client or PD does not change the focused Region.
-  const isApart = entity.type === 'node' && source.world.nodes[entity.node]?.kind !== 'store';
-  if (!isApart && 'region' in entity && entity.region !== undefined)
+  const isClientOrPd = entity.type === 'node' && source.world.nodes[entity.node]?.kind !== 'store';
+  if (!isClientOrPd && 'region' in entity && entity.region !== undefined)
     setViewer({ region: entity.region });
   select(entity.type === 'node' ? { type: 'node', node: entity.node } : entity);
 }
 
 /** Handles a click on an entity by applying the active tool, or else selecting the entity. */
-export function clickEntity(live: Live, entity: Entity, keep = false): void {
-  if (applyTool(live, entity, keep)) return;
+export function clickEntity(live: Live, entity: Entity, keepsTool = false): void {
+  if (applyTool(live, entity, keepsTool)) return;
   // Deactivate the tool, which would otherwise hide the selection.
   if (isOnBench(routeNow())) setViewer(NO_TOOL);
   selectEntity(live, entity);

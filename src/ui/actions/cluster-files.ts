@@ -11,6 +11,7 @@ export async function saveRecording(session: Session): Promise<void> {
   download(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
 }
 
+/** Restarts the cluster from its seed. With `filled`, it gets a leader and the sample keys. */
 export async function startOver(session: Session, filled?: true): Promise<void> {
   const done = await session.clusters.startOver(filled);
   const text = t('The cluster started over with the same seed.');

@@ -18,12 +18,12 @@ import { whenRunning } from '../state/cluster/live.ts';
 import { readLocal, writeLocal } from '../platform/web-storage.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 
-let last: ClusterScreen = {
+let lastScreen: ClusterScreen = {
   screen: readLocal('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
 };
 
 /** The screen on which this tab last showed the cluster. Initially, it is the one chosen in an earlier session. */
-export const clusterScreen = (): ClusterScreen => last;
+export const clusterScreen = (): ClusterScreen => lastScreen;
 
 /** Opens one of the cluster's screens, and remembers for later sessions whether it is the workbench. */
 export function chooseScreen(screen: ClusterScreen['screen']): void {
@@ -37,15 +37,16 @@ export const goToTraffic = (): void => navigate({ screen: 'bench', traffic: true
 /** Returns to the workbench in the view that this tab last showed, which may be the bank example. */
 export function openWorkbench(): void {
   rememberTools(true);
-  navigate(last.screen === 'first' ? { screen: 'bench' } : last);
+  navigate(lastScreen.screen === 'first' ? { screen: 'bench' } : lastScreen);
 }
 
+/** Stores whether the user prefers the workbench (`all` the tools) to the first screen. */
 export const rememberTools = (all: boolean): void =>
   void writeLocal('localStorage', 'tools', { all });
 
 /** Redirects to the cluster when a URL cannot be opened, and shows a notice that explains why. */
 export function refuseAddress(name: string, reason: string): void {
-  redirect(last);
+  redirect(lastScreen);
   showNotOpened(name, reason);
 }
 
@@ -64,11 +65,12 @@ export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
 export function followClusterScreen(): void {
   const note = (): void => {
     const route = routeNow();
-    if (route.screen === 'bench') last = { screen: 'bench', view: route.view };
-    else if (route.screen === 'first' || route.screen === 'bank') last = { screen: route.screen };
+    if (route.screen === 'bench') lastScreen = { screen: 'bench', view: route.view };
+    else if (route.screen === 'first' || route.screen === 'bank')
+      lastScreen = { screen: route.screen };
   };
   onVisit(({ route, by }) => {
-    if (by === 'address' && route.screen === 'first' && last.screen !== 'first')
+    if (by === 'address' && route.screen === 'first' && lastScreen.screen !== 'first')
       replaceRoute({ ...route, screen: 'bench' });
   });
   useNavigation.subscribe(note);

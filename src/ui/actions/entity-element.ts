@@ -23,8 +23,9 @@ export function entityAt(element: EventTarget | null): [Entity, Element] | null 
   const [from, to] = way?.split('>') ?? link?.split('-') ?? [];
   if (from !== undefined && to !== undefined)
     return [{ type: 'link', from, to, both: link !== undefined }, found];
-  const [store, held] = cell?.split(' ') ?? [];
-  if (store !== undefined) return [{ type: 'node', node: store, region: Number(held) }, found];
+  const [store, cellRegion] = cell?.split(' ') ?? [];
+  if (store !== undefined)
+    return [{ type: 'node', node: store, region: Number(cellRegion) }, found];
   if (node !== undefined) return [{ type: 'node', node }, found];
   return region === undefined ? null : [{ type: 'region', region: Number(region) }, found];
 }

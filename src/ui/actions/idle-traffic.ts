@@ -28,7 +28,7 @@ function hasOnlyEndlessTraffic({ clients }: World): boolean {
 
 export function stopIdleTraffic({ session, source }: Live): void {
   let touchedAt = wallClock.now();
-  let driven = session.timesDriven();
+  let labCalls = session.timesDriven();
   const touch = (): void => void (touchedAt = wallClock.now());
   for (const type of INPUT_EVENTS) addEventListener(type, touch, { capture: true, passive: true });
   session.subscribe(() => session.state().playing && closeNotice(TOPIC));
@@ -38,8 +38,8 @@ export function stopIdleTraffic({ session, source }: Live): void {
       closeNotice(TOPIC);
     },
     records() {
-      if (driven !== session.timesDriven()) touch();
-      driven = session.timesDriven();
+      if (labCalls !== session.timesDriven()) touch();
+      labCalls = session.timesDriven();
       if (wallClock.now() - touchedAt < IDLE_MS || !session.runsByItself()) return;
       if (session.state().playground !== null || !hasOnlyEndlessTraffic(source.live)) return;
       session.stop();

@@ -9,14 +9,14 @@ const TENTH: Micros = 100_000;
 export function moveByKey(
   { lookBack }: Pick<WorldSource, 'lookBack'>,
   key: string,
-  far: boolean,
+  isLargeStep: boolean,
 ): boolean {
   const by = MOVES[key];
   if (key === 'Home') lookBack.to(lookBack.begins());
   else if (key === 'End') lookBack.backToNow();
   else if (by === undefined) return false;
   // After now there is nothing to look at.
-  else if (by < 0 || lookBack.looking !== null) lookBack.by(far ? by * 10 : by);
+  else if (by < 0 || lookBack.looking !== null) lookBack.by(isLargeStep ? by * 10 : by);
   return true;
 }
 

@@ -73,8 +73,8 @@ async function open({ session, source }: Live): Promise<void> {
     showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
   // Wait for a response first, because until then `source.live` still describes the previous cluster.
-  const led = (await session.run(WAIT_FOR_LEADER)) as RunAnswer;
-  if (!led.ok) return showStatus('', led.reason, true);
+  const leaderWait = (await session.run(WAIT_FOR_LEADER)) as RunAnswer;
+  if (!leaderWait.ok) return showStatus('', leaderWait.reason, true);
   setViewer({ selection: null, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));

@@ -17,10 +17,10 @@ export interface OddsRun {
   readonly from: Navigation | null;
 }
 
-let asked: { readonly visit: string; readonly run: OddsRun } | null = null;
+let openedRun: { readonly visit: string; readonly run: OddsRun } | null = null;
 
 export const oddsRunFor = (visit: string): OddsRun | null =>
-  asked?.visit === visit ? asked.run : null;
+  openedRun?.visit === visit ? openedRun.run : null;
 
 /** Whether the Odds page may open. Its chart lists the commands, which would reveal the answer to an unsolved case study. */
 export const canAskOdds = (scene: SceneState): boolean => !isCaseOpen(scene);
@@ -44,7 +44,7 @@ async function open(session: Session, outcome: string | undefined): Promise<void
   const kill = recording.commands.findLast(({ command }) => command.type === 'kill');
   const { actor } = perspectiveAt(scene, kill?.at ?? Infinity);
   navigate({ screen: 'odds', outcome, link: link.ok ? link.fragment : undefined });
-  asked = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
+  openedRun = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
 }
 
 /** Opens the Odds page. `outcome` defaults to the most severe one in the run. */

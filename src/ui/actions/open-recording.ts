@@ -22,7 +22,7 @@ export async function openRecording(
   const { session } = live;
   const read = /^\s*\{/.test(text)
     ? ({ ok: true, recording: text } as const)
-    : await played(name, text);
+    : await recordScript(name, text);
   if (!read.ok) return read;
   const done = await withReturnOffer(session, () =>
     isPlaygroundRun(text) ? openedAtItsEnd(session, text) : session.importRecording(read.recording),
@@ -54,7 +54,7 @@ async function openedAtItsEnd(session: Live['session'], text: string): Promise<D
 const openLine = (name: string): string => `open ${name}`;
 
 /** Runs a script to completion in a separate thread. */
-async function played(name: string, text: string) {
+async function recordScript(name: string, text: string) {
   showStatus(openLine(name), t('Running the script.'));
   const { startReplays } = await import('../../browser/page/replays.ts');
   const { call, end } = await startReplays();

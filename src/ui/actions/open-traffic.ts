@@ -62,13 +62,13 @@ function switchTo(live: Live, toTraffic: boolean, isDue = (): boolean => true): 
     if (toTraffic || wasPlaying) session.play();
     if (toTraffic) offerStart(live);
   };
-  const turn = asWork('traffic', Promise.resolve(switching).then(work))
+  const thisSwitch = asWork('traffic', Promise.resolve(switching).then(work))
     .catch(reportFailure)
     .then(() => {
-      if (switching === turn) switching = null;
+      if (switching === thisSwitch) switching = null;
       showInAddress(session);
     });
-  switching = turn;
+  switching = thisSwitch;
 }
 
 function offerStart({ session, source }: Live): void {

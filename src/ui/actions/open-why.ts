@@ -34,6 +34,7 @@ interface WhyContext {
   readonly wasPlaying: boolean;
   /** The moment that was on the screen when the newest question was asked. */
   readonly askedAt: Micros;
+  /** The element that had the focus before the panel opened. */
   readonly focus: Element | null;
   /** Removes the listeners that `watch` installed for the current question. */
   readonly stop: () => void;

@@ -17,6 +17,7 @@ import { closeNotice, showNotice } from '../platform/notices.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
 interface RunUntilState {
+  /** The categories of event that count as notable. */
   readonly kinds: readonly EventCategory[];
   /** The condition that the simulation is running until, if any. */
   readonly running: string | null;

@@ -18,6 +18,7 @@ import type { Entity, Tool } from '../state/selection/viewer-store.ts';
 type ToolTarget = 'store' | 'link' | 'message';
 
 interface ToolKind {
+  /** The tool's label. */
   readonly word: string;
   readonly icon: IconName;
   /** The keyboard shortcut, as displayed. */
@@ -30,7 +31,7 @@ const SLOW_LINK: Micros = 400_000;
 /** Returns a slowed link's latency. Between distant zones, the normal latency may already exceed `SLOW_LINK`. */
 export const slowed = (usual: Micros): Micros =>
   usual < SLOW_LINK ? SLOW_LINK : usual + SLOW_LINK;
-const LOSS = 200_000;
+const LOSS_PER_MILLION = 200_000;
 const SLOW_DISK: Micros = 200_000;
 export const SKEW: Micros = 250_000;
 export const DELAY: Micros = 50_000;
@@ -67,7 +68,7 @@ const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
     word: t('Lossy link'),
     icon: 'lossy',
     key: 'O',
-    means: t('The link loses {share} of its messages.', { share: percent(LOSS) }),
+    means: t('The link loses {share} of its messages.', { share: percent(LOSS_PER_MILLION) }),
   }),
   'disk-slow': () => ({
     word: t('Slow disk'),
@@ -236,7 +237,7 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
       ];
     }
     case 'lossy': {
-      const perMillion = link.lossPerMillion > 0 ? 0 : LOSS;
+      const perMillion = link.lossPerMillion > 0 ? 0 : LOSS_PER_MILLION;
       return [
         both
           ? { type: 'loss', a: from, b: to, perMillion }

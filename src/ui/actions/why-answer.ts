@@ -61,12 +61,12 @@ export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
     selection.via !== undefined || ['operation', 'event'].includes(selection.type);
   const world = usesFullHistory ? source.live : source.world;
   const now = usesFullHistory ? source.liveAt() : source.shownAt();
-  const asked = queryAt(live, world, now);
+  const query = queryAt(live, world, now);
   const subject = subjectOf(selection, world, regionNow(live));
-  const answer = why(asked, subject);
-  if (subject.type === 'region') return joined(answer, why(asked, { ...subject, type: 'route' }));
+  const answer = why(query, subject);
+  if (subject.type === 'region') return joined(answer, why(query, { ...subject, type: 'route' }));
   if (subject.type !== 'store' || !world.settings['resolved-ts.enable']) return answer;
-  const safeTs = why(asked, { ...subject, type: 'safe-ts' });
+  const safeTs = why(query, { ...subject, type: 'safe-ts' });
   const lag = safeTs.claims.find((claim) => claim.type === 'safe-ts');
   if (lag === undefined) return answer;
   // A lagging safe-ts matters more than the replica's role, so its explanation comes first.

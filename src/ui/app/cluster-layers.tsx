@@ -43,7 +43,7 @@ export function ClusterLayers(): ReactNode {
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);
-  const asksUntil = useRunUntil(({ isAsking }) => isAsking);
+  const isRunUntilOpen = useRunUntil(({ isAsking }) => isAsking);
   useEffect(() => listenToMenus(live), [live]);
   useEffect(() => prefetch(TargetMenu, LinkEditor), []);
   return (
@@ -53,7 +53,7 @@ export function ClusterLayers(): ReactNode {
           <ClusterDialogs />
         </Loading>
       )}
-      {asksUntil && (
+      {isRunUntilOpen && (
         <Loading onClose={() => useRunUntil.setState({ isAsking: false })}>
           <RunUntil />
         </Loading>

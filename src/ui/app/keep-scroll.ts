@@ -20,7 +20,7 @@ export function KeepScroll({ visit }: { readonly visit: string }): null {
     const tops = isRecord(stored) ? { ...stored } : {};
     for (const [name, top] of Object.entries(tops))
       document.getElementsByClassName(name)[0]?.scrollTo({ top: Number(top), behavior: 'instant' });
-    const note = ({ target }: Event): void => {
+    const onScroll = ({ target }: Event): void => {
       if (!(target instanceof Element) || target.closest('#root') === null) return;
       const [name] = target.classList;
       if (name !== undefined) tops[name] = target.scrollTop;
@@ -31,7 +31,7 @@ export function KeepScroll({ visit }: { readonly visit: string }): null {
     };
     const stop = new AbortController();
     const { signal } = stop;
-    addEventListener('scroll', note, { capture: true, passive: true, signal });
+    addEventListener('scroll', onScroll, { capture: true, passive: true, signal });
     addEventListener('pagehide', save, { signal });
     return () => {
       stop.abort();

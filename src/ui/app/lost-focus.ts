@@ -57,25 +57,25 @@ function restore(): void {
 
 export function restoreLostFocus(): Cancel {
   const restoring = throttled(restore);
-  const look = (): void => {
+  const checkFocus = (): void => {
     if (trail?.length && isLost()) restoring.request(WAIT_MS);
   };
-  const observer = new MutationObserver(look);
+  const observer = new MutationObserver(checkFocus);
   const observe = (): void => observer.observe(document.body, CHANGES);
-  const arrive = (): void => {
+  const onScreenChange = (): void => {
     trail ??= entered;
     if (trail !== null) observe();
-    look();
+    checkFocus();
   };
-  arrive();
+  onScreenChange();
   const stopArriving = useNavigation.subscribe(({ visit }, before) => {
-    if (visit !== before.visit) arrive();
+    if (visit !== before.visit) onScreenChange();
   });
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
     if (key === 'Enter' && !isLost()) entered = trailOf(event);
     // Treat Enter in a dialog like a navigation, because a dialog such as “New cluster” can change the screen.
-    if (key === 'Enter' && isInside(event, '.dialog')) arrive();
+    if (key === 'Enter' && isInside(event, '.dialog')) onScreenChange();
     if (key !== 'Tab' || isInPopup(target)) return;
     // Forget the last focused element, so that focus is not pulled back if Tab moves it out of the page.
     trail = [];
@@ -85,7 +85,7 @@ export function restoreLostFocus(): Cancel {
   const options = { capture: true, signal: stop.signal };
   watchKeys(onKey, stop.signal);
   addEventListener('focusin', noteFocus, options);
-  addEventListener('focus', look, options);
+  addEventListener('focus', checkFocus, options);
   addEventListener('pointerdown', () => (trail = entered = null), options);
   return () => {
     stop.abort();

@@ -27,7 +27,7 @@ export interface StaticPage {
 
 const CLUSTER = { id: 'still', name: 'First steps', created: 0, seed: 7, stores: 3, clients: 1 };
 
-const QUIET: SessionState = {
+const PAUSED_STATE: SessionState = {
   ...STARTING,
   phase: { name: 'running' },
   cluster: { ...CLUSTER, settings: {}, canUndo: false },
@@ -38,7 +38,7 @@ const QUIET: SessionState = {
 };
 
 export function staticSession({ records, at, state, runs = false }: StaticPage): Session {
-  const shown = { ...QUIET, ...state };
+  const shown = { ...PAUSED_STATE, ...state };
   const rows =
     shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
   const answers: Readonly<Record<string, unknown>> = {

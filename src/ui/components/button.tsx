@@ -18,7 +18,7 @@ interface ButtonProps extends ComponentProps<'button'> {
   readonly shortcut?: string | undefined;
 }
 
-const ALONE: Readonly<Record<string, string>> = {
+const STANDALONE_CLASSES: Readonly<Record<string, string>> = {
   '': 'button',
   text: 'text-button',
   chip: 'chip',
@@ -28,7 +28,7 @@ const ALONE: Readonly<Record<string, string>> = {
 export function Button(props: ButtonProps) {
   const { look = '', icon, iconSize, hint, shortcut, className = '', children, ...rest } = props;
   // Untranslated: these are CSS class names.
-  const looks = ALONE[look] ?? `button ${look.replace(/\w+/g, 'button-$&')}`;
+  const looks = STANDALONE_CLASSES[look] ?? `button ${look.replace(/\w+/g, 'button-$&')}`;
   const button = (
     <button
       type="button"

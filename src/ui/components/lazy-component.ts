@@ -13,23 +13,23 @@ import {
 const loads: (() => Promise<unknown>)[] = [];
 const loadOf = new Map<unknown, () => Promise<unknown>>();
 
-let held: Promise<unknown> = Promise.resolve();
+let gate: Promise<unknown> = Promise.resolve();
 let isHeld = false;
 
 /** Delays all lazy loading until `until` settles, so that the first screen has the network to itself. */
 export function holdLazyParts(until: Promise<unknown>): void {
   isHeld = true;
-  held = until.finally(() => (isHeld = false));
+  gate = until.finally(() => (isHeld = false));
 }
 
 /** Throws if lazy loading is blocked by a failed download, so that a visible component shows an error instead of a blank. */
 async function failIfStalled(): Promise<void> {
-  if (!isStalled()) await settledOrStalled(held);
+  if (!isStalled()) await settledOrStalled(gate);
   if (isHeld) throw new NotLoaded();
 }
 
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
-  held.then(() => tryOnce(load));
+  gate.then(() => tryOnce(load));
 
 /** Callbacks that recreate the lazy components that failed to load, because React's `lazy` caches its error. */
 const resets: (() => void)[] = [];

@@ -16,21 +16,22 @@ export function useRowWindow<Box extends HTMLElement>(count: number, options: Op
   const { anchor } = options;
   const rowHeight = options.row * typeScale();
   const box = useRef<Box>(null);
-  const sticks = useRef(anchor !== 'top');
+  const isFollowing = useRef(anchor !== 'top');
   const [scroll, setScroll] = useState({ top: 0, height: 400 });
   const onScroll = useCallback(() => {
     if (box.current === null) return;
     const { scrollTop: top, clientHeight: height, scrollHeight } = box.current;
-    sticks.current = anchor === 'newest' && top + height >= scrollHeight - rowHeight;
+    isFollowing.current = anchor === 'newest' && top + height >= scrollHeight - rowHeight;
     setScroll((old) => (old.top === top && old.height === height ? old : { top, height }));
   }, [anchor, rowHeight]);
   const settle = useCallback(() => {
-    if (box.current !== null && sticks.current) box.current.scrollTop = box.current.scrollHeight;
+    if (box.current !== null && isFollowing.current)
+      box.current.scrollTop = box.current.scrollHeight;
     onScroll();
   }, [onScroll]);
   useLayoutEffect(() => {
     // Measuring forces a layout, so skip it unless the list is following new rows.
-    if (count > 0 && sticks.current) settle();
+    if (count > 0 && isFollowing.current) settle();
   }, [count, settle]);
   useEffect(() => {
     const observer = new ResizeObserver(settle);

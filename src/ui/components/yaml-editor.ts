@@ -13,6 +13,7 @@ interface EditorOptions {
   readonly label: string;
   complete?(text: string, cursor: number): Completions;
   changed(text: string): void;
+  /** Called on Mod-Enter. */
   play(): void;
 }
 

@@ -19,6 +19,7 @@ export interface HandleState<Value> {
 }
 
 export interface HandlePlacement<Value> {
+  /** The handle's values, and the callback that changes the current one. */
   readonly held: HandleState<Value>;
   /** Returns the pill's center for a value, relative to the corner of its parent element. */
   readonly spot: (value: Value) => Point;

@@ -19,6 +19,7 @@ export type Lane = readonly Point[];
 const GAP = 5;
 /** The minimum distance from a card that a lane goes around. */
 const CLEARANCE = 6;
+/** Where a detour may start or end, as fractions along each edge of a box. */
 const PORTS = [0.5, 0.2, 0.8];
 
 /** Returns the lane from one box to another that avoids the others. */

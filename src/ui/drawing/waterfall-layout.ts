@@ -39,6 +39,7 @@ export interface WaterfallRow<S> {
   readonly span: S;
   readonly parent: string | null;
   readonly depth: number;
+  /** The row's index among its siblings. */
   readonly place: number;
   readonly siblings: number;
   /** Undefined for a span without children. */

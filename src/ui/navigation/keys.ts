@@ -1,5 +1,6 @@
-// Dispatches all page-wide keyboard shortcuts. A scope is a part of the page that can register one key handler. Each
-// key press is offered to the scopes in a fixed order, until one handles it.
+// Dispatches all page-wide keyboard shortcuts. A scope is a part of the page that can register one key handler, such as
+// `talk` (presentation mode) or `deck` (a slide deck that embeds Loom). Each key press is offered to the scopes in a
+// fixed order, until one handles it.
 
 /**
  * The parts of the page whose shortcuts take priority over the focused element, in the order in which they are tried.

@@ -22,6 +22,7 @@ interface PartProps {
   readonly part: DrawerPart;
   readonly title: string;
   readonly about: string;
+  /** The close button's accessible name. */
   readonly closes: string;
   readonly controls?: ReactNode;
   readonly children: ReactNode;
@@ -62,6 +63,7 @@ export function LogsPart() {
 }
 
 interface FilterProps {
+  /** The stores whose logs are hidden. */
   readonly without: readonly NodeId[];
   readonly onChange: (without: readonly NodeId[]) => void;
 }

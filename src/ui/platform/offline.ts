@@ -28,6 +28,7 @@ export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: fal
  * because a deployment may remove them.
  */
 const LATER_MS = 3000;
+/** Without a service worker, how long to wait before loading all the remaining files. */
 const KEEP_MS = 12_000;
 
 export function cacheForOffline(): void {

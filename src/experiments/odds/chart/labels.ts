@@ -31,6 +31,7 @@ const overlaps = (a: OddsLabelBox, b: OddsLabelBox): boolean =>
   b.top < a.bottom + GAP;
 
 export class LabelPlacer {
+  /** The bounds that every label must stay within. */
   readonly #room: OddsLabelBox;
   readonly #taken: OddsLabelBox[] = [];
 

@@ -24,7 +24,7 @@ import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts
  * hand-picked ones.
  */
 const FIRST_SEED = 1_000_001;
-const GRACE: Micros = 1_000_000;
+const EXTRA_TIME: Micros = 1_000_000;
 
 interface Checkpoint {
   /** The saved simulation state, or null if the cluster has not started yet. */
@@ -69,16 +69,16 @@ let cached: { key: string; first: Checkpoint; last: Checkpoint; records: number 
 async function checkpointAt(question: OddsQuestion, moment: DrawPoint): Promise<Checkpoint> {
   const { recording, hash, outcome } = question;
   const key = [hash, recording.edition, outcomeName(outcome)].join();
-  const own = cached?.key === key ? cached : null;
-  if (own?.records === moment.records) return own.last;
+  const hit = cached?.key === key ? cached : null;
+  if (hit?.records === moment.records) return hit.last;
   const start = {
     saved: null,
     images: recording.base ?? [],
     commands: [],
     watch: newWatcher(outcome, recording),
   };
-  const first = own?.first ?? (await replayed(recording, start, question.first));
-  const from = own !== null && own.records < moment.records ? own.last : first;
+  const first = hit?.first ?? (await replayed(recording, start, question.first));
+  const from = hit !== null && hit.records < moment.records ? hit.last : first;
   const last = await replayed(recording, from, moment);
   cached = { key, first, last, records: moment.records };
   return last;
@@ -158,7 +158,7 @@ async function fitted(
       if (hasStarted) await conductor.give({ type: 'reseed', seed });
       const later = commandsWith(recording, tried).slice(moment.commands);
       // Allow extra time after the recording's end, so that a slower key conversion does not count as failed.
-      const last = { at: (end ?? horizon).at + GRACE, after: null };
+      const last = { at: (end ?? horizon).at + EXTRA_TIME, after: null };
       await proceed(conductor, later, last, { onGiving: ({ index }) => options.onGiving?.(index) });
     },
   });

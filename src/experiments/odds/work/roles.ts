@@ -1,4 +1,5 @@
-// Lists each store's changes of Raft role or status, for the timeline below the odds chart.
+// Lists each store's changes of Raft role or status, for the timeline below the odds chart. The role `asking` covers both
+// candidates and pre-candidates.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';

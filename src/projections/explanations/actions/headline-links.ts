@@ -22,6 +22,7 @@ const LABELS = {
 type Figure = keyof typeof LABELS;
 type Subject = NarrationKind | Extract<Claim, { type: 'event' }>['event'];
 
+/** Pairs each figure with the kinds of headline and event that it illustrates. */
 const EXPLAINED: readonly (readonly [Figure, readonly Subject[]])[] = [
   [
     'election',

@@ -28,9 +28,9 @@ export function helpfulChanges(
 ): Record<'moreRegions' | 'moreStores' | 'moreLeaders' | 'repair', boolean> {
   const { maxReplicas } = world.pd;
   const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
-  const today = { regions: regions.length, stores: stores.length, leaders };
+  const current = { regions: regions.length, stores: stores.length, leaders };
   const hasCapacity = (spread: Partial<RegionSpread>): boolean =>
-    capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
+    capacityOf(world, load, { ...current, ...spread }) >= Math.min(load.rate, done * GAIN);
   // Suggest scaling only in a healthy cluster, because PD's balancers skip Regions with a down replica and may move a
   // Region to a store with a faulty link.
   const isHealthy =

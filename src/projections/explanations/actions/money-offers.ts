@@ -35,6 +35,7 @@ interface Accounts {
   readonly from: Bytes;
   /** The candidate payees, best first. */
   readonly payees: readonly Bytes[];
+  /** The accounts that do not exist yet and must be created first. */
   readonly create: readonly Bytes[];
 }
 

@@ -39,7 +39,7 @@ export interface StepColumn {
   readonly isOpen: boolean;
   readonly mustRollBack: boolean;
   readonly isRunning: boolean;
-  /** A `stuck` client cannot take a step now, and `reason` says why. */
+  /** A `held` client is paused in mid-commit. A `stuck` one cannot take a step now, and `reason` says why. */
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
   readonly reason: string | null;
   /** The suggested action for this client. If the client is `ready`, it completes an unfinished write. */

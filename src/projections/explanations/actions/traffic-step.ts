@@ -35,6 +35,7 @@ const UNDIAGNOSED: readonly RateLimit['type'][] = [
   'unexplained',
 ];
 
+/** The most recent workload and the client that runs it. */
 type Sender = NonNullable<World['traffic']['lastLoad']>;
 
 const loadChangeStep = (

@@ -11,7 +11,7 @@ import { labeling } from '../../topics/commands/labels.ts';
 import { pdObstacle } from './obstacles.ts';
 import { unavailable, type ActionOffer } from './offer.ts';
 
-const FAR: Micros = 80_000;
+const BETWEEN_ZONES: Micros = 80_000;
 
 export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer {
   const obstacle = world.nodes[node]?.kind === 'store' ? pdObstacle(world) : null;
@@ -21,7 +21,7 @@ export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer
   const distances = (known.includes(zone) ? [] : [zone, ...known, null])
     .filter((b) => zoneTiming(geography, zone, b) === null)
     .map((b): Command => {
-      const timing = { latency: b === zone ? WITHIN_ZONE : FAR, jitter: 0 };
+      const timing = { latency: b === zone ? WITHIN_ZONE : BETWEEN_ZONES, jitter: 0 };
       return { type: 'distance', a: zone, b, timing };
     });
   const otherLabels = (geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
@@ -29,7 +29,7 @@ export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer
     ok: true,
     hint: t('A new zone starts with {near} within it, and {far} to everything else.', {
       near: duration(WITHIN_ZONE),
-      far: duration(FAR),
+      far: duration(BETWEEN_ZONES),
     }),
     clients: [],
     setup: null,

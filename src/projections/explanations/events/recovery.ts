@@ -13,6 +13,7 @@ import {
   type LinesTable,
 } from './lines-table.ts';
 
+/** The line for each way in which a forced leadership can end. */
 const ENDS = {
   done: (store: string) =>
     rich('{store} is no longer a forced leader, and asks for an ordinary election', { store }),

@@ -31,12 +31,14 @@ export function transferPrompt(
   kind: NarrationKind,
 ): string | null {
   const last = world.deeds.list.at(-1)?.command;
-  const isOpened =
+  const mayBeSetup =
     last?.type === 'request'
       ? last.request.type === 'read' && !isStaleRead(last.request)
       : last?.type === 'admin' || last?.type === 'pd';
   const isIdle =
-    kind === 'calm' || last === undefined || (isOpened && (kind === 'answered' || kind === 'news'));
+    kind === 'calm' ||
+    last === undefined ||
+    (mayBeSetup && (kind === 'answered' || kind === 'news'));
   if (keys.length === 0 || !isIdle) return null;
   const { accounts, transfers, stored } = bankOf(world, at, keys);
   if (transfers.length > 0 || stored === null) return null;

@@ -30,8 +30,11 @@ import { asSentence } from '../../topics/wording/line.ts';
 import { narrating, type Claim, type Narration } from './narration.ts';
 
 interface RegionProblems {
+  /** The Regions that have no majority. */
   readonly stopped: Availability[];
+  /** The Regions whose leader was forced by an unsafe recovery. */
   readonly forced: RegionId[];
+  /** The Regions that have no leader, or whose leader is paused or cut off. */
   readonly vacant: {
     readonly id: RegionId;
     readonly status: StatusOfKind<'electing' | 'leaderless' | 'impaired'>;

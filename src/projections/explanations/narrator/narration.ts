@@ -12,7 +12,7 @@ import type { ReadVersion } from '../../state/read-details.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
-type TurnKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
+type SetbackKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
 type RequestKind =
   | 'sending'
   | 'copying'
@@ -38,7 +38,7 @@ type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'bot
 export type NarrationKind =
   | ClusterKind
   | FaultKind
-  | TurnKind
+  | SetbackKind
   | RequestKind
   | RegionKind
   | TxnKind

@@ -85,16 +85,16 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
     .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
   if (entry !== undefined)
     return ongoing(withFaultNote(world, issued.at, inLog(region, entry.index)));
-  const cut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
-  if (cut !== undefined && cut.action > issued.action) {
+  const powerCut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
+  if (powerCut !== undefined && powerCut.action > issued.action) {
     const narration = narrating('undone', 'rest', [
       ...commandClaims,
-      { type: 'given', command: 'power-cut', at: cut.at },
+      { type: 'given', command: 'power-cut', at: powerCut.at },
     ])(
       t('The split did not happen.'),
       t('The power failed before it was safe in the log. You can ask for it again.'),
     );
-    return { narration, until: cut.at + 1 };
+    return { narration, until: powerCut.at + 1 };
   }
   const isFresh = at - issued.at < REACTION_TIME;
   if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')

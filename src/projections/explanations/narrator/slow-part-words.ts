@@ -25,12 +25,12 @@ export function slowedWords(world: World, faults: SlowParts): Wording {
 }
 
 /** Mentions faults that are not the bottleneck. A fault can add a lot of latency without limiting throughput. */
-export function otherFaultsSentence(world: World, held: Bottleneck): string | null {
-  const { limit, waits, full } = held;
-  const next = limit.type === 'outage' ? null : nextLimits(world, held).faults;
+export function otherFaultsSentence(world: World, bottleneck: Bottleneck): string | null {
+  const { limit, waits, full } = bottleneck;
+  const next = limit.type === 'outage' ? null : nextLimits(world, bottleneck).faults;
   if (next !== null) {
     const parts = partNames(world, next);
-    const isAmongStores = next.links.flat().every((node) => held.stores.includes(node));
+    const isAmongStores = next.links.flat().every((node) => bottleneck.stores.includes(node));
     return limit.type === 'latch' && isAmongStores
       ? t('Each write holds the latch longer because of {parts}.', { parts })
       : t('Requests are also held up by {parts}.', { parts });

@@ -20,14 +20,14 @@ export function staleReadStory(world: World, clientOp: Operation): Story | null 
     return narration && ongoing(narration);
   }
   if (outcome?.status !== 'ok') return null;
-  const alone = servedAloneBy(clientOp);
+  const servers = servedAloneBy(clientOp);
   const time = duration(endedAt - startedAt);
   const changed = request.keys.find(
     (key) => Number(versionsOfKey(world, key)?.writes.find(isVersion)?.commitTs) > readTs,
   );
   const lookedUpAt = world.clients[client]?.askedPdAt ?? -Infinity;
   const hasLookedUp = lookedUpAt > startedAt && lookedUpAt < endedAt;
-  let remark = alone.length > 0 && world.broken.length === 0 ? safeTsReason() : null;
+  let remark = servers.length > 0 && world.broken.length === 0 ? safeTsReason() : null;
   if (hasLookedUp)
     remark = t('In that time, {client} also asked PD for a Region that its cache lacked.', {
       client,
@@ -37,8 +37,8 @@ export function staleReadStory(world: World, clientOp: Operation): Story | null 
       key: shown(changed),
     });
   const narration = narrating('answered', 'rest')(
-    alone.length > 0
-      ? t('The stale read needed only {stores}.', { stores: nodeNames(alone) })
+    servers.length > 0
+      ? t('The stale read needed only {stores}.', { stores: nodeNames(servers) })
       : t('The stale read fell back, and took {time}.', { time }),
     paragraph([endedSentence(client, { ...clientOp, outcome }), remark]),
   );

@@ -21,6 +21,7 @@ export class Consequences {
   readonly #first: number;
   #next: number;
   #began: Micros | null = null;
+  /** The numbers of the command's record and of the records found to follow from it. */
   readonly #reached = new Set<number>();
 
   /** `n` is the number of the `command/given` record. */

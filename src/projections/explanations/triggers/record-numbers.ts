@@ -6,6 +6,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 
 /** Maps a record's id (its node and that node's counter) to its position in the journal. */
 export class RecordNumbers {
+  /** For each node, the journal positions `n` of its records, starting at its counter value `first`. */
   readonly #numbers = new Map<NodeId, { first: number; readonly n: number[] }>();
 
   take({ n, id }: JournalRecord): void {

@@ -30,9 +30,10 @@ export function explainTrace(question: Query, subject: TraceSubject): ExplainedT
   const asked = atNow(question);
   const journey = journeyFor(asked, subject);
   if (!journey) return null;
-  const isOne = subject.type === 'operation' || journey.started.event.request.type === 'move';
+  const isOneRequest =
+    subject.type === 'operation' || journey.started.event.request.type === 'move';
   const hasFailed = journey.ended?.event.outcome.status === 'failed';
-  const { brief } = isOne ? whyJourney(asked, journey, !hasFailed) : whyTook(asked, journey);
+  const { brief } = isOneRequest ? whyJourney(asked, journey, !hasFailed) : whyTook(asked, journey);
   return { trace: brief.trace ?? journey.trace, brief };
 }
 

@@ -82,11 +82,11 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Query]> = {
 /** Answers a “Why?” question about `subject`. The answer is never empty. */
 export function why(question: Query, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
-  const isDecided = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);
-  const { brief, roots: own, grounds, claims } = byType(SUBJECTS, subject, asked);
+  const involvesRules = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);
+  const { brief, roots: subjectRoots, grounds, claims } = byType(SUBJECTS, subject, asked);
   const roots = [
-    ...own,
-    ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
+    ...subjectRoots,
+    ...(involvesRules ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
   ];
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
   const causes = roots.toReversed().flatMap((root) => root.because());

@@ -33,20 +33,20 @@ function indexesShown(
   );
   const region = group[0]?.region ?? 0;
   const main: number[] = [];
-  const spare: number[] = [];
+  const housekeeping: number[] = [];
   let wasSetup = false;
   for (let index = last; index >= oldest && main.length < cells; index--) {
     const entries = isBrief ? group.flatMap(({ log }) => entryAt(log, index) ?? []) : [];
     const areAll = (test: (entry: LogEntry) => boolean): boolean =>
       entries.length > 0 && entries.every(test);
-    if (areAll(isHousekeeping)) spare.push(index);
+    if (areAll(isHousekeeping)) housekeeping.push(index);
     else {
       const isSetup = areAll((entry) => isSetupEntry(world, region, entry));
       if (!isSetup || !wasSetup) main.push(index);
       wasSetup = isSetup;
     }
   }
-  return [...main, ...spare].slice(0, cells).toSorted((a, b) => a - b);
+  return [...main, ...housekeeping].slice(0, cells).toSorted((a, b) => a - b);
 }
 
 /**

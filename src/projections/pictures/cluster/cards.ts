@@ -47,6 +47,7 @@ import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, type LogCell } from './card-log.ts';
 
 export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
+  /** The encoded key, which can be compared with Region bounds. */
   readonly bound: Bytes;
   /** The name of the transaction that holds the lock. */
   readonly owner: string | null;
@@ -59,6 +60,7 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly outcome: WriteOutcome | null;
   /** Whether to show only the new value, rather than `old→new`, for a write that is committed but not yet applied. */
   readonly isCalm?: boolean;
+  /** The caption about the key's lock, commit record or rollback record. */
   readonly print?: TileCaption;
   /** The result of a reader's status check on this key's lock. */
   readonly check?: string | null;

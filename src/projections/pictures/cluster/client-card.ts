@@ -85,11 +85,11 @@ function workOf(
   { node, open, ended, load }: ClientState,
   now: Micros,
 ): ClientWork | null {
-  const isAsked = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
-  const asked = open.filter(isAsked);
+  const isUserOp = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
+  const asked = open.filter(isUserOp);
   // A transaction's statements run in order, but raw requests run concurrently.
   const operation =
-    asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isAsked);
+    asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isUserOp);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
   const txn = world.transactions.list.findLast(
     ({ client, name, begunAt }) =>

@@ -67,6 +67,7 @@ export const connects = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean
   (from === a && to === b) || (from === b && to === a);
 
 export interface StoreColumns {
+  /** The header of each store's column. */
   readonly heads: readonly ColumnHeader[];
   readonly groupedBy: 'nothing' | 'side' | 'zone';
   readonly groups: readonly StoreGroup[];

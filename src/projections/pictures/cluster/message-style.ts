@@ -36,7 +36,7 @@ export function isRoutine({ message }: Flight): boolean {
   return msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
 }
 
-const TICK: MessageStyle = { words: null, tone: 'plain' };
+const UNLABELED: MessageStyle = { words: null, tone: 'plain' };
 
 const styleOf = (words: string, tone: Tone = 'plain'): MessageStyle => ({
   words: capital(words),
@@ -50,7 +50,7 @@ const pairStyle = ({ key, value }: { key: string; value: string }): MessageStyle
 });
 
 export function messageStyle(world: World, flight: Flight): MessageStyle {
-  if (isRoutine(flight)) return TICK;
+  if (isRoutine(flight)) return UNLABELED;
   const tone = flight.sign === '−' ? 'fault' : 'plain';
   return simpleStyle(world, flight) ?? styleOf(messageLabel(flight.message), tone);
 }

@@ -34,10 +34,10 @@ const remark = <Kind extends string>(
 type Memoize = (key: string | number, make: () => RegionRemark) => RegionRemark;
 
 export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
-  const made = new Map<string | number, RegionRemark>();
-  const once: Memoize = (key, make) => {
-    const found = made.get(key) ?? make();
-    made.set(key, found);
+  const remarkCache = new Map<string | number, RegionRemark>();
+  const memoize: Memoize = (key, make) => {
+    const found = remarkCache.get(key) ?? make();
+    remarkCache.set(key, found);
     return found;
   };
   const plans = new Map(Object.values(world.pd.operators).map(({ plan }) => [plan.regionId, plan]));
@@ -58,10 +58,10 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
       leadRemark(status) ??
       changeRemark(leader, plans.get(id)) ??
       (showsHeat ? heatRemark(world, id) : null) ??
-      missingVotersRemark(world, short.get(id), once) ??
+      missingVotersRemark(world, short.get(id), memoize) ??
       (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
       (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
-      fillRemark(world, id, once);
+      fillRemark(world, id, memoize);
     if (found !== null) remarks.set(id, found);
   }
   return remarks;
@@ -129,7 +129,7 @@ function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
 function missingVotersRemark(
   world: World,
   short: Availability | undefined,
-  once: Memoize,
+  memoize: Memoize,
 ): RegionRemark | null {
   if (short === undefined) return null;
   const count = short.working.length;
@@ -137,7 +137,7 @@ function missingVotersRemark(
   // Say “up” only if all missing voters are down. A voter that is cut off or has a full disk is up but not working.
   const isAllDown =
     short.voters.filter((store) => world.nodes[store]?.status === 'up').length === count;
-  return once(`${count}/${voters}/${isAllDown}`, () =>
+  return memoize(`${count}/${voters}/${isAllDown}`, () =>
     remark(
       'short',
       isAllDown
@@ -151,7 +151,7 @@ function missingVotersRemark(
 function fillRemark(
   { pd, settings, regions }: World,
   id: RegionId,
-  once: Memoize,
+  memoize: Memoize,
 ): RegionRemark | null {
   const flow = pd.flow[id];
   const state = regions[id];
@@ -171,11 +171,11 @@ function fillRemark(
   // Show a key count only for raw keys. TiKV counts every version of a transactional key, which would not match the keys
   // on screen.
   if (share === keys / most && keys <= most)
-    return once(-keys, () =>
+    return memoize(-keys, () =>
       remark('filling', t('{keys, number} of {most, number} keys', { keys, most }), 'plain', share),
     );
   const percent = Math.min(100, Math.floor(share * 100));
-  return once(percent, () =>
+  return memoize(percent, () =>
     remark('filling', t('{percent}% full', { percent }), 'plain', percent / 100),
   );
 }

@@ -32,6 +32,7 @@ import {
   pendingValueIn,
 } from './store-keys.ts';
 
+/** A replica that has data, and whose key range is known. */
 type Holder = Replica & { readonly described: Bounds };
 
 /** Checks whether a replica has data to show. A store whose disk was destroyed has no entry in `stored`. */

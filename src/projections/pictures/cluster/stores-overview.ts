@@ -31,6 +31,7 @@ export interface Overview extends StoreColumns {
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
   /** For each store, the label to show on each collapsed row, such as a key count. */
   readonly amounts?: Readonly<Record<NodeId, readonly Remark[]>>;
+  /** For each store, the Regions in which it holds a lock. */
   readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
   /** The encoded keys that clients are working with. */
   readonly inUse: readonly Bytes[];

@@ -18,13 +18,13 @@ export type WriteOutcome = 'decided' | 'doomed';
 export function writeOutcomeOf(
   world: World,
   replica: Replica,
-  held: MapKey & ReplicaKey,
+  keyState: MapKey & ReplicaKey,
 ): WriteOutcome | null {
-  const entry = waitingEntry(world, replica, held);
+  const entry = waitingEntry(world, replica, keyState);
   if (entry === undefined) return null;
   const { index, term, content } = entry;
   const group = replicasOf(world, replica.region);
-  if (!held.lock && group.some((other) => overrules(other, entry))) return 'doomed';
+  if (!keyState.lock && group.some((other) => overrules(other, entry))) return 'doomed';
   const leader = leaderOf(world, replica.region);
   if (leader === null || leader.applied < index || entryAt(leader.log, index)?.term !== term)
     return null;
@@ -35,13 +35,13 @@ export function writeOutcomeOf(
   )
     return null;
   // Committing a prewrite entry only places a lock, so it does not decide the key's value.
-  if (content.type === 'txn' && !held.lock) return null;
+  if (content.type === 'txn' && !keyState.lock) return null;
   // Check the leader's actual value, because a committed entry can still be rejected on apply or overwritten by a later
   // one.
-  const { value, lock, state } = replicaKey(world, leader, held, world.at);
+  const { value, lock, state } = replicaKey(world, leader, keyState, world.at);
   if (state === 'not-kept' || value === null || lock) return null;
   if (content.type === 'txn' && content.does === 'rollback') return 'doomed';
-  return value === held.next ? 'decided' : null;
+  return value === keyState.next ? 'decided' : null;
 }
 
 /** Finds the entry that writes the key or releases its lock. */

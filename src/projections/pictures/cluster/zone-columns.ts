@@ -37,11 +37,11 @@ function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
     all.filter((b) => linksBetween(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
   );
   const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
-  const isClear = places.length < all.length && places.flat().length === all.length;
+  const isUnambiguous = places.length < all.length && places.flat().length === all.length;
   // Infer locations only if every link's latency was changed. A single fast or slow link is a fault, not geography.
   const isMapped = (a: NodeId): boolean =>
     all.every((b) => linksBetween(world, a, b).every(({ changed }) => changed));
-  return isClear && all.every(isMapped) ? places : [all];
+  return isUnambiguous && all.every(isMapped) ? places : [all];
 }
 
 /** Checks whether a link differs from the default only in latency: it is not cut, loses nothing, and is symmetric. */

@@ -16,6 +16,7 @@ interface Decoded {
   readonly userKey: Bytes;
   /** The user key, followed by the timestamp for a version, as in `ann @12`. */
   readonly name: string;
+  /** The row's value in readable form. */
   readonly says: string;
   /** A description of the rest of the record. */
   readonly note: string;

@@ -32,6 +32,7 @@ export interface InsideFamily {
   readonly cf: Cf;
   readonly about: string;
   readonly rows: readonly InsideRow[];
+  /** The number of rows left out of `rows`. */
   readonly unlisted: number;
   /** Rows that exist only in unapplied log entries, and are not in the column family yet. */
   readonly logged: readonly InsideRow[];
@@ -51,6 +52,7 @@ export interface ReplicaInside {
   readonly waiting: string | null;
   readonly vote: string;
   readonly isVoteSynced: boolean;
+  /** The commit index and the applied index, in words. */
   readonly progress: string | null;
   /** The log's first cell represents all entries up to this index. */
   readonly before: { readonly index: number; readonly label: string } | null;

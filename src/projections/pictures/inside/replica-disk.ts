@@ -50,6 +50,7 @@ export interface DiskEntry {
 
 interface DiskFamily {
   readonly rows: readonly DiskRow[];
+  /** The number of rows left out of `rows`. */
   readonly unlisted: number;
   readonly logged: readonly DiskRow[];
 }

@@ -52,8 +52,10 @@ class OperationTracker {
   readonly #startTs: number | null;
   /** The client that has the transaction open. */
   #txnClient: NodeId | null = null;
+  /** The tracked operations that have not ended. */
   readonly #open = new Set<number>();
   readonly #regions = new Set<RegionId>();
+  /** The ids of the records that have passed the filter. */
   readonly #records = new Set<string>();
   readonly #calls = new Set<string>();
   readonly #entries = new Map<RegionId, number[]>();
@@ -63,6 +65,7 @@ class OperationTracker {
   readonly #routed = new Map<NodeId, number[]>();
   /** Each client's open transactional operations, which it runs one at a time. */
   readonly #queues = new Map<NodeId, Set<number>>();
+  /** For each client, the operation that an unrouted call sent at time `at` belongs to. */
   readonly #newest = new Map<NodeId, { op: number; at: number }>();
   /** The latest record of a store's CPU serving a tracked call. Other records from the same simulation step are tracked too. */
   #turn: JournalRecord | null = null;

@@ -32,12 +32,12 @@ const noteOver = (lanes: string, text: string): string => `Note over ${lanes}: $
 function lineOf(
   item: DiagramItem,
   { to }: Interval,
-  everyone: string,
+  allLanes: string,
   namesRegions: boolean,
 ): string {
   const region = namesRegions && item.region !== null ? `R${item.region} ` : '';
   const text = `${region}${escaped(item.label)}`;
-  if (item.type === 'mark') return noteOver(item.lane ?? everyone, text);
+  if (item.type === 'mark') return noteOver(item.lane ?? allLanes, text);
   const stroke = item.kind.endsWith('answer') ? '--' : '-';
   const arrow = (head: string, label: string): string =>
     `${item.from}${stroke}${head}${item.to}: ${label}`;
@@ -51,11 +51,11 @@ export function mermaidOf(diagram: Diagram, range: Interval): string {
   const { span, items, omitted } = excerptOf(diagram, range, MAX_ITEMS);
   const used = lanesOf(items);
   const lanes = used.length > 0 ? used : [PD_NODE];
-  const everyone = [...new Set([lanes[0], lanes.at(-1)])].join(',');
+  const allLanes = [...new Set([lanes[0], lanes.at(-1)])].join(',');
   const namesRegions = regionsOf(items).length > 1;
   // Untranslated: this is Mermaid's syntax.
   const lines = lanes.map((node) => `participant ${node} as ${nameAmong(lanes, node)}`);
-  const note = (text: string): void => void lines.push(noteOver(everyone, text));
+  const note = (text: string): void => void lines.push(noteOver(allLanes, text));
   const silences = silencesOf(items, span);
   const noteSilencesBefore = (at: Micros): void => {
     while (silences[0] !== undefined && silences[0].to <= at) {
@@ -88,7 +88,7 @@ export function mermaidOf(diagram: Diagram, range: Interval): string {
   );
   for (const item of items) {
     noteSilencesBefore(item.at);
-    lines.push(lineOf(item, span, everyone, namesRegions));
+    lines.push(lineOf(item, span, allLanes, namesRegions));
   }
   noteSilencesBefore(span.to);
   return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`;

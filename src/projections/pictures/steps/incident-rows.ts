@@ -28,8 +28,14 @@ export function incidentRows(
   const { incidents, keys: histories } = txnHistoryOf(world);
   const locks = keys.flatMap((key) => histories.get(key)?.locks ?? []);
   const spans = units.map(({ n, endN, client, attempts }) => {
-    const own = locks.filter(({ startTs }) => attempts.some((each) => each.startTs === startTs));
-    return { client, from: n, to: Math.max(endN, ...own.map((lock) => lock.endN ?? Infinity)) };
+    const unitLocks = locks.filter(({ startTs }) =>
+      attempts.some((each) => each.startTs === startTs),
+    );
+    return {
+      client,
+      from: n,
+      to: Math.max(endN, ...unitLocks.map((lock) => lock.endN ?? Infinity)),
+    };
   });
   const steps = units.flatMap(({ attempts }) => attempts.flatMap((attempt) => attempt.steps));
   return incidents.flatMap(({ n, at, node, event }, place): StepsRow | [] => {
@@ -66,7 +72,7 @@ export function incidentRows(
         ? []
         : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
-    const held = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
+    const regionKeys = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
     // Treat a leader change as routine unless it interrupts a step on these keys, because PD moves leaders all the time.
     const isRoutine =
       event.type === 'elected' &&
@@ -74,13 +80,14 @@ export function incidentRows(
         (step) =>
           step.n < n &&
           n < (step.endN ?? Infinity) &&
-          (step.keys.length === 0 || step.keys.some((key) => held.includes(shown(key)))),
+          (step.keys.length === 0 || step.keys.some((key) => regionKeys.includes(shown(key)))),
       );
-    if (held.length === 0 || (isRoutine && incidents[place - 1]?.event.type !== 'fault')) return [];
+    if (regionKeys.length === 0 || (isRoutine && incidents[place - 1]?.event.type !== 'fault'))
+      return [];
     return event.type === 'split'
-      ? row({ label: t('The Region of {keys} split', { keys: listed(held) }) })
+      ? row({ label: t('The Region of {keys} split', { keys: listed(regionKeys) }) })
       : row({
-          label: t('{store} now leads {keys}', { store: nodeName(node), keys: listed(held) }),
+          label: t('{store} now leads {keys}', { store: nodeName(node), keys: listed(regionKeys) }),
           tone: 'election',
         });
   });

@@ -20,6 +20,7 @@ export interface StackedVersion {
   /** The version's commit timestamp, or 0 for the period before the key's first version. */
   readonly commitTs: number;
   readonly value: Bytes | null;
+  /** The commit timestamp as a label, such as `@12`. */
   readonly stamp: string;
   /** The row at which the version starts. It extends down to the next version's row. */
   readonly from: number;
@@ -49,8 +50,8 @@ const NO_VERSION: HistoryVersion = { n: -1, startTs: 0, commitTs: 0, value: null
 
 /** Returns the row that made a change, or else the first row after it. */
 function rowAt(rows: readonly StepsRow[], n: number): number {
-  const own = rows.findIndex(({ changes }) => changes.includes(n));
-  const next = own >= 0 ? own : rows.findIndex((row) => row.n > n);
+  const exactRow = rows.findIndex(({ changes }) => changes.includes(n));
+  const next = exactRow >= 0 ? exactRow : rows.findIndex((row) => row.n > n);
   return next < 0 ? rows.length : next;
 }
 

@@ -43,6 +43,7 @@ export interface StepsRow {
   /** The row's step, as `TxnStep.n`. `op` is the operation to explain when the user asks “Why?”. */
   readonly step?: number;
   readonly op?: number;
+  /** Whether this is a detail row of an expanded step. */
   readonly isPart?: boolean;
   /** Set on the first row of a step that can be collapsed or expanded. */
   readonly fold?: 'open' | 'closed';

@@ -25,7 +25,7 @@ export interface StepRows {
 export function stepRows(context: StepContext): StepRows {
   const { attempt, step } = context;
   const { client, name: txn, startTs } = attempt;
-  const owned = (row: StepsRow): StepsRow => ({
+  const withOwner = (row: StepsRow): StepsRow => ({
     ...row,
     client,
     txn,
@@ -61,8 +61,8 @@ export function stepRows(context: StepContext): StepRows {
   };
   const canFold = planned.length === 0 && (isOver || parts.length === 0);
   return {
-    folded: canFold ? owned(folded) : null,
-    unfolded: [...unfold(context, result, parts, planned.length > 0), ...planned].map(owned),
+    folded: canFold ? withOwner(folded) : null,
+    unfolded: [...unfold(context, result, parts, planned.length > 0), ...planned].map(withOwner),
     isSimple:
       parts.length === 0 ||
       (step.does !== 'commit' && (!hasMet || (deadlock !== undefined && step.failure !== null))),

@@ -55,13 +55,13 @@ const STEPS_SHOWN = 60;
 export function stepsTable(world: World, now: Micros, options: StepsTableOptions = {}): StepsTable {
   const { only, older = 0, keysShown = KEYS_SHOWN } = options;
   const all = unitsOf(world);
-  const own = (options.isNewestOnly ? newestOverlap(all) : all).filter(
+  const eligible = (options.isNewestOnly ? newestOverlap(all) : all).filter(
     ({ isSetup, attempts }) => !isSetup || attempts.some(isUserScan),
   );
   const units =
     only === undefined
-      ? own.filter(
-          ({ status }, place) => status === 'open' || place >= own.length - JUDGED_MAX - older,
+      ? eligible.filter(
+          ({ status }, place) => status === 'open' || place >= eligible.length - JUDGED_MAX - older,
         )
       : all.filter(({ attempts }) => attempts.some(({ startTs }) => startTs === only));
   const ranked = rankedKeys(world, units, options.keys ?? []);
@@ -77,7 +77,7 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
     clients: [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].toSorted(),
     ...stackKeys(world, now, histories, rows),
     hiddenKeys: ranked.length - keys.length,
-    hiddenTransactions: own.length - units.length,
+    hiddenTransactions: eligible.length - units.length,
     verdict,
   };
 }

@@ -38,6 +38,7 @@ interface Session {
   readonly aside: Map<number, Session>;
   /** The `marked` event that describes the operation about to start. */
   marked: LoggedOf<'marked'> | null;
+  /** The first operation of the step that the client was given last. */
   press: QueuedOp['press'];
   /** The client's latest attempt, which may have ended. */
   last: TxnAttempt | null;

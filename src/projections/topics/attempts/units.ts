@@ -15,6 +15,7 @@ export interface WorkUnit {
   readonly mode: Mode;
   readonly isSetup: boolean;
   readonly attempts: TxnAttempt[];
+  /** The number of the record that began the unit. */
   readonly n: number;
   /** The number of the record that ended the unit, or Infinity while it is open. */
   endN: number;
@@ -58,14 +59,14 @@ export function unitsOf(world: World): WorkUnit[] {
     const mode = modeOf(attempt);
     const isSetup = attempt.origin === 'setup' || hasSetupName(attempt);
     const before = newest.get(client);
-    const isLoose = before?.mode === 'none' && before.status === 'open';
-    const continues = isLoose && mode === 'none' && before.name === name;
+    const isOpenNoTxn = before?.mode === 'none' && before.status === 'open';
+    const continues = isOpenNoTxn && mode === 'none' && before.name === name;
     const unit: WorkUnit = continues
       ? before
       : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, status: 'open' };
     if (!continues) units.push(unit);
     if (!isSetup && name !== '') {
-      if (isLoose && !continues) Object.assign(before, { status: 'committed', endN: n - 1 });
+      if (isOpenNoTxn && !continues) Object.assign(before, { status: 'committed', endN: n - 1 });
       newest.set(client, unit);
     }
     unit.attempts.push(attempt);

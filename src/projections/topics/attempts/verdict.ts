@@ -67,16 +67,16 @@ export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerd
  */
 function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   const { attempts, erasedN = -1 } = txnHistoryOf(world);
-  const own = units.flatMap((unit) => unit.attempts);
-  const from = own[0]?.from ?? 0;
-  const firstTs = Math.min(...own.map(({ startTs }) => startTs ?? Infinity));
+  const judged = units.flatMap((unit) => unit.attempts);
+  const from = judged[0]?.from ?? 0;
+  const firstTs = Math.min(...judged.map(({ startTs }) => startTs ?? Infinity));
   // Detect another transaction that committed during this period, such as a dead client's delayed commit.
   const isLate = (other: TxnAttempt): boolean =>
-    !own.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
+    !judged.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
   return (
-    erasedN < (own[0]?.n ?? 0) &&
+    erasedN < (judged[0]?.n ?? 0) &&
     !attempts.some(isLate) &&
-    own.every(({ origin }) => origin !== 'program') &&
+    judged.every(({ origin }) => origin !== 'program') &&
     world.transactions.list.every(
       (txn) =>
         (txn.endedAt ?? Infinity) <= from ||

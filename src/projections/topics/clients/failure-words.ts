@@ -52,8 +52,8 @@ export function whyWords(
       key: shown(cause.key),
       error: outcome.why.error.kind,
     });
-  const own = outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
-  return withHiddenCause(own, cause);
+  const reason = outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
+  return withHiddenCause(reason, cause);
 }
 
 function failureWords(why: Failure): string {

@@ -21,10 +21,13 @@ import { keysWord } from '../transactions/txn-words.ts';
 export interface OperationResult {
   readonly request: ClientRequest;
   readonly outcome: ClientOutcome;
+  /** The values that the keys have in the other key space (raw or transactional). */
   readonly unseen: readonly UnseenPair[];
+  /** The operation wrote a key that its pessimistic transaction had not locked. */
   readonly isUnlocked?: boolean;
   readonly isLockLost?: boolean;
   readonly fallback?: ReadFallback;
+  /** A cause of the outcome that the client could not see. */
   readonly setback?: HiddenCause | null;
 }
 

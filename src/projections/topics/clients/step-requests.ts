@@ -22,7 +22,7 @@ export interface IssuedStep extends StepMark {
 type Types = readonly ClientRequest['type'][];
 
 /** For each kind of step, the request types that can be its main request, in order of preference. */
-const PURPOSES: Readonly<Record<StepKind, Types>> = {
+const MAIN_REQUESTS: Readonly<Record<StepKind, Types>> = {
   read: ['txn-get', 'read', 'lock'],
   lock: ['txn-get', 'lock'],
   scan: ['txn-scan'],
@@ -46,19 +46,21 @@ const clientOf = ({ command }: UserCommand): string | null =>
 export function stepAround(world: World, op: number | null): IssuedStep | null {
   const issued = world.deeds.list.findLast((each) => each.op === op);
   if (op === null || issued?.step === undefined) return null;
-  const own = world.deeds.list.filter((each) => each.step && clientOf(each) === clientOf(issued));
-  let from = own.indexOf(issued);
+  const stepCommands = world.deeds.list.filter(
+    (each) => each.step && clientOf(each) === clientOf(issued),
+  );
+  let from = stepCommands.indexOf(issued);
   let to = from + 1;
-  while (from > 0 && own[from]?.step?.follows) from -= 1;
-  while (own[to]?.step?.follows) to += 1;
-  const all = own.slice(from, to).flatMap((each) => operation(world, each.op ?? -1) ?? []);
+  while (from > 0 && stepCommands[from]?.step?.follows) from -= 1;
+  while (stepCommands[to]?.step?.follows) to += 1;
+  const all = stepCommands.slice(from, to).flatMap((each) => operation(world, each.op ?? -1) ?? []);
   const firstOf = (types: Types): Operation | undefined =>
     types.flatMap((type) => all.filter(({ request }) => request.type === type))[0];
-  const purpose = firstOf(PURPOSES[issued.step.does]) ?? all.at(-1);
-  if (purpose === undefined) return null;
-  const { request } = purpose;
+  const main = firstOf(MAIN_REQUESTS[issued.step.does]) ?? all.at(-1);
+  if (main === undefined) return null;
+  const { request } = main;
   const worker = isBuffering(request) ? firstOf(['commit', 'lock']) : undefined;
-  const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? worker ?? purpose;
+  const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? worker ?? main;
   return { ...issued.step, request, asked };
 }
 
@@ -68,9 +70,9 @@ export function stepInCommands(
   step: StepMark | undefined,
 ): (Pick<IssuedStep, 'does' | 'request'> & Pick<Operation, 'client'>) | null {
   // The main request is the last one, except in a scan, where the lock requests come after it.
-  const purpose = asked.at(step?.does === 'scan' ? 0 : -1);
-  if (step === undefined || purpose?.type !== 'request') return null;
-  return { does: step.does, request: purpose.request, client: purpose.client };
+  const main = asked.at(step?.does === 'scan' ? 0 : -1);
+  if (step === undefined || main?.type !== 'request') return null;
+  return { does: step.does, request: main.request, client: main.client };
 }
 
 /** The operation that a command refers to. For the `continue` console command, that is the commit. */

@@ -15,15 +15,15 @@ export type EventCategory =
 
 interface Source {
   readonly type: LoomEvent['type'];
-  /** A predicate on the event `e`, or null to match every event of this type. */
+  /** A predicate on the event `e`, or null to match every event of this type. `holds` is the same test as a function. */
   readonly when: string | null;
   readonly holds: (event: LoomEvent) => boolean;
 }
 
-const each = (...types: LoomEvent['type'][]): Source[] =>
+const ofTypes = (...types: LoomEvent['type'][]): Source[] =>
   types.map((type) => ({ type, when: null, holds: () => true }));
 
-function some<Type extends LoomEvent['type']>(
+function matching<Type extends LoomEvent['type']>(
   type: Type,
   when: string,
   holds: (event: EventOfType<Type>) => boolean,
@@ -39,15 +39,15 @@ interface CategoryInfo {
 export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
   {
     id: 'election',
-    sources: each('raft/became-candidate', 'raft/became-leader'),
+    sources: ofTypes('raft/became-candidate', 'raft/became-leader'),
   },
   {
     id: 'commit',
-    sources: [some('raft/committed', 'e.by == "quorum"', (event) => event.by === 'quorum')],
+    sources: [matching('raft/committed', 'e.by == "quorum"', (event) => event.by === 'quorum')],
   },
   {
     id: 'transaction',
-    sources: each(
+    sources: ofTypes(
       'client/txn-begun',
       'client/txn-prewriting',
       'txn/prewritten',
@@ -61,19 +61,19 @@ export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
   {
     id: 'fault',
     sources: [
-      some(
+      matching(
         'command/given',
         'e.command.type != "request"',
         (event) => event.command.type !== 'request',
       ),
-      ...each('node/killed', 'node/panicked', 'node/destroyed'),
+      ...ofTypes('node/killed', 'node/panicked', 'node/destroyed'),
     ],
   },
   {
     id: 'refusal',
     sources: [
-      some('raft/voted', 'e.granted == false', (event) => !event.granted),
-      ...each(
+      matching('raft/voted', 'e.granted == false', (event) => !event.granted),
+      ...ofTypes(
         'raft/append-rejected',
         'raft/commit-held',
         'raftstore/request-refused',
@@ -87,11 +87,11 @@ export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
   },
   {
     id: 'answer',
-    sources: each('client/op-ended'),
+    sources: ofTypes('client/op-ended'),
   },
   {
     id: 'region',
-    sources: each(
+    sources: ofTypes(
       'raftstore/region-changed',
       'raftstore/region-split',
       'raftstore/merge-prepared',

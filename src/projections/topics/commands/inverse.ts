@@ -47,10 +47,10 @@ const INVERSES: {
   'power-cut': noUndo,
   crash: noUndo,
 
-  partition: reopening,
-  isolate: (command, world) => reopening(command, world, command.node),
-  heal: cuttingAgain,
-  latency: resetting,
+  partition: undoCuts,
+  isolate: (command, world) => undoCuts(command, world, command.node),
+  heal: undoHeal,
+  latency: undoLinkChanges,
   distance: ({ type, a, b }, { geography }) => [
     { type, a, b, timing: zoneTiming(geography, a, b) },
   ],
@@ -58,10 +58,10 @@ const INVERSES: {
     Object.keys(world.nodes)
       .filter((other) => other !== node)
       .flatMap((other) => [restoreLink(world, node, other), restoreLink(world, other, node)]),
-  loss: resetting,
-  cut: reopening,
-  mend: cuttingAgain,
-  link: resetting,
+  loss: undoLinkChanges,
+  cut: undoCuts,
+  mend: undoHeal,
+  link: undoLinkChanges,
   drop: () => ({ type: 'message-lost' }),
   'drop-kind': () => ({ type: 'messages-lost' }),
   duplicate: onItsWay,
@@ -114,20 +114,20 @@ function linksOf(command: Command, { nodes, links }: World): LinkState[] {
 }
 
 /** Returns the commands that restore the links that `command` cuts. If no other link was cut, a single `heal` is enough. */
-function reopening(command: Command, world: World, node: NodeId | null = null): Command[] {
+function undoCuts(command: Command, world: World, node: NodeId | null = null): Command[] {
   const fresh = linksOf(command, world).filter(({ cut }) => !cut);
   if (fresh.length > 1 && !hasCuts(world)) return [{ type: 'heal', node }];
   return fresh.map(({ from, to }) => ({ type: 'mend', from, to }));
 }
 
-function cuttingAgain(command: Command, world: World): Command[] {
+function undoHeal(command: Command, world: World): Command[] {
   const opened = new Set(linksOf(command, world));
   return Object.values(world.links)
     .filter((link) => link.cut && opened.has(link))
     .map(({ from, to }) => ({ type: 'cut', from, to }));
 }
 
-function resetting(command: Command, world: World): Command[] {
+function undoLinkChanges(command: Command, world: World): Command[] {
   return linksOf(command, world).map(({ from, to }) => restoreLink(world, from, to));
 }
 

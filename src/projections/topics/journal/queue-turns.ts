@@ -21,11 +21,14 @@ export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
  * drop others. The messages that it sends are recorded after all of its events.
  */
 function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
-  const own = record.event;
+  const subject = record.event;
   const isDropOf = ({ client, request }: QueueTurn['event']): boolean =>
-    own.type === 'network/sent'
-      ? own.to === client && 'id' in own.message && own.message.id === request
-      : 'client' in own && 'request' in own && own.client === client && own.request === request;
+    subject.type === 'network/sent'
+      ? subject.to === client && 'id' in subject.message && subject.message.id === request
+      : 'client' in subject &&
+        'request' in subject &&
+        subject.client === client &&
+        subject.request === request;
   for (
     let other: ReturnType<Numbered> = record;
     other?.at === record.at;

@@ -15,6 +15,7 @@ import { bringsBack } from '../../../sim/commands/fault.ts';
 /** One direction of a link, or both if they are in the same state. */
 export type LinkPair = readonly [link: LinkState, back?: LinkState];
 
+/** `trap`: a client is set to die in its next commit. `hold`: a filter that holds messages back. */
 export type Fault =
   | { readonly type: 'down' | 'destroyed' | 'paused' | 'trap' | 'isolated'; readonly node: NodeId }
   | {

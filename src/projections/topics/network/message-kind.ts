@@ -17,7 +17,9 @@ export interface MessageTraits {
   kind: MessageKind;
   region: number | null;
   term: number | null;
+  /** The number of log entries that an append carries. */
   beads: number;
+  /** `+` for a response that accepts, `−` for one that rejects, and otherwise null. */
   sign: '+' | '−' | null;
 }
 

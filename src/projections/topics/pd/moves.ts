@@ -46,18 +46,20 @@ export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros)
 }
 
 /** Adds a move to those still in effect. Consecutive moves by the same actor are merged, and a round trip cancels out. */
-function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[] {
+function withMove(inEffect: readonly MoveMark[], move: MoveMark): readonly MoveMark[] {
   const { part, from, region } = move;
-  const before = held.findLast(
+  const before = inEffect.findLast(
     (each) => each.part === part && each.to === from && regionsOverlap(each.region, region),
   );
-  if (before === undefined) return [...held, move];
-  const others = held.filter((each) => each !== before);
+  if (before === undefined) return [...inEffect, move];
+  const others = inEffect.filter((each) => each !== before);
   // If the Region has split or merged since the earlier move, credit only the new move, because the earlier one was not
   // enough.
   if (before.region.epoch.version !== region.epoch.version) return [...others, move];
   if (before.from === move.to) return others;
-  return before.by === move.by ? withMove(others, { ...move, from: before.from }) : [...held, move];
+  return before.by === move.by
+    ? withMove(others, { ...move, from: before.from })
+    : [...inEffect, move];
 }
 
 const rangeOf = ({ region }: MoveMark): string => rangeName(mapped(region));

@@ -47,7 +47,7 @@ const NAMES: Readonly<Partial<Record<string, string>>> = {
   'pessimistic-rollback': 'rollback',
 };
 const ON_OTHER_LOCKS = /^(?:check-|resolve-lock|cleanup)/;
-const NO_CALLS = /^(?:txn-heart-beat|scan-lock|gc|mvcc-)/;
+const NOT_API_CALLS = /^(?:txn-heart-beat|scan-lock|gc|mvcc-)/;
 
 const NODE_NOTES: Readonly<Partial<Record<string, CallNote['what']>>> = {
   'node/killed': 'killed',
@@ -161,7 +161,7 @@ export class CallLog {
     const { type } = message.request;
     const startTs = requestStartTs(message);
     this.#asked.set(message.context.regionId, exchange.to);
-    if (NO_CALLS.test(type)) return null;
+    if (NOT_API_CALLS.test(type)) return null;
     const name = NAMES[type] ?? type.replace('raw-', '');
     const commit = this.#last.get([startTs, 'commit'].join(' '));
     let call: ApiCall | undefined;

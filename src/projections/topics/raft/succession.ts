@@ -43,10 +43,10 @@ export function strandedOn(
   { store, region, log, commit }: Replica,
 ): StrandedWrites | null {
   const { term = 0 } = log.entries.at(-1) ?? {};
-  const [own, next] = termSpans(world, region).filter(
+  const [ownTerm, next] = termSpans(world, region).filter(
     (span) => span.leader !== null && span.term >= term,
   );
-  if (own?.leader !== store || next?.inherited === undefined) return null;
+  if (ownTerm?.leader !== store || next?.inherited === undefined) return null;
   const kept = Math.max(commit, next.inherited);
   const writes = log.entries.filter(
     (entry) => entry.term === term && entry.index > kept && keysOf(entry).length > 0,

@@ -58,18 +58,19 @@ function isAtRisk(
  */
 export function isCatchingUp(world: World, keys: Region, failed: readonly StoreId[]): boolean {
   const gone = new Set(failed.map(storeNode));
-  const takes = (store: NodeId, id: RegionId | null): boolean => {
+  const survivesWithKeys = (store: NodeId, id: RegionId | null): boolean => {
     const region = id === null ? undefined : world.regions[id]?.region;
     return !gone.has(store) && region !== undefined && regionsOverlap(region, keys);
   };
   const isArriving = world.flights
     .filter(({ kind, from }) => gone.has(from) && (kind === 'append' || kind === 'snapshot'))
     .some(
-      ({ to, region, heldAt, doomed }) => heldAt === null && doomed === null && takes(to, region),
+      ({ to, region, heldAt, doomed }) =>
+        heldAt === null && doomed === null && survivesWithKeys(to, region),
     );
   const isLoading = Object.values(world.replicas)
     .flatMap((held) => Object.values(held))
-    .filter(({ store, region }) => takes(store, region))
+    .filter(({ store, region }) => survivesWithKeys(store, region))
     .some(
       (replica) =>
         replica.installing !== null ||

@@ -62,23 +62,23 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
   // A new candidate picks a new random election timeout and records it. Skip that record to find the timeout that
   // expired.
-  'raft/became-candidate': (asked, record) => {
-    const drawn = timerSetRightBefore(asked, record);
-    return drawn && electionTimeout(asked, drawn);
+  'raft/became-candidate': (query, record) => {
+    const drawn = timerSetRightBefore(query, record);
+    return drawn && electionTimeout(query, drawn);
   },
   'raft/became-leader': winningVotes,
   'raft/became-follower': higherTerm,
-  'raft/persisted': (asked, record) => tooFewCopies(asked, record, record.event.index),
-  'raft/progress-changed': (asked, record) => {
+  'raft/persisted': (query, record) => tooFewCopies(query, record, record.event.index),
+  'raft/progress-changed': (query, record) => {
     const { region, peer, matched } = record.event;
     const before = last(
-      asked,
+      query,
       'raft/progress-changed',
       record,
       having({ region, peer }, record.id.node),
     );
     return matched > (before?.event.matched ?? matched)
-      ? tooFewCopies(asked, record, matched)
+      ? tooFewCopies(query, record, matched)
       : null;
   },
   'raft/stale-ignored': (_, { event: { message, messageTerm, term } }) =>
@@ -87,11 +87,11 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/snapshot-postponed': compactedLog,
   'raftstore/request-refused': refusal,
   'raftstore/read-served': readWithoutRaft,
-  'raftstore/split-asked': (asked, record) => {
+  'raftstore/split-asked': (query, record) => {
     const { why, size, count } = record.event;
     if (why !== 'size' && why !== 'keys') return null;
-    const maxSize = settingAt(asked, 'coprocessor.region-max-size', record);
-    const maxKeys = settingAt(asked, 'coprocessor.region-max-keys', record);
+    const maxSize = settingAt(query, 'coprocessor.region-max-size', record);
+    const maxKeys = settingAt(query, 'coprocessor.region-max-keys', record);
     return yes('raftstore/split-size', { size, maxSize, count, maxKeys });
   },
   'mvcc/key-read': (_, { event: { commitTs, readTs } }) =>
@@ -109,8 +109,8 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
   'client/routed': cachedRoute,
   // In two-phase commit, the client evaluates this rule once before prewriting, when it may not fetch its commit_ts yet.
-  'client/txn-prewriting': (asked, { n, event: { path, keys } }) =>
-    path === '2pc' && overrideAt(asked, commitTsAfterPrewrite, n) === null
+  'client/txn-prewriting': (query, { n, event: { path, keys } }) =>
+    path === '2pc' && overrideAt(query, commitTsAfterPrewrite, n) === null
       ? no(commitTsAfterPrewrite.id, { prewritten: 0, keys: keys.length })
       : null,
   'client/txn-committing': waitingSecondaries,

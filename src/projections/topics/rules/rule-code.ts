@@ -34,6 +34,7 @@ export interface RuleCode {
   readonly facts: readonly FactCode[];
   /** The rule's normal predicate, or null if the rule is a series of steps with no single expression. */
   readonly holds: PredicateCode | null;
+  /** The predicate that runs while the rule is switched off, unless `variants` has one for that switch. */
   readonly off: PredicateCode | null;
   readonly variants: Readonly<Record<string, PredicateCode>>;
 }

@@ -46,9 +46,11 @@ export function availabilityOf(
 
 /** The Regions that are missing a voter, by severity. Each list is in key order. */
 export interface Shortfalls {
+  /** These Regions have no working majority. */
   readonly stopped: readonly Availability[];
   /** Losing one more store could stop these Regions. */
   readonly noSpare: readonly Availability[];
+  /** These Regions can still lose one more store. */
   readonly reduced: readonly Availability[];
 }
 

@@ -19,13 +19,18 @@ export function blockingPeriodOf(
 ): Interval | null {
   const txn = txnOf(world, startTs);
   if (txn === null) return null;
-  const [own, primary] = [key, txn.primary].map((wanted) =>
+  const [keyLock, primary] = [key, txn.primary].map((wanted) =>
     txn.keys
       .filter((row) => row.key === wanted)
       .flatMap(locksIn)
       .findLast(({ lockedAt }) => lockedAt <= at),
   );
-  if (own === undefined) return null;
-  const ends = [own.endedAt, primary?.endedAt, (primary ?? own).expiresAt, txn.committedAt];
-  return { from: own.lockedAt, to: Math.min(...ends.map((end) => end ?? Infinity)) };
+  if (keyLock === undefined) return null;
+  const endTimes = [
+    keyLock.endedAt,
+    primary?.endedAt,
+    (primary ?? keyLock).expiresAt,
+    txn.committedAt,
+  ];
+  return { from: keyLock.lockedAt, to: Math.min(...endTimes.map((end) => end ?? Infinity)) };
 }

@@ -30,10 +30,10 @@ import { withWaits, type PathRow } from './waits.ts';
 const OTHERS_MAX = 24;
 
 /** Builds the trace of operation `op`. Returns null if the journal has no record of its start. */
-export function traceOperation(question: Query, op: number): Trace | null {
-  const asked = atNow(question);
-  const lifetime = lifetimeOf(asked, op);
-  return lifetime && traceOf(asked, lifetime);
+export function traceOperation(query: Query, op: number): Trace | null {
+  const current = atNow(query);
+  const lifetime = lifetimeOf(current, op);
+  return lifetime && traceOf(current, lifetime);
 }
 
 export function traceOf(query: Query, lifetime: OpLifetime): Trace {
@@ -41,7 +41,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
   const path = criticalPathOf(query, lifetime);
   const queued = queueSpans(lifetime, path);
   const begun = queued.at(-1)?.to ?? started.at;
-  const lost = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
+  const unexplained = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
     wait: 'unknown',
     nodes: [client],
     name: nodeName(client),
@@ -49,7 +49,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
   const others = new Set(path.others.slice(0, OTHERS_MAX));
   const rows = path.legs.flatMap((leg) => rowsOf(query, lifetime, leg, others));
   const isOpen = ended === null && death === null;
-  const deciding = [...queued, lost, ...withWaits(query, rows)].filter(
+  const deciding = [...queued, unexplained, ...withWaits(query, rows)].filter(
     (span) => span.to > span.from,
   );
   const span = { from: started.at, to };

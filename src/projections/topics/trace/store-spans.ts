@@ -61,17 +61,17 @@ function workSpans(query: Query, call: CallAtStore): TraceSpan[] {
   const isOurs = ({ id, event }: RecordOf<'raftstore/proposed' | 'raftstore/read-served'>) =>
     id.node === store && event.client === sent.event.from && event.request === callId(sent);
   const span = { from: begun.at, to };
-  const marks: JournalRecord[] = [
+  const milestones: JournalRecord[] = [
     ...during(query, 'raftstore/read-served', span, isOurs),
     ...during(query, 'raftstore/proposed', span, isOurs),
   ].toSorted((a, b) => a.n - b.n);
-  return [null, ...marks].flatMap((mark, i) => {
-    const next = marks[i] ?? reply;
-    const stage = stageOf(query, mark ?? begun, next, to);
+  return [null, ...milestones].flatMap((milestone, i) => {
+    const next = milestones[i] ?? reply;
+    const stage = stageOf(query, milestone ?? begun, next, to);
     if (stage.from >= stage.to) return [];
-    if (mark?.event.type === 'raftstore/proposed')
-      return replicationSpans(query, call, stage, mark.event.index);
-    const lock = mark && lockWaitIn(inputOf(query, mark), sent);
+    if (milestone?.event.type === 'raftstore/proposed')
+      return replicationSpans(query, call, stage, milestone.event.index);
+    const lock = milestone && lockWaitIn(inputOf(query, milestone), sent);
     return lock ? lockWaitSpans(query, call, stage, lock) : readSpans(query, call, stage);
   });
 }

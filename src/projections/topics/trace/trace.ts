@@ -7,7 +7,7 @@ import type { IssuedCommand } from '../../state/acts.ts';
 import type { PastState } from '../raft/past-state.ts';
 import type { RefusalFacts } from './refusal-facts.ts';
 
-/** The reason why the client, or a store on its behalf, waited instead of making progress. */
+/** The reason why the client, or a store on its behalf, waited instead of making progress. `full` means a full disk. */
 export type WaitReason =
   /** The client or the node that it called was paused. */
   | 'paused'

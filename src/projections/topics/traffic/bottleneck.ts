@@ -19,9 +19,10 @@ import { measureTraffic } from './measure.ts';
 import { isWorking, silentStores, stalledRegions } from './outage.ts';
 import { waitShares } from './wait-shares.ts';
 
-const WINDOW = { least: 2, most: 5 };
+const WINDOW_SECONDS = { least: 2, most: 5 };
 /** Measurements skip this much time after a change, because the first responses belong to requests sent before it. */
 const SETTLING: Micros = SECOND / 2;
+/** The longest time allowed for the requests that were sent before a change to finish. */
 const DRAINS_WITHIN: Micros = 3 * SECOND;
 /** How long PD may take to start balancing unevenly loaded stores. Its schedulers run less often while they are idle. */
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
@@ -42,39 +43,41 @@ export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
 export function bottleneckOf(world: StableWorld): Bottleneck {
   const since = Math.max(drainedAt(world), world.verdict?.outageAt ?? 0);
   const whole = readingSince(world, since);
-  const is = (limit: RateLimit, reading = whole): Bottleneck => ({ ...reading, limit });
-  if (world.traffic.demand.rate === 0) return is({ type: 'stopped' });
+  const limitedBy = (limit: RateLimit, reading = whole): Bottleneck => ({ ...reading, limit });
+  if (world.traffic.demand.rate === 0) return limitedBy({ type: 'stopped' });
   const regions = stalledRegions(world);
   const silent = silentStores(world);
   if (regions.length + silent.length > 0) {
     // An outage keeps resetting the measurement window, so report the waits of the last second only.
     const isMeasured = lastChange(world) <= whole.at - SECOND;
     const waits = isMeasured ? waitShares(world, 1) : [];
-    return is({ type: 'outage', regions, silent }, { ...whole, waits });
+    return limitedBy({ type: 'outage', regions, silent }, { ...whole, waits });
   }
-  if (whole.seconds < WINDOW.least) return is({ type: 'measuring' });
+  if (whole.seconds < WINDOW_SECONDS.least) return limitedBy({ type: 'measuring' });
 
   const moved = lastMove(world, whole);
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
   const isMoving = moved > whole.at - whole.seconds * SECOND;
-  if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
+  if (keepsUp(whole) && moved < whole.at - SECOND) return limitedBy({ type: 'keeps-up' });
   // Measure only since the last replica move or election, because the leaders were different before that.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
-  if (reading.seconds < WINDOW.least) return is({ type: isMoving ? 'moving' : 'measuring' });
-  if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
+  if (reading.seconds < WINDOW_SECONDS.least)
+    return limitedBy({ type: isMoving ? 'moving' : 'measuring' });
+  if (keepsUp(reading)) return limitedBy({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
   // Report uneven load only after PD has had time to balance the stores.
   if (limit.type === 'uneven') {
     const pause = moved > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
     if (isMoving || (pause > 0 && whole.at - moved < PD_ACTS_WITHIN + pause))
-      return is({ type: 'moving' });
-    if (whole.at - since < PD_ACTS_WITHIN) return is({ type: 'measuring' });
+      return limitedBy({ type: 'moving' });
+    if (whole.at - since < PD_ACTS_WITHIN) return limitedBy({ type: 'measuring' });
   }
   // Keep measuring if no cause was found and the window is still short, or includes timeouts from before the last change.
   const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
   const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
-  const isEarly = limit.type === 'unexplained' && (reading.seconds < WINDOW.most || hasOldLosses);
-  return is(isEarly ? { type: 'measuring' } : limit, reading);
+  const isEarly =
+    limit.type === 'unexplained' && (reading.seconds < WINDOW_SECONDS.most || hasOldLosses);
+  return limitedBy(isEarly ? { type: 'measuring' } : limit, reading);
 }
 
 /** Returns when PD last moved a leader or replica of a busy Region, or the current time if a move is in progress. */
@@ -106,7 +109,7 @@ const keepsUp = ({ wanted, done, seconds }: TrafficReading): boolean =>
 function readingSince(world: StableWorld, since: Micros): TrafficReading {
   const at = world.traffic.current.second * SECOND;
   const passed = Math.floor((at - since - SETTLING) / SECOND);
-  const measure = measureTraffic(world, Math.max(0, Math.min(WINDOW.most, passed)));
+  const measure = measureTraffic(world, Math.max(0, Math.min(WINDOW_SECONDS.most, passed)));
   const { seconds, wanted, done, failed, skipped, timedOut, median } = measure;
   const measured = Object.values(measure.stores);
   const busy = mapRegions(world).filter(({ id }) =>

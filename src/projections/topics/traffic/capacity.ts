@@ -22,10 +22,10 @@ export function capacityOf(
   const { reads, path } = trafficOptions(load);
   const replicas = Math.min(stores, pd.maxReplicas ?? stores);
   // A Region cannot be divided among stores, so the busiest store gets more than an equal share.
-  const led = Math.ceil(regions / leaders) / regions;
-  const held = Math.max(led, Math.ceil((regions * replicas) / stores) / regions);
-  const perWrite = led + (held - led) / 2;
-  const perRead = path === 'any' ? held / replicas : led;
+  const leaderShare = Math.ceil(regions / leaders) / regions;
+  const replicaShare = Math.max(leaderShare, Math.ceil((regions * replicas) / stores) / regions);
+  const perWrite = leaderShare + (replicaShare - leaderShare) / 2;
+  const perRead = path === 'any' ? replicaShare / replicas : leaderShare;
   const work = (perRead * reads + perWrite * (100 - reads)) / 100;
   return 1000 / settings['cpu.request-time'] / work;
 }

@@ -13,6 +13,7 @@ export interface EventLine {
   readonly nodes: readonly NodeId[];
   /** Set if the line describes messages being sent. Messages sent to several stores in one step are merged into one line. */
   readonly sending?: Sending;
+  /** The command or operator behind the line. */
   readonly act?: RecordedAct;
   readonly region?: number;
   readonly namesRegion?: boolean;

@@ -13,42 +13,44 @@ export function withCommandAsAction(
   takeAction: () => void,
 ): Session {
   /** The lesson step that the student's own command started. Cleared when the step ends or is paused. */
-  let taken: { readonly done: number; readonly isCommand: CommandMatcher } | null = null;
-  const playing = (): CommandMatcher | null => {
+  let startedStep: { readonly done: number; readonly isCommand: CommandMatcher } | null = null;
+  const startedMatcher = (): CommandMatcher | null => {
     const { phase, steps, touched } = threadState(thread);
-    if (phase === 'standing' || touched || steps.length !== taken?.done) taken = null;
-    return taken?.isCommand ?? null;
+    if (phase === 'standing' || touched || steps.length !== startedStep?.done) startedStep = null;
+    return startedStep?.isCommand ?? null;
   };
   const isWatching = (): boolean =>
-    playing() !== null || actionAwaited(threadState(thread)) !== null;
-  const takes = async (given: Command | string): Promise<boolean> => {
+    startedMatcher() !== null || actionAwaited(threadState(thread)) !== null;
+  const intercept = async (given: Command | string): Promise<boolean> => {
     // One gesture may issue several of the step's commands. The first one already started the step, which issues them
     // all.
-    const started = playing();
-    if (started !== null) return started(given);
+    const matches = startedMatcher();
+    if (matches !== null) return matches(given);
     const { scene, steps } = threadState(thread);
     const step = scene?.script[steps.length];
     if (step === undefined) return false;
     const { commandMatcher } = await import('../../../scenes/command-matcher.ts');
     const isCommand = await commandMatcher(step, thread.source.live, thread.on.lab);
     if (!(await isCommand(given)) || thread !== shownThread()) return false;
-    taken = { done: steps.length, isCommand };
+    startedStep = { done: steps.length, isCommand };
     if (threadState(thread).steps.length === steps.length) takeAction();
     return true;
   };
   return {
     ...session,
     give: async (command, mark) =>
-      isWatching() && (await takes(command)) ? { ok: true, op: null } : session.give(command, mark),
+      isWatching() && (await intercept(command))
+        ? { ok: true, op: null }
+        : session.give(command, mark),
     run: async (line) =>
-      isWatching() && (await takes(line))
+      isWatching() && (await intercept(line))
         ? { ok: true, kind: 'nothing', at: thread.left.at }
         : session.run(line),
     // Ignore `play` while a step started by the student's command is running. Callers resume the clock after a command,
     // which would let time pass before the step has issued its commands.
-    play: () => (playing() === null ? session.play() : undefined),
+    play: () => (startedMatcher() === null ? session.play() : undefined),
     stop() {
-      taken = null;
+      startedStep = null;
       session.stop();
     },
   };

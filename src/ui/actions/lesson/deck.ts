@@ -32,6 +32,7 @@ let start: SceneAnchor = {};
 let hasDeck = false;
 /** Whether to show the lesson's first or last step, as the deck requested. It is kept until the lesson has loaded. */
 let entry: 'first' | 'last' | null = null;
+/** Whether a press has already started playback on a slide that shows a run instead of a lesson. */
 let hasPlayed = false;
 /** A key press that the deck forwarded before it received `ready`. The lesson was already visible, so the press counts. */
 let earlyPress: DeckDirection | null = null;

@@ -50,14 +50,14 @@ export function useLessonSpeed(waits: boolean): void {
 function useSpeedRamp(waits: boolean): void {
   const session = useSession();
   // Speed up sooner under heavy load, where there is no single message to follow and rates change only once a second.
-  const isLoaded = useModel(isHeavy);
+  const isUnderLoad = useModel(isHeavy);
   const ramp = useScene(({ scene }) =>
     resolveView(scene?.picture ?? null).isBrisk ? FAST_RAMP : RAMP,
   );
   useEffect(() => {
     if (!waits) return undefined;
     const cancels = ramp.map(([after, times]) =>
-      wallClock.after(isLoaded ? after / 10 : after, () => {
+      wallClock.after(isUnderLoad ? after / 10 : after, () => {
         if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED * times);
       }),
     );
@@ -65,7 +65,7 @@ function useSpeedRamp(waits: boolean): void {
       for (const cancel of cancels) cancel();
       if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED);
     };
-  }, [waits, isLoaded, ramp, session]);
+  }, [waits, isUnderLoad, ramp, session]);
 }
 
 /** Runs the simulation in real time while mounted. PD takes seconds to act, which would be minutes at lesson speed. */

@@ -17,8 +17,8 @@ import { wallClock } from '../../clock/wall-clock.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
-const WATCHING: Micros = 70_000;
-const WAITING: Micros = 900_000;
+const MESSAGE_SPEED: Micros = 70_000;
+const WAIT_SPEED: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
 /**
@@ -28,7 +28,7 @@ const FASTEST: Micros = 2_000_000;
 const WHILE_READ: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
 /** How long to wait, after a sentence has been read, before the speed starts doubling every second. */
-const OLD_MS = 1500;
+const RAMP_AFTER_MS = 1500;
 /** Restore the normal speed if one sentence stays up this long, because the wait may never end. */
 const ENDLESS_MS = 25_000;
 
@@ -46,7 +46,7 @@ export function readingMs({ what, then }: Narration): number {
 export function partsFor(current: Narration, from: Micros, until: Micros): ReplayPart[] {
   const read = Math.min(until, from + WHILE_READ);
   const to = current.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
-  const wallMs = Math.min(REPLAY_ON_MS, ((to - read) * 1000) / WATCHING);
+  const wallMs = Math.min(REPLAY_ON_MS, ((to - read) * 1000) / MESSAGE_SPEED);
   const reading = { from, to: read, wallMs: readingMs(current) };
   return to > read ? [reading, { from: read, to, wallMs }] : [reading];
 }
@@ -60,8 +60,8 @@ export function speedFor(world: World, current: Narration, shownMs: number): Mic
     world.flights.some(
       (flight) => flight.message.type === 'raft' && !isRoutine(flight) && isAlive(world, flight.to),
     );
-  const factor = 2 ** (Math.max(0, shownMs - readMs - OLD_MS) / 1000);
-  return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * factor));
+  const factor = 2 ** (Math.max(0, shownMs - readMs - RAMP_AFTER_MS) / 1000);
+  return Math.min(FASTEST, Math.round((isMoving ? MESSAGE_SPEED : WAIT_SPEED) * factor));
 }
 
 /** Starts pacing, and returns a function that stops it. Only this tab's commands trigger pacing, unless `followsAll` is set. */

@@ -27,13 +27,13 @@ export const CORNER_WORDS: Box = { ...CLUSTER_WORDS, height: 330 };
 
 /** Scales the key diagram's font size of 13 up to the minimum for a projector. */
 const KEYS_SCALE = MIN_FONT_SIZE / 13;
-const KEYS_WORDS = 420;
+const KEYS_TEXT_WIDTH = 420;
 
 /** Lays out text on the left and the key diagram, in its own units, on the right. */
 export function arrangeKeys(screen: Size) {
   const unit = unitOf(screen);
-  const words: Box = { x: MARGIN, y: TOP, width: KEYS_WORDS, height: 720 - TOP - MARGIN };
-  const left = (MARGIN + KEYS_WORDS + 8) * unit;
+  const words: Box = { x: MARGIN, y: TOP, width: KEYS_TEXT_WIDTH, height: 720 - TOP - MARGIN };
+  const left = (MARGIN + KEYS_TEXT_WIDTH + 8) * unit;
   const scale = KEYS_SCALE * unit;
   const width = Math.min(520, (screen.width - left) / scale - 8);
   return { words, left, picture: { width, height: screen.height / scale, scale } };
@@ -60,6 +60,7 @@ export interface SlideText {
   readonly options?: readonly { readonly id: string; readonly isChosen: boolean }[];
 }
 
+/** The font sizes of the headline (`head`) and of the lines below it (`line`). */
 export interface FontFit {
   readonly head: number;
   readonly line: number;

@@ -23,7 +23,8 @@ export function step(live: Live, direction: DeckDirection): void {
   // Clear the selection, which belonged to the step being left.
   if (scene !== null) select(null);
   if (direction === 'prev') return back(live);
-  // Ignore a press just after a long step ends. It was meant to fast-forward that step, not to dismiss its text.
+  // Ignore a press just after a long step ends (`hastens`). It was meant to fast-forward that step, not to dismiss its
+  // text.
   if (!hastens) forward(live);
 }
 

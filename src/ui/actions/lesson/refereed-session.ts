@@ -16,18 +16,18 @@ const kind = 'challenge-forbids';
 
 export function refereedSession(thread: Refereed): Session {
   const { session } = thread.on;
-  let turn: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve();
   /**
    * Runs actions one at a time, because each may use up the challenge's budget. For an action taken in the past,
    * `records` is its journal position.
    */
   function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
-    const acting = turn.then(() => {
+    const acting = queue.then(() => {
       const referee = thread.referee?.at(records);
       return referee?.hasBegun ? act(referee) : act();
     });
-    turn = acting.catch(() => undefined);
+    queue = acting.catch(() => undefined);
     return acting;
   }
   return {

@@ -20,6 +20,7 @@ export interface ReplayPlan {
   readonly parts: readonly ReplayPart[];
   /** The time of each action in the replay. */
   readonly actions: readonly Micros[];
+  /** Whether the replay covers the whole run or is shortened. */
   readonly story: StoryExtent;
 }
 
@@ -33,6 +34,7 @@ const THINNING = 200;
 interface Headline {
   readonly at: Micros;
   readonly narration: Narration;
+  /** Whether clients were generating load at the time. */
   readonly isLoaded: boolean;
 }
 
@@ -58,14 +60,14 @@ const setupStart = ({ setup, at }: RunAction): Micros => Math.min(at, setup[0]?.
 /** Applies further journal records to `world`, and lists the narrator's headlines in the interval [from, to). */
 function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros): Headline[] {
   const kept = session.kept();
-  const broken = session.state().violations.map(({ violation }) => violation);
+  const violations = session.state().violations.map(({ violation }) => violation);
   const ahead = (count: number) => kept[world.records + count - (kept[0]?.n ?? 0)];
   const headlines: Headline[] = [];
   let first: number | undefined;
   for (let at = from; at < to;) {
     for (let next = ahead(0); next && next.at <= at; next = ahead(0)) foldRecord(world, next);
     first ??= world.records;
-    const narrated = narration(world, at, broken);
+    const narrated = narration(world, at, violations);
     const last = headlines.at(-1)?.narration;
     if (last === undefined || gistOf(last) !== gistOf(narrated))
       headlines.push({ at, narration: narrated, isLoaded: hasLoad(world) });

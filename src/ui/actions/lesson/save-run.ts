@@ -30,7 +30,7 @@ let saving: AbortController | null = null;
 
 /** Shows a notice with Cancel while `work` runs. `work` returns null if canceled. A newer save cancels an older one. */
 async function withProgress(
-  heads: { readonly working: string; readonly refused: string },
+  titles: { readonly working: string; readonly refused: string },
   work: (signal: AbortSignal, report: (text: string) => void) => Promise<Done | null>,
 ): Promise<void> {
   saving?.abort();
@@ -40,7 +40,7 @@ async function withProgress(
     topic: 'saving',
     icon: 'slow',
     tone: 'replication',
-    head: heads.working,
+    head: titles.working,
     text: t('Loom is replaying what you did.'),
     cannotClose: true,
     buttons: [{ label: t('Cancel'), run: () => controller.abort() }],
@@ -52,7 +52,7 @@ async function withProgress(
   );
   if (saving !== controller) return;
   closeNotice('saving');
-  if (done?.ok === false) showNotice({ ...REFUSED, head: heads.refused, text: done.reason });
+  if (done?.ok === false) showNotice({ ...REFUSED, head: titles.refused, text: done.reason });
 }
 
 const progressWords = ({ action, count, isAgain }: LessonProgress): string =>
@@ -69,8 +69,8 @@ async function openSaved(scene: Scene): Promise<void> {
 export function saveAsLesson(live: Live): Promise<void> {
   const { session, source } = live;
   const { visit } = useNavigation.getState();
-  const heads = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
-  return withProgress(heads, async (signal, report) => {
+  const titles = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
+  return withProgress(titles, async (signal, report) => {
     const cut = cutOf(source);
     const isWatched = useScene.getState().watched !== null;
     const { view: chosen, region } = useViewer.getState();
@@ -105,8 +105,8 @@ export function saveAsLesson(live: Live): Promise<void> {
 }
 
 export function saveAsDemo({ session }: Live): Promise<void> {
-  const heads = { working: t('Making a demo.'), refused: t('Loom could not make a demo.') };
-  return withProgress(heads, async (signal) => {
+  const titles = { working: t('Making a demo.'), refused: t('Loom could not make a demo.') };
+  return withProgress(titles, async (signal) => {
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
     const made = await demoOfRun(read, __BUILD_ID__, signal);

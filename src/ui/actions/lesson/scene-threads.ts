@@ -23,6 +23,7 @@ import { closeSheet } from '../../state/selection/panels.ts';
 
 export interface Thread {
   readonly visit: string;
+  /** The connection to the worker that runs the scene. */
   readonly on: SceneSession;
   readonly source: WorldSource;
   /** Points `window.lab` at this worker until the returned function is called. */
@@ -48,6 +49,7 @@ const PAUSED_MAX = 5;
 /** The threads by history entry, least recently shown first. */
 const threads = new Map<string, Thread>();
 let shown: Thread | null = null;
+/** The user's own cluster. */
 let home: Live | null = null;
 let isHomeDrawn = false;
 let stopFrames = (): void => undefined;

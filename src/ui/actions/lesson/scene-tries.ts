@@ -38,18 +38,18 @@ function newTries(scene: Scene, step: number): Tries {
   }));
   // On failure, just reset the cache. The first `play` call awaits the same promise and reports the error.
   started.catch(() => (thread = current = null));
-  const kept = new Map<string, Promise<TryResult>>();
-  let turn = 0;
+  const cache = new Map<string, Promise<TryResult>>();
+  let latestRequest = 0;
   const runOf = (moves: readonly HandleMove[]): Promise<TryResult> => {
     const key = JSON.stringify(moves);
     const run =
-      kept.get(key) ??
+      cache.get(key) ??
       started.then(async ({ call, before }) =>
         withRecordsBefore(before, await call.playTry(moves)),
       );
-    kept.delete(key);
-    kept.set(key, run);
-    if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value ?? '');
+    cache.delete(key);
+    cache.set(key, run);
+    if (cache.size > KEPT_MAX) cache.delete(cache.keys().next().value ?? '');
     return run;
   };
   const playAhead = async (moves: readonly HandleMove[], name: string): Promise<void> => {
@@ -58,16 +58,17 @@ function newTries(scene: Scene, step: number): Tries {
     if (handle === undefined || tried.from === undefined) return;
     const { values, start } = handle;
     const at = values.indexOf(moves.find((move) => move.name === name)?.value ?? start ?? '');
-    const away = (value: HandleMove['value']): number => Math.abs(values.indexOf(value) - at);
-    const mine = ++turn;
-    for (const value of values.toSorted((a, b) => away(a) - away(b)))
-      if (turn === mine && current === tries) await runOf(withMove(tried, moves, { name, value }));
+    const distance = (value: HandleMove['value']): number => Math.abs(values.indexOf(value) - at);
+    const request = ++latestRequest;
+    for (const value of values.toSorted((a, b) => distance(a) - distance(b)))
+      if (latestRequest === request && current === tries)
+        await runOf(withMove(tried, moves, { name, value }));
   };
   const tries: Tries = {
     scene,
     step,
     play(moves) {
-      turn += 1;
+      latestRequest += 1;
       return runOf(moves);
     },
     // Ignore precomputation errors. They are reported if the user moves the control to that position.

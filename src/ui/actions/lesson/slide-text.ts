@@ -17,7 +17,7 @@ import type { SlideText } from './present-layout.ts';
 
 const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 
-const isCounted = (options: SceneQuestion['options']): boolean =>
+const isNumberedInOrder = (options: SceneQuestion['options']): boolean =>
   options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
 
 /**
@@ -25,7 +25,9 @@ const isCounted = (options: SceneQuestion['options']): boolean =>
  * stores, all options are numbered in order.
  */
 export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[] {
-  return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
+  return options.map(({ id }, i) =>
+    isNumberedInOrder(options) ? `${i + 1}` : (storeNumber(id) ?? '0'),
+  );
 }
 
 /** Formats each option as a line that begins with its key. */

@@ -62,7 +62,7 @@ function showNote(thread: Thread, watched: WatchedRun, run: RunToWatch): void {
   update(thread, { watched: { ...watched, note: { ...noteOn(thread, run), close } } });
 }
 
-function cue({ on: { session }, source }: Thread, at: Micros): void {
+function placePlayhead({ on: { session }, source }: Thread, at: Micros): void {
   const { speed } = session.state();
   const rest = source.liveAt() - at;
   const stop = Math.min(stopOf(rest / PLAY_SECONDS), stopOf(speed));
@@ -94,7 +94,7 @@ export async function watchRun(run: RunToWatch): Promise<void> {
       return;
     }
     update(thread, { phase: 'standing' });
-    if (at !== undefined) cue(thread, at);
+    if (at !== undefined) placePlayhead(thread, at);
     showNote(thread, watched, run);
     showSide('now');
   });

@@ -32,7 +32,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
     run: (live) => issueAll(live, entry.commands ?? []),
     ...entry,
   });
-  const loading = Object.values(world.clients).find(({ load }) => load !== null)?.node;
+  const busyClient = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = repairAll(world);
   const hasStaleReads = world.settings['resolved-ts.enable'];
   const bank = change('bank', {
@@ -45,13 +45,13 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   return [
     ...tryActions(world),
     change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
-    loading === undefined
+    busyClient === undefined
       ? change('load', {
           label: t('Write many keys'),
           icon: 'send',
           ...tryEntry(world, { type: 'load' }),
         })
-      : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
+      : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, busyClient) }),
     ...(isInScene ? [] : [bank]),
     change('gc', {
       label: t('Collect old versions'),

@@ -7,6 +7,7 @@ import type { Live } from '../../state/cluster/live.ts';
 import { openHistory } from '../history-note.ts';
 import type { Action } from './action.ts';
 
+/** Placement for actions that have a dedicated control instead of a menu entry. */
 const OWN = { place: 'own', section: 'histories', icon: 'branch' } as const;
 
 export function historyActions({ session }: Live): Action[] {

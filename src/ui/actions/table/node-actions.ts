@@ -59,7 +59,7 @@ export function nodeActions(
   const subject: Subject = { world, entity, state, name, ifDown, ifGone };
   const isUp = ifDown === undefined;
   const isStore = state.kind === 'store';
-  const held = regions.filter((region) => world.replicas[node]?.[region] !== undefined);
+  const hostedRegions = regions.filter((region) => world.replicas[node]?.[region] !== undefined);
   const fault = (part: string, entries: ActionDefs): Action[] =>
     section(entity, inMore(t('Faults'), part), entries);
   const retire = isStore ? retireEntry(subject) : null;
@@ -68,7 +68,7 @@ export function nodeActions(
       ...(isUp
         ? { ...stopEntries(subject), cut: cutEntry(subject) }
         : { restart: restartEntry(subject), retire }),
-      inside: isStore ? insideEntry(subject, held[0] ?? regions[0] ?? 1) : null,
+      inside: isStore ? insideEntry(subject, hostedRegions[0] ?? regions[0] ?? 1) : null,
     }),
     ...whyActions(entity, name),
   ];
@@ -87,7 +87,7 @@ export function nodeActions(
   return [
     ...bar,
     ...(isStore
-      ? raftActions(subject, regions, isUp ? held : [])
+      ? raftActions(subject, regions, isUp ? hostedRegions : [])
       : section(entity, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(subject) : null })),
     ...common,
     ...fault(t('Disk'), diskEntries(subject)),

@@ -18,6 +18,7 @@ import { chooseScreen, openWorkbench } from '../cluster-screen.ts';
 import type { Action } from './action.ts';
 
 const PAGE = { place: 'page', section: 'side' } as const;
+/** Placement for actions that have a dedicated control instead of a menu entry. */
 const OWN = { place: 'own', section: 'page' } as const;
 
 export const courseAction = (): Action => ({
@@ -34,7 +35,7 @@ export function pageActions(): Action[] {
   const isDark = useViewer.getState().theme === 'dark';
   const route = routeNow();
   const isInScene = routeKindOf(route) === 'scene' && route.screen !== 'watch';
-  const other: Action = isOnBench(route)
+  const screenSwitch: Action = isOnBench(route)
     ? {
         ...OWN,
         id: 'first-screen',
@@ -70,7 +71,7 @@ export function pageActions(): Action[] {
       shortcut: '?',
       run: () => openHelp('workbench.md#keyboard'),
     },
-    other,
+    screenSwitch,
     ...(isPackaged() ? [] : linkActions()),
   ];
 }

@@ -43,7 +43,7 @@ const ZOOM_ICONS: Readonly<Record<Zoom, IconName>> = {
   in: 'zoom-in',
 };
 
-const ask = (request: MessagesRequest): void => useMessagesView.setState({ request });
+const askMessagesView = (request: MessagesRequest): void => useMessagesView.setState({ request });
 
 export function messagesZoom(): Record<Zoom, Action> {
   const name = t('Messages');
@@ -53,7 +53,7 @@ export function messagesZoom(): Record<Zoom, Action> {
       label,
       title,
       icon: ZOOM_ICONS[zoom],
-      run: () => ask(zoom),
+      run: () => askMessagesView(zoom),
     });
   return {
     earlier: action('earlier', t('Earlier'), t('Look earlier in {name}', { name })),
@@ -69,7 +69,7 @@ export const followAction = (): Action =>
     label: t('Follow'),
     title: t('Let Messages follow the playhead, or hold still'),
     icon: 'play',
-    run: () => ask('follow'),
+    run: () => askMessagesView('follow'),
   });
 
 export const heartbeatsAction = (isOn: boolean): Action =>
@@ -87,7 +87,7 @@ const subjectAction = (): Action =>
     id: 'messages-subject',
     label: t('Narrow Messages to one operation, transaction or Region…'),
     icon: 'filter',
-    run: () => ask('subject'),
+    run: () => askMessagesView('subject'),
   });
 
 // Untranslated: it is a console line.

@@ -35,13 +35,13 @@ export const ruleActions = (off: readonly string[], isSecret: boolean): Action[]
     keywords: ['storm', 'reproduction'],
     run: findTheHarm,
   },
-  ...off.map((rule, place) => restoreAction(rule, place, isSecret)),
+  ...off.map((rule, index) => restoreAction(rule, index, isSecret)),
 ];
 
-export function restoreAction(rule: string, place: number, isSecret: boolean): Action {
+export function restoreAction(rule: string, index: number, isSecret: boolean): Action {
   const command: Command = { type: 'mutate', rule, on: false };
   return {
-    id: `restore-rule-${place}`,
+    id: `restore-rule-${index}`,
     label: t('Restore the rule'),
     icon: 'restart',
     place: 'own',

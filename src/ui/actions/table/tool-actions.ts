@@ -23,6 +23,7 @@ import { cancel, clickEntity, toggleTool, openForm } from '../apply-tool.ts';
 import type { Action } from './action.ts';
 import { tryEntry } from './try-actions.ts';
 
+/** Placement for actions that have a dedicated control instead of a menu entry. */
 const OWN = { place: 'own', section: 'hand' } as const;
 /** Placement for client actions, which also appear under “More” in every client's form. */
 const CLIENTS = { place: 'own', section: 'clients' } as const;
@@ -35,7 +36,7 @@ export const untargetedActions = (live: Live): Action[] => [
 
 export function toolActions(): Action[] {
   const { tool: activeTool, toolKept } = useViewer.getState();
-  const picks = TOOLS.map((tool): Action => {
+  const toolChoices = TOOLS.map((tool): Action => {
     const { word, icon, key, means } = toolKind(tool);
     return {
       ...OWN,
@@ -58,7 +59,7 @@ export function toolActions(): Action[] {
     };
   });
   return [
-    ...picks,
+    ...toolChoices,
     {
       ...OWN,
       id: 'stop-start',

@@ -19,7 +19,7 @@ async function interpolate(live: Live, entity: string): Promise<string> {
   return ref;
 }
 
-function placeOf(ref: string): string | null {
+function stageSelectorOf(ref: string): string | null {
   const selector = selectorOf(ref);
   return selector && `${selector}, .stage [data-ref='${ref}']`;
 }
@@ -29,7 +29,7 @@ export async function clickTarget(live: Live, entity: string): Promise<string | 
   const ref = await interpolate(live, entity);
   const store = /^store:(s\d+)$/.exec(ref)?.[1];
   const head = store && `.stage [data-node='${store}']`;
-  return head && document.querySelector(head) ? head : placeOf(ref);
+  return head && document.querySelector(head) ? head : stageSelectorOf(ref);
 }
 
 export async function point(live: Live, entities: readonly string[]): Promise<string | null> {
@@ -41,7 +41,9 @@ export async function point(live: Live, entities: readonly string[]): Promise<st
   }
   setScene({ pointed: refs });
   await settled();
-  const absent = refs.find((ref) => document.querySelector(placeOf(ref) ?? ':not(*)') === null);
+  const absent = refs.find(
+    (ref) => document.querySelector(stageSelectorOf(ref) ?? ':not(*)') === null,
+  );
   if (absent === undefined) return null;
   return `${absent} is not in the picture. Wait for it with see(), or choose another view().`;
 }

@@ -45,11 +45,11 @@ const isInScene = (): boolean =>
 
 let stopFollowing: (() => void) | null = null;
 
-export function remoteOf(home: Live): Remote {
-  const live = useScene.getState().live ?? home;
+export function remoteOf(ownCluster: Live): Remote {
+  const live = useScene.getState().live ?? ownCluster;
   return {
     async view(view, keys) {
-      const problem = show(home, view, keys.map(bytesOf));
+      const problem = show(ownCluster, view, keys.map(bytesOf));
       await settled();
       return problem;
     },

@@ -44,10 +44,10 @@ export async function schedulePlace(): Promise<RemoteSceneStatus> {
   };
 }
 
-export async function setSchedule(text: string, named?: string): Promise<string | null> {
-  const mode = MODES.find((each) => each === named);
-  if (named !== undefined && mode === undefined)
-    return `Unknown mode \`${named}\`. Use one of: ${MODES.join(', ')}.`;
+export async function setSchedule(text: string, modeName?: string): Promise<string | null> {
+  const mode = MODES.find((each) => each === modeName);
+  if (modeName !== undefined && mode === undefined)
+    return `Unknown mode \`${modeName}\`. Use one of: ${MODES.join(', ')}.`;
   const read = readSchedule(text, { isPrinted: true });
   if (!read.ok) return `${text}: ${read.reason}`;
   if (isInSchedule()) changeSchedule({ text, ...(mode && { mode }) });
@@ -70,7 +70,7 @@ function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
   const wanted = stepsIn(plain).map(printStep).join(' ');
   const found = steps.flatMap((step, index) => {
     const forms = [{}, { condition: '' }, { condition: '', value: '' }];
-    return forms.some((left) => printStep({ ...step, ...left }) === wanted) ? index : [];
+    return forms.some((omitted) => printStep({ ...step, ...omitted }) === wanted) ? index : [];
   });
   if (found.length > 1 && nth === undefined)
     throw new Error(

@@ -42,6 +42,7 @@ export async function begin(live: Live): Promise<void> {
     live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);
 }
 
+/** Starts running until `condition` holds, for at most `within`. `outcome` gives the result. */
 export function aim(live: Live, condition: string, within: number | string): void {
   const { session, source } = live;
   const { playing } = session.state();

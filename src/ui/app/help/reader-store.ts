@@ -43,14 +43,14 @@ export const noteScroll = (top: number): void => void (scrollTop = top);
 let screenPlace = '';
 
 /** Opens the location in the URL. If there is none, Help resumes where it was closed, unless the screen has changed. */
-export function enterManual(named: string, forScreen: string): void {
+export function enterManual(urlPlace: string, forScreen: string): void {
   const { visit, query } = useReader.getState();
-  const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
+  const isResumed = urlPlace === '' ? forScreen === screenPlace : urlPlace === visit.place;
   screenPlace = forScreen;
   if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
   // Clear a query that came from outside Help. Its match is still highlighted, but Back will not lead to search results.
   useReader.setState({ query: '' });
-  return goTo(named === '' ? forScreen : named, query);
+  return goTo(urlPlace === '' ? forScreen : urlPlace, query);
 }
 
 export const goTo = (place: string, sought = useReader.getState().query): void =>

@@ -5,20 +5,20 @@ import { t } from '../../../language/translate.ts';
 import { goTo, useReader } from './reader-store.ts';
 import { excerptOf, manualIndex, searchManual } from './search.ts';
 
-const SHOWN = 50;
+const RESULTS_MAX = 50;
 
 function countWords(count: number, query: string): string {
   if (count === 0)
     return t('Nothing in the manual matches “{query}”. Try fewer or shorter words.', { query });
-  return count > SHOWN
-    ? t('{count, number} sections. These are the best {shown}.', { count, shown: SHOWN })
+  return count > RESULTS_MAX
+    ? t('{count, number} sections. These are the best {shown}.', { count, shown: RESULTS_MAX })
     : t('{count, plural, one {# section} other {# sections}}', { count });
 }
 
 export function Search() {
   const query = useReader((reader) => reader.query);
   const found = useMemo(() => searchManual(query), [query]);
-  const hits = found.slice(0, SHOWN).map(({ item }) => item);
+  const hits = found.slice(0, RESULTS_MAX).map(({ item }) => item);
   const [chosen, setChosen] = useState({ query, index: 0 });
   const index = chosen.query === query ? chosen.index : 0;
   const list = useRef<HTMLDivElement>(null);

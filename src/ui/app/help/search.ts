@@ -10,6 +10,7 @@ import { allPages, isAboutSource } from './pages.ts';
 export interface ManualSection extends Searchable {
   /** The page's file. */
   readonly page: string;
+  /** The section's link target, such as `console.md#kill`. */
   readonly place: string;
 }
 

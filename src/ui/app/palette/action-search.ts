@@ -39,7 +39,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const names = [title, label, ...keywords].join();
       const all = formsIn([names, heading, ...under, ...linesOfAction(action)].join());
       if (!hasLast(all) || !words.slice(0, -1).every((word) => matchesWord(all, word))) return [];
-      const own = formsIn(title ?? label);
+      const titleForms = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
       // Require a verb, so that typing “leader” and pressing Enter does not run “Kill the leader”.
       const hasVerb =
@@ -48,8 +48,8 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const misses = [
         action.unavailable !== undefined,
         !isNamed,
-        !spells(own),
-        !matchesWord(own.slice(0, 1), words[0] ?? ''),
+        !spells(titleForms),
+        !matchesWord(titleForms.slice(0, 1), words[0] ?? ''),
       ];
       return { action, isNamed, rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0) };
     })

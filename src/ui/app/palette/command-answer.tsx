@@ -26,6 +26,7 @@ import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useLinesForScene } from '../../state/lesson/scene-lines.ts';
 import { HelpGroups, HelpVerb } from './help-answer.tsx';
 
+/** Puts a line into the palette's prompt. */
 export type Fill = (line: string) => void;
 
 type CommandAnswer = Extract<RunAnswer, { kind: 'command' }>;
@@ -56,11 +57,11 @@ function useConsequences(entry: CommandLogEntry): void {
   const record = caused?.done === true ? undefined : commandIn(entry)?.record;
   useEffect(() => {
     if (record === undefined) return undefined;
-    const what = new Consequences(record);
+    const consequences = new Consequences(record);
     const look = (): void => {
-      if (historyOf(session) !== history || what.done) return;
-      const isNew = what.look(source.eventIndex());
-      const { own, lines, done } = what;
+      if (historyOf(session) !== history || consequences.done) return;
+      const isNew = consequences.look(source.eventIndex());
+      const { own, lines, done } = consequences;
       if (isNew || done) updateEntry(id, { caused: { own, lines: [...lines], done } });
     };
     look();

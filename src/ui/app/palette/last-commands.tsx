@@ -20,16 +20,16 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
   const newest = entries.at(-1);
   // Treat a response that arrived before the palette opened as already read.
-  const [read] = useState(newest?.answer === null ? undefined : newest?.id);
-  const answer = newest?.id === read ? null : (newest?.answer ?? null);
+  const [readId] = useState(newest?.answer === null ? undefined : newest?.id);
+  const answer = newest?.id === readId ? null : (newest?.answer ?? null);
   const isUnread = answer !== null && needsReading(answer);
   const log = useRef<HTMLDivElement>(null);
-  const reached = [newest?.id, isUnread, showsAll, newest?.caused?.lines.length].join();
+  const scrollKey = [newest?.id, isUnread, showsAll, newest?.caused?.lines.length].join();
   useEffect(() => {
     const last = log.current?.lastElementChild;
     // Scroll to the start of the last entry, so that a long answer is read from the top.
-    if (reached !== '' && last instanceof HTMLElement) log.current?.scrollTo(0, last.offsetTop);
-  }, [reached]);
+    if (scrollKey !== '' && last instanceof HTMLElement) log.current?.scrollTo(0, last.offsetTop);
+  }, [scrollKey]);
   if (newest === undefined) return null;
   const isExpanded = showsAll || isUnread;
   const shown = showsAll ? entries : entries.slice(isUnread || phone ? -1 : -3);

@@ -32,17 +32,17 @@ type Words = Pick<Searchable, 'title' | 'text'>;
 
 /** The scene fields that hold text for readers. All others hold ids, expressions and console lines. */
 // Untranslated: these are field names.
-const READ = new Set(
+const PROSE_FIELDS = new Set(
   'title say question text note why rule tag name task solved because hints'.split(' '),
 );
 
-function textsIn(value: unknown, isRead: boolean): LocalizedText[] {
-  if (typeof value === 'string') return isRead ? [value] : [];
+function textsIn(value: unknown, isProse: boolean): LocalizedText[] {
+  if (typeof value === 'string') return isProse ? [value] : [];
   if (typeof value !== 'object' || value === null) return [];
-  if (Array.isArray(value)) return value.flatMap((each) => textsIn(each, isRead));
-  if (isRead && isText(value) && !('text' in value)) return [value];
+  if (Array.isArray(value)) return value.flatMap((each) => textsIn(each, isProse));
+  if (isProse && isText(value) && !('text' in value)) return [value];
   return Object.entries(value).flatMap(([field, each]) =>
-    field === 'decidedBy' ? [] : textsIn(each, READ.has(field)),
+    field === 'decidedBy' ? [] : textsIn(each, PROSE_FIELDS.has(field)),
   );
 }
 

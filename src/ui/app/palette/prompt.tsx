@@ -22,7 +22,7 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
   const { text, cursor, wrong } = line.state;
   const copy = useRef<HTMLDivElement>(null);
   const verb = isSearch ? null : verbIn(text);
-  const read = ({ value, selectionEnd }: HTMLInputElement): void =>
+  const syncFrom = ({ value, selectionEnd }: HTMLInputElement): void =>
     line.write(value, selectionEnd ?? value.length);
   const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const pasted = event.clipboardData.getData('text');
@@ -35,7 +35,7 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
       field.selectionEnd ?? 0,
       'end',
     );
-    read(field);
+    syncFrom(field);
   };
   return (
     <div className="palette-prompt" data-search={isSearch || undefined}>
@@ -67,7 +67,7 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
             enterKeyHint: 'go',
             onKeyDown,
             onPaste,
-            onChange: ({ currentTarget }) => read(currentTarget),
+            onChange: ({ currentTarget }) => syncFrom(currentTarget),
             onSelect({ currentTarget: { selectionStart, selectionEnd, value } }) {
               const at = selectionStart === selectionEnd ? selectionEnd : null;
               if (at !== null && at !== cursor && value === text) line.moveCursor(at);

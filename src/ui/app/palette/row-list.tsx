@@ -13,7 +13,9 @@ interface Props {
   readonly text: string;
   readonly isLoading: boolean;
   readonly combobox: UseComboboxReturnValue<PaletteRow>;
+  /** Highlights a row without running it. */
   readonly onChoose: (row: PaletteRow) => void;
+  /** Runs a row. If `stays` is true, the palette stays open. */
   readonly onTake: (row: PaletteRow, stays: boolean) => void;
 }
 

@@ -40,12 +40,13 @@ export interface PaletteLine {
   readonly write: (text: string, cursor?: number) => void;
   readonly moveCursor: (cursor: number) => void;
   readonly recall: (by: 1 | -1) => void;
+  /** Carries out a row's effect. If `stays` is true, the palette stays open. */
   readonly take: (effect: RowEffect, stays: boolean) => Promise<void>;
   /** Runs the default row for this text, as soon as that row is known. */
   readonly enter: (text: string, stays: boolean) => Promise<void>;
 }
 
-const written = (text: string, cursor = text.length): LineState => ({
+const lineWith = (text: string, cursor = text.length): LineState => ({
   text,
   cursor,
   unfolded: [],
@@ -85,7 +86,7 @@ function takeAction({ live, isSearch }: PaletteContext, action: Action, stays: b
 
 export function useLine(place: PaletteContext): PaletteLine {
   const input = useRef<HTMLInputElement>(null);
-  const [state, setState] = useState(written(''));
+  const [state, setState] = useState(lineWith(''));
   // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
   const [line] = useState(() => lineOf(place, input, setState));
   const opened = usePalette((palette) => palette.opened);
@@ -130,11 +131,11 @@ type SetState = (change: (state: LineState) => LineState) => void;
 
 function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetState): LineMethods {
   const { live, isSearch } = place;
-  const write: PaletteLine['write'] = (text, cursor) => set(() => written(text, cursor));
+  const write: PaletteLine['write'] = (text, cursor) => set(() => lineWith(text, cursor));
   const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
     // Clear the input only if it still holds this line, because the user may already be typing the next one.
-    set((now) => (now.text === typed ? written('') : now));
+    set((now) => (now.text === typed ? lineWith('') : now));
     const { opened } = usePalette.getState();
     const answer = await runTyped(live, text);
     const field = input.current;
@@ -143,7 +144,7 @@ function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetStat
     if (!stays && !needsReading(answer) && usePalette.getState().opened === opened) closePalette();
     if (answer.ok) return;
     const { from, to } = answer;
-    set(() => ({ ...written(text), wrong: from === null ? null : { from, to: to ?? from } }));
+    set(() => ({ ...lineWith(text), wrong: from === null ? null : { from, to: to ?? from } }));
   };
   const take: PaletteLine['take'] = async (effect, stays) => {
     switch (effect.type) {
@@ -177,7 +178,7 @@ function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetStat
       const { sections, lead } = await settledListing(place, text);
       const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === lead);
       if (input.current === null) return;
-      if (row === undefined) set((now) => (now.text === '' ? written(text) : now));
+      if (row === undefined) set((now) => (now.text === '' ? lineWith(text) : now));
       // Nobody has seen which action a bare verb such as `kill` would take, so it gets its error.
       else if (row.effect.type === 'action' && verbIn(text)?.words.length === 0)
         await take({ type: 'line', line: text }, stays);
@@ -187,7 +188,7 @@ function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetStat
       const lines = lineHistoryOf(clusterOf(live));
       set((now) => {
         const next = stepThrough(lines, now, by);
-        return next === null ? now : { ...written(next.text), ...next };
+        return next === null ? now : { ...lineWith(next.text), ...next };
       });
     },
   };

@@ -18,6 +18,7 @@ import { throttled } from '../../clock/timers.ts';
 
 export interface PaletteContext {
   readonly live: Live;
+  /** True outside the workbench, where the palette is mainly a search field. */
   readonly isSearch: boolean;
   readonly hasCluster: boolean;
 }
@@ -33,11 +34,11 @@ const loadLibrary = async (onLessons?: (library: SearchLibrary) => void): Promis
   (await importLibrary()).openLibrary(onLessons);
 
 function listingNow(
-  place: PaletteContext,
+  context: PaletteContext,
   typed: TypedInput,
   library: SearchLibrary | null,
 ): Listing {
-  const { live, isSearch, hasCluster } = place;
+  const { live, isSearch, hasCluster } = context;
   const isEmpty = typed.text.trim() === '';
   const entity = entityOf(useViewer.getState().selection);
   const hasActions = hasCluster && !(isSearch && isEmpty);
@@ -52,18 +53,18 @@ function listingNow(
 }
 
 /** The rows for a line entered before the lessons had loaded. Waits for them only if they could change the default row. */
-export async function settledListing(place: PaletteContext, text: string): Promise<Listing> {
+export async function settledListing(context: PaletteContext, text: string): Promise<Listing> {
   const typed = { text, cursor: text.length, unfolded: [] };
-  const quick = listingNow(place, typed, null);
-  return quick.lead === null ? listingNow(place, typed, await loadLibrary()) : quick;
+  const quick = listingNow(context, typed, null);
+  return quick.lead === null ? listingNow(context, typed, await loadLibrary()) : quick;
 }
 
 /** Returns the palette's rows. `isLoading` is true while more may still be added. */
 export function useListing(
-  place: PaletteContext,
+  context: PaletteContext,
   typed: TypedInput,
 ): Listing & { readonly isLoading: boolean } {
-  const { live, isSearch, hasCluster } = place;
+  const { live, isSearch, hasCluster } = context;
   const [library, setLibrary] = useState<SearchLibrary | null>(null);
   const [moment, setMoment] = useState(0);
   const { text } = typed;
@@ -87,8 +88,8 @@ export function useListing(
     };
   }, [live]);
   const listing = useMemo(
-    () => ({ ...listingNow(place, typed, library), moment }),
-    [place, typed, library, moment],
+    () => ({ ...listingNow(context, typed, library), moment }),
+    [context, typed, library, moment],
   );
   return { ...listing, isLoading: isWanted && (library?.searchManual ?? null) === null };
 }

@@ -20,7 +20,7 @@ export function TargetOutline({ frame }: { readonly frame: Element }) {
   const aim = usePreview((state) => (state.isMarked ? state.aim : null));
   useToolPreview();
   return aim?.entity === undefined ? null : (
-    <Mark key={entityId(aim.entity)} frame={frame} aim={aim} entity={aim.entity} />
+    <Outline key={entityId(aim.entity)} frame={frame} aim={aim} entity={aim.entity} />
   );
 }
 
@@ -51,6 +51,7 @@ function useToolPreview(): void {
 
 interface MarkProps {
   readonly frame: Element;
+  /** The hovered action or tool that is being previewed. */
   readonly aim: PreviewTarget;
   readonly entity: Entity;
 }
@@ -74,7 +75,7 @@ function boxOf(entity: Entity, frame: Element): Box | null {
 /** How often to measure the entity's position, because no event fires when it moves. */
 const POLL_MS = 100;
 
-function Mark({ frame, aim, entity }: MarkProps) {
+function Outline({ frame, aim, entity }: MarkProps) {
   const cost = useCost(aim);
   const hasTool = useViewer(({ tool }) => tool !== null);
   const asksFirst = usePreview((state) => state.asksFirst);

@@ -7,6 +7,7 @@ import { previewQuietly, usePreview } from '../../state/selection/preview-store.
 import { useLive } from '../../state/cluster/live.ts';
 
 export interface ActionHover {
+  /** The hovered action. */
   readonly pointed: Action | undefined;
   /** Whether the hovered action has been tapped once and is waiting for a confirming tap. */
   readonly isAsked: boolean;

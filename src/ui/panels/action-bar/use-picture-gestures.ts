@@ -30,11 +30,11 @@ export function usePictureGestures(): void {
   useEffect(() => {
     let down: { x: number; y: number; selection: Selection | null } | null = null;
     let cancelEnd: (() => void) | undefined;
-    const note = ({ target }: Event): void => {
+    const rememberTarget = ({ target }: Event): void => {
       if (target instanceof Element && targetOf(target) !== null) touched.current = target;
     };
     const onDown = (event: PointerEvent): void => {
-      note(event);
+      rememberTarget(event);
       usePreview.setState({ asksFirst: phone || event.pointerType === 'touch' });
       down = { x: event.clientX, y: event.clientY, selection: useViewer.getState().selection };
       cancelEnd?.();
@@ -59,7 +59,7 @@ export function usePictureGestures(): void {
     document.addEventListener('pointerup', onUp, early);
     document.addEventListener('pointercancel', onUp, early);
     watchKeys(() => usePreview.setState({ asksFirst: false }), signal);
-    document.addEventListener('focusin', note, { signal });
+    document.addEventListener('focusin', rememberTarget, { signal });
     // Listen in the bubble phase, after the views' own handlers, which may have selected something.
     document.addEventListener('click', onClick, { signal });
     return () => {

@@ -25,7 +25,9 @@ import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 interface FormValues {
   readonly verb: FormVerb;
+  /** The text in each field, by field name. */
   readonly words: Readonly<Record<string, string>>;
+  /** The console option for the read path. */
   readonly path: string;
 }
 
@@ -59,8 +61,8 @@ const blank = (draft: Draft): FormValues => ({
 export function ClientForm({ client }: { readonly client: NodeId }) {
   const { session, source } = useLive();
   const form = useRef<HTMLFormElement>(null);
-  const own = useSessionState().cluster?.id;
-  const cluster = useScene(({ scene }) => scene?.id) ?? own;
+  const ownCluster = useSessionState().cluster?.id;
+  const cluster = useScene(({ scene }) => scene?.id) ?? ownCluster;
   const draft = useViewer((viewer) => viewer.draft);
   const saved = useFormValues((state) =>
     state.cluster === cluster && state.draft === draft ? state.filled : null,

@@ -12,6 +12,7 @@ interface Field {
 
 interface Operation {
   readonly verb: FormVerb;
+  /** A short description, such as “write a value”. */
   readonly means: string;
   readonly fields: readonly Field[];
 }

@@ -14,6 +14,7 @@ interface LogFiltersProps {
   readonly filter: LogFilter;
   readonly onFilter: (filter: LogFilter) => void;
   readonly regions: readonly RegionId[];
+  /** The number of lines that pass the filter. */
   readonly shown: number;
 }
 

@@ -3,11 +3,11 @@
 import { memo } from 'react';
 import type { Glyph } from '../../../projections/topics/wording/line.ts';
 
-const EL = 'var(--election)';
-const RE = 'var(--replication)';
-const FA = 'var(--fault)';
-const CO = 'var(--commit)';
-const LO = 'var(--lock)';
+const ELECTION = 'var(--election)';
+const REPLICATION = 'var(--replication)';
+const FAULT = 'var(--fault)';
+const COMMIT = 'var(--commit)';
+const LOCK = 'var(--lock)';
 const INK = 'var(--ink2)';
 const MUTED = 'var(--muted)';
 
@@ -27,35 +27,35 @@ const CLOCK = `${circle(5.2)}M8 5.2V8l2 1.5`;
 type Shape = readonly [d: string, colour: string, width?: number, dashes?: string];
 
 const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
-  fault: [[CROSS, FA, 1.8]],
-  bug: [[CROSS, FA, 1.8]],
-  lost: [['M1.5 8h6.5M9.5 5.5l4.5 5M14 5.5l-4.5 5', FA, 1.6]],
+  fault: [[CROSS, FAULT, 1.8]],
+  bug: [[CROSS, FAULT, 1.8]],
+  lost: [['M1.5 8h6.5M9.5 5.5l4.5 5M14 5.5l-4.5 5', FAULT, 1.6]],
   heal: [[PLUS, INK, 1.8]],
   start: [[PLUS, INK, 1.8]],
-  timer: [[CLOCK, EL, 1.5]],
-  candidate: [[box(3.5, 4), EL, 1.6, '2.6 1.8']],
-  'vote-asked': [[DISC, EL]],
-  'pre-vote': [[RING, EL, 1.7]],
+  timer: [[CLOCK, ELECTION, 1.5]],
+  candidate: [[box(3.5, 4), ELECTION, 1.6, '2.6 1.8']],
+  'vote-asked': [[DISC, ELECTION]],
+  'pre-vote': [[RING, ELECTION, 1.7]],
   'vote-yes': [
-    [RING, EL, 1.7],
-    [circle(1.7), EL],
+    [RING, ELECTION, 1.7],
+    [circle(1.7), ELECTION],
   ],
   'vote-no': [
-    [RING, EL, 1.7],
-    ['M6.2 8h3.6', EL, 1.8],
+    [RING, ELECTION, 1.7],
+    ['M6.2 8h3.6', ELECTION, 1.8],
   ],
-  leader: [['M4 14V2.5M4 3h8.5l-2 2.8 2 2.7H4', EL, 1.5]],
+  leader: [['M4 14V2.5M4 3h8.5l-2 2.8 2 2.7H4', ELECTION, 1.5]],
   follower: [[box(3.8, 4.3), INK, 1.5]],
-  append: [[DISC, RE]],
-  'append-answer': [[RING, RE, 1.7]],
-  conflict: [['M4 12L12 4', FA, 1.8]],
-  commit: [[DISC, CO]],
-  client: [['M3 8h10M9.5 4.5L13 8l-3.5 3.5', RE, 1.6]],
-  answer: [[CHECK, CO, 1.6]],
-  refused: [[CROSS, FA, 1.5]],
-  undetermined: [['M8 3.4l4.6 4.6L8 12.6 3.4 8z', LO, 1.7]],
+  append: [[DISC, REPLICATION]],
+  'append-answer': [[RING, REPLICATION, 1.7]],
+  conflict: [['M4 12L12 4', FAULT, 1.8]],
+  commit: [[DISC, COMMIT]],
+  client: [['M3 8h10M9.5 4.5L13 8l-3.5 3.5', REPLICATION, 1.6]],
+  answer: [[CHECK, COMMIT, 1.6]],
+  refused: [[CROSS, FAULT, 1.5]],
+  undetermined: [['M8 3.4l4.6 4.6L8 12.6 3.4 8z', LOCK, 1.7]],
   read: [[RING, MUTED, 1.7]],
-  overdue: [[CLOCK, LO, 1.5]],
+  overdue: [[CLOCK, LOCK, 1.5]],
   heartbeats: [['M3.5 8v.01M8 8v.01M12.5 8v.01', MUTED, 2]],
   pd: [[box(4.2, 4.2), MUTED, 1.6]],
 };

@@ -39,12 +39,12 @@ export const LinkSquares = memo(function LinkSquares() {
   const drag = useDragToCut(rows.flat());
   const selection = useViewer((viewer) => viewer.selection);
   if (stores.length < 2) return <p className="links">{t('A single store has no links.')}</p>;
-  const stop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
+  const tabStop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
   const isSelected = ({ from, to }: LinkSquare): boolean =>
     selection?.type === 'link' &&
     ((selection.from === from && selection.to === to) ||
       (selection.both === true && selection.from === to && selection.to === from));
-  const chosen = rows.flat().find(isSelected) ?? stop;
+  const chosen = rows.flat().find(isSelected) ?? tabStop;
   const press = ({ from, to }: LinkSquare, both: boolean): void =>
     clickEntity(live, { type: 'link', from, to, both }, both);
   const move = (event: KeyboardEvent) => {
@@ -85,7 +85,7 @@ export const LinkSquares = memo(function LinkSquares() {
                 key={square.to}
                 square={square}
                 place={`${i}-${j}`}
-                isStop={square === stop}
+                isStop={square === tabStop}
                 isChosen={square === chosen}
                 isSelected={isSelected(square)}
                 drag={drag}

@@ -44,7 +44,7 @@ export function ClusterNotices() {
   // Do not blame an old engine version for a failed check if the lesson uses that version on purpose to make the check
   // fail.
   const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
-  const lacks = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
+  const editionNote = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
   return (
     <>
       {!isInScene && !isPresenting && !isBench && <PowerCut />}
@@ -57,7 +57,7 @@ export function ClusterNotices() {
           givesWay
         />
       )}
-      {lacks !== null && (
+      {editionNote !== null && (
         <PersistentNotice
           // Untranslated: `topic` is an internal id.
           topic={`edition ${cluster?.id}`}
@@ -65,7 +65,7 @@ export function ClusterNotices() {
             'This history began with edition {edition} of the engine, which may be why a safety check failed.',
             { edition },
           )}
-          text={lacks}
+          text={editionNote}
         />
       )}
       {!isInScene && <Recovery />}

@@ -41,6 +41,7 @@ export const useNewestNotice = (): PageNotice | undefined =>
 
 interface BarProps {
   readonly notice: PageNotice | undefined;
+  /** `kept` reserves the bar's row even while it is empty, and `floats` lays the bar over the picture. */
   readonly room?: 'kept' | 'floats' | undefined;
   readonly children?: ReactNode;
 }

@@ -13,6 +13,7 @@ import { closeNotice, type PageNotice, type NoticeButton } from '../../platform/
 interface Props {
   /** Without a notice, only the live region is rendered, because it must exist before its first announcement. */
   readonly notice: PageNotice | undefined;
+  /** Whether the text is an ARIA live region. */
   readonly isLive: boolean;
   /** Rendered after the buttons. */
   readonly children?: ReactNode;

@@ -12,7 +12,7 @@ import { saveRun } from '../../actions/report-and-save.ts';
 import { useIsPast, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { PersistentNotice } from './persistent-notice.ts';
 
-const LEFT = {
+const DISCONNECTED_WORDS = {
   private: () => ({
     head: t('This is a private copy.'),
     text: t('It runs only in this tab, without your program. The playground goes on unchanged.'),
@@ -39,7 +39,7 @@ export function PlaygroundNotices({ playground }: { readonly playground: Playgro
   return (
     <PersistentNotice
       topic={`playground-${why}`}
-      {...LEFT[why]()}
+      {...DISCONNECTED_WORDS[why]()}
       cannotClose
       buttons={[
         { label: t('Save the run'), run: () => void saveRun(session) },

@@ -25,10 +25,10 @@ export function usePastOr(newest: PageNotice | undefined): BarContent {
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   const story = useReplayedStory();
   const { phone } = useScreenKind();
-  const won = useAttempt(({ winningRecord }) => winningRecord);
+  const winRecord = useAttempt(({ winningRecord }) => winningRecord);
   const isWin = useSyncExternalStore(
     source.subscribe,
-    () => won !== null && source.looking?.records === won + 1,
+    () => winRecord !== null && source.looking?.records === winRecord + 1,
   );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);

@@ -20,8 +20,8 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
   const isFinding = useRuleTools((tools) => tools.isFinding);
   const chip = useRef<HTMLButtonElement>(null);
   usePanelOnFailure();
-  const holds = short ? t('Checks pass') : t('All {count} safety checks pass', { count });
-  const fails = short
+  const passText = short ? t('Checks pass') : t('All {count} safety checks pass', { count });
+  const failText = short
     ? t('{broken, plural, one {# check} other {# checks}} failed', { broken })
     : t('{broken, plural, one {# safety check} other {# safety checks}} failed', { broken });
   return (
@@ -34,7 +34,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
         data-broken={broken}
         onClick={() => showSide('rules')}
       >
-        <span>{broken === 0 ? holds : fails}</span>
+        <span>{broken === 0 ? passText : failText}</span>
       </Button>
       {isFinding !== null && (
         <Loading onClose={() => useRuleTools.setState({ isFinding: null })}>

@@ -30,6 +30,7 @@ export interface RuleModel {
   readonly declared: RuleCode | null;
   /** A sentence saying that the rule was switched off, weakened, rewritten or absent, or null if it ran unchanged. */
   readonly change: string | null;
+  /** The expression that actually ran, with its values. */
   readonly ran: ShownCode | null;
   /** The rule's normal expression, shown for comparison when the rule was switched off or replaced. */
   readonly usual: ShownCode | null;

@@ -17,6 +17,7 @@ interface Viewpoint {
   /** The Region in focus. */
   readonly region: RegionId;
   readonly now: Micros;
+  /** Whether to give a store's simplified details, for newcomers. */
   readonly isPlain?: boolean;
 }
 

@@ -31,6 +31,7 @@ export interface FieldList {
 
 export interface FactTable {
   readonly title?: string;
+  /** The column headers. */
   readonly heads: readonly FactCell[];
   readonly rows: readonly (readonly FactCell[])[];
   /** The number of omitted rows. */

@@ -29,16 +29,16 @@ function killPointsOf(world: World, client: NodeId, accounts: readonly Bytes[]):
   const keys =
     accounts.length > 0 ? accounts.slice(0, 2) : (last?.buffer.map(([key]) => key) ?? []);
   const primary = open?.primary ?? keys.toSorted()[0] ?? last?.primary ?? '';
-  const far = keys.filter((key) => regionOfKey(world, key) !== regionOfKey(world, primary));
+  const remoteKeys = keys.filter((key) => regionOfKey(world, key) !== regionOfKey(world, primary));
   const path = open?.path ?? '2pc';
-  const late = path === 'async' ? keys : far;
+  const lateKeys = path === 'async' ? keys : remoteKeys;
   const before = (other: string): string => t('before {other}’s commit', { other });
   const places: (KillPoint | false)[] = [
     ['before-locks', 'dropped', t('before the locks')],
-    far.length > 0 && ['between-locks', 'undone', t('between the locks')],
+    remoteKeys.length > 0 && ['between-locks', 'undone', t('between the locks')],
     path === '2pc' && ['before-primary-commit', 'undone', before(shown(primary))],
     ['before-answer', 'finished', t('before {client} finds out', { client })],
-    late.length > 0 && ['before-secondary-commit', 'finished', before(keysWord(late))],
+    lateKeys.length > 0 && ['before-secondary-commit', 'finished', before(keysWord(lateKeys))],
   ];
   return places.filter((place) => place !== false);
 }

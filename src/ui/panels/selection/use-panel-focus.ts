@@ -8,7 +8,7 @@ import { entityOf } from '../../state/selection/entities.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 
 // Untranslated: this is a selector.
-const STOPS = '.job-body :is(input, button:not([tabindex="-1"], :disabled), [role="toolbar"])';
+const TAB_STOPS = '.job-body :is(input, button:not([tabindex="-1"], :disabled), [role="toolbar"])';
 // Untranslated: this is a selector.
 const POPUPS = '[role="menu"], [role="listbox"], [role="dialog"]';
 
@@ -37,7 +37,7 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
       if (event.key !== 'Tab' || panel.current === null || active?.closest(POPUPS)) return;
-      const stops = [...panel.current.querySelectorAll(STOPS)];
+      const stops = [...panel.current.querySelectorAll(TAB_STOPS)];
       if (!panel.current.contains(active)) {
         isPassingBack = event.shiftKey;
         if (event.shiftKey || stops.length === 0 || !(isFresh || origin() === active)) return;

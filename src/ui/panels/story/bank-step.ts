@@ -30,7 +30,7 @@ export function useBankStep(): BankStep | null {
   const keys = usePinned();
   const { playing } = useSessionState();
   const isOpening = useOpening((state) => state.isOpening);
-  const isHalf = useStageModel(
+  const isMidCommit = useStageModel(
     (world, now) => keys.length > 0 && isHalfway(world, now, keys),
     [keys],
   );
@@ -38,11 +38,11 @@ export function useBankStep(): BankStep | null {
   // Halfway through a commit, the sum of the stored balances briefly differs from the sum that a read would return. Pause
   // the first time this happens, so that the user can compare the two.
   useEffect(() => {
-    if (!isHalf || hasStopped || !session.state().playing) return;
+    if (!isMidCommit || hasStopped || !session.state().playing) return;
     hasStopped = true;
     pauseUntilRequest(live);
-  }, [isHalf, live, session]);
-  if (isHalf && !playing)
+  }, [isMidCommit, live, session]);
+  if (isMidCommit && !playing)
     return { label: t('Paused so you can look. Go on'), run: () => session.play() };
   if (isOpening || label === undefined) return null;
   return { label, run: () => stepAt(source.world, source.shownAt(), keys)?.run(live) };

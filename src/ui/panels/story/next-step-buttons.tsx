@@ -25,7 +25,7 @@ import { Loading } from '../../components/loading.tsx';
 const HelpButton = lazily(() => import('./step-table-buttons.tsx'), 'HelpButton');
 const RuleLink = lazily(() => import('./step-table-buttons.tsx'), 'RuleLink');
 
-function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
+function deadEndWords(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;
   const members = pdMembers(world);
   const left = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
@@ -68,10 +68,10 @@ export const NextStep = (props: Props): ReactNode => (
 function Links({ isFigure }: Props): ReactNode {
   const live = useLive();
   const broken = useBrokenInvariants();
-  const speaker = useNarratorVersion();
+  const narratorVersion = useNarratorVersion();
   const { why, figure, region } = useModel(
     (world, now) => headlineLinks(world, narration(world, now, broken)),
-    [broken, speaker],
+    [broken, narratorVersion],
   );
   const isSteps = useView() === 'steps';
   const hasJumpedBack = useRef(false);
@@ -117,7 +117,7 @@ export function StepButton(props: Props): ReactNode {
 function SuggestionButton({ isFigure }: Props): ReactNode {
   const live = useLive();
   const action = useSuggestion();
-  const why = useModel(whyNothing);
+  const why = useModel(deadEndWords);
   const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };
   const step = useBankStep() ?? usual;
   if (step === undefined) return why !== null && <p className="job-note">{why}</p>;

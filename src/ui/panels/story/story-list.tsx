@@ -35,7 +35,7 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
   );
 }
 
-const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
+const newestUserRow = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
 /** Lists the user's actions and their results, except those that the headline above already reports (`claims`). */
@@ -48,7 +48,7 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
   const current =
     rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
     rows.find(({ at }) => shownAt !== undefined && at <= shownAt);
-  const newest = newestOwn(rows);
+  const newest = newestUserRow(rows);
   if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
   return (
     <ol className="story" aria-label={t('Story')}>
@@ -67,7 +67,7 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
 
 /** Shows only the latest action, to keep its “Undo” and “What if” buttons available when the full list is hidden. */
 export function NewestAction(): ReactNode {
-  const row = newestOwn(useStory());
+  const row = newestUserRow(useStory());
   return (
     <ol className="story newest-action" aria-label={t('Story')}>
       {row !== undefined && <Row row={row} isCurrent={false} isNewest />}

@@ -62,8 +62,8 @@ export const Curves = memo(function Curves({
   const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
   const marks = useWhyMarks((why) => why.marks);
   const { places, discs } = placeSteps(marks, layout, phone);
-  const place = { layout, rows };
-  const now = useNowMark(place);
+  const frame = { layout, rows };
+  const now = useNowMark(frame);
   const isPast = useIsPast();
   const viewBox = `0 0 ${width} ${height}`;
   return (
@@ -75,8 +75,8 @@ export const Curves = memo(function Curves({
         aria-label={timelineDescription(model, moves)}
       >
         <Patterns prefix="timeline" />
-        <Causes model={model} {...place} />
-        <Plots seconds={seconds} {...place} />
+        <Causes model={model} {...frame} />
+        <Plots seconds={seconds} {...frame} />
         {/* Give PD's moves their own row of labels, because they often come right after a command. */}
         {moves.map(({ x, shown }) => (
           <text
@@ -91,30 +91,30 @@ export const Curves = memo(function Curves({
           </text>
         ))}
         {rows.axis !== null && <AxisTicks layout={layout} y={rows.axis} />}
-        {isPast && <DiscardedPast {...place} />}
-        {marks !== null && <StepLeads marks={marks} places={places} {...place} />}
-        {now !== null && <NowMark x={now} discs={discs} {...place} />}
+        {isPast && <DiscardedPast {...frame} />}
+        {marks !== null && <StepLeads marks={marks} places={places} {...frame} />}
+        {now !== null && <NowMark x={now} discs={discs} {...frame} />}
       </svg>
       <CurrentValues rows={rows} phone={phone} />
       {isStrip ? (
-        <SecondPicker seconds={seconds} {...place} />
+        <SecondPicker seconds={seconds} {...frame} />
       ) : (
         <TimelineScrub model={model} layout={layout}>
-          <SecondPicker seconds={seconds} {...place} />
+          <SecondPicker seconds={seconds} {...frame} />
         </TimelineScrub>
       )}
       <Labels
         model={model}
-        {...place}
+        {...frame}
         more={[]}
         obstacles={now === null ? discs : [...discs, extentAround(now, 18)]}
         size={phone ? 12 : 13}
         leads
       />
       <svg className="timeline-above" viewBox={viewBox} aria-hidden="true">
-        <Playhead discs={discs} {...place} />
+        <Playhead discs={discs} {...frame} />
       </svg>
-      {marks !== null && <WhySteps marks={marks} places={places} {...place} />}
+      {marks !== null && <WhySteps marks={marks} places={places} {...frame} />}
     </>
   );
 });

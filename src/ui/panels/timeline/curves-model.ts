@@ -37,7 +37,9 @@ export interface Plot {
 }
 
 export interface CurveRows extends TimelineRows {
+  /** The throughput plot. */
   readonly done: Plot;
+  /** The latency plot. */
   readonly time: Plot;
 }
 

@@ -1,4 +1,5 @@
-// Renders the timeline's time markers: the playhead, the present, and the start of the retained history.
+// Renders the timeline's time markers: the playhead, the present, and the start of the retained history. They avoid
+// `discs`, the horizontal extents of the numbered “Why?” steps.
 
 import { useRef } from 'react';
 import { textWidth } from '../../../language/text-width.ts';

@@ -9,6 +9,7 @@ import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
 import { setChanged } from '../../drawing/set-changed.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 
+/** Each kind of band's color. `cloth` is the theme's neutral fill. */
 const TONES = {
   led: 'cloth',
   value: 'cloth',

@@ -36,12 +36,15 @@ const LABELS_MAX = 24;
  */
 export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
-  const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
+  const playheadX = useModel(
+    (_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP,
+    [layout],
+  );
   const words = [...model.commands.slice(-LABELS_MAX), ...more];
   const places = placeTexts(
     words.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
     { from: leads ? layout.left : Math.min(layout.left, 32), to: layout.right },
-    leads ? obstacles : [extentAround(head, 11), ...obstacles],
+    leads ? obstacles : [extentAround(playheadX, 11), ...obstacles],
     { leads },
   );
   return words.map(({ key, at, text, kind }) => {

@@ -15,6 +15,7 @@ export interface LeaderBand {
   readonly from: Micros;
   /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
+  /** `nobody` is a period without a leader, and `before` is the time until the first one. */
   readonly kind: 'led' | 'nobody' | 'before';
   /** Candidate labels. The longest one that fits is drawn. */
   readonly texts: readonly string[];

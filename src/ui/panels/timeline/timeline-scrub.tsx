@@ -63,17 +63,17 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
     (clientX - (area.current?.getBoundingClientRect().left ?? 0)) / typeScale();
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
-  const hold = (x: number): void => {
+  const scrubTo = (x: number): void => {
     if (held.current === null) setTimelineZoom({ held: window });
     held.current = x;
     lookBack.to(instantAt(x));
   };
-  const onMove = (pointer: DragPointer): void => hold(placeOf(pointer));
+  const onMove = (pointer: DragPointer): void => scrubTo(placeOf(pointer));
   const onEnd = (): void => {
     held.current = null;
     if (source.looking === null) setTimelineZoom({ held: null });
   };
-  const scrub = useDrag({ onStart: (event) => hold(placeOf(event)), onMove, onEnd });
+  const scrub = useDrag({ onStart: (event) => scrubTo(placeOf(event)), onMove, onEnd });
   // On the traffic charts, scrub only after a drag begins, because a click selects a second.
   const scrubCurves = useDrag({ threshold: CLICK_THRESHOLD, axis: 'x', onMove, onEnd });
   const press = (event: PointerEvent): void => {

@@ -49,29 +49,29 @@ export const TimelineView = memo(function TimelineView({
     selection?.type === 'transaction' && keys.length === 0 ? selection.startTs : null,
   );
   const txns = useLiveModel((world, now) => timelineTxns(world, now, chosen), [chosen]);
-  const isOfRegions = keys.length === 0 && txns === null;
-  const left = phone ? (isOfRegions ? 16 : 54) : isOfRegions ? 100 : 124;
+  const showsWrites = keys.length === 0 && txns === null;
+  const left = phone ? (showsWrites ? 16 : 54) : showsWrites ? 100 : 124;
   const rightMargin = phone ? 16 : 32;
   const watchedSpan = useScene(({ watched }) => watched?.span ?? Infinity);
-  const usual = txns?.stretch ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
-  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions, phone);
+  const usualSpan = txns?.stretch ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
+  const window = useTimelineWindow(keys.length === 0 ? usualSpan : PINNED_SPAN, showsWrites, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),
     [window, width, left, rightMargin],
   );
   const rows = timelineRowsOf(height);
-  const all = useOfAllRegions();
+  const isAllRegions = useOfAllRegions();
   const showsTerms = usePanels(({ drawer }) => drawer.includes('logs'));
   const model = useLiveModel(
     (world, _now, region) =>
-      timelineModel(world, layout, { region: all ? null : region, showsTerms }),
-    [layout, all, showsTerms],
+      timelineModel(world, layout, { region: isAllRegions ? null : region, showsTerms }),
+    [layout, isAllRegions, showsTerms],
   );
   const marks = useWhyMarks((why) => why.marks);
   const explained = marks?.op ?? null;
   const writes = useLiveModel(
-    (world, now) => (isOfRegions ? writesModel(world, now, layout, explained) : null),
-    [isOfRegions, layout, explained],
+    (world, now) => (showsWrites ? writesModel(world, now, layout, explained) : null),
+    [showsWrites, layout, explained],
   );
   const pinned = useLiveModel(
     (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),

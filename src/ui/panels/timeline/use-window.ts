@@ -1,5 +1,5 @@
-// Chooses the time window that the timeline shows. The window moves in steps, and holds still while the user views the
-// past.
+// Chooses the time window that the timeline shows. The window moves in steps, and is frozen (`held`) while the user views
+// the past.
 
 import { useEffect } from 'react';
 import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
@@ -33,7 +33,7 @@ const releaseOnNewQuestion = (): (() => void) =>
 
 /** Returns the time window to show. `showsWrites` is false while the rows show accounts or transactions instead. */
 export function useTimelineWindow(
-  usual: Micros,
+  usualSpan: Micros,
   showsWrites: boolean,
   phone: boolean,
 ): TimelineWindow {
@@ -46,10 +46,10 @@ export function useTimelineWindow(
         return focusWindow({ from: firstStep, to: lastStep }, now, { chosen: null, phone });
       const episode = showsWrites ? writeEpisode(world) : null;
       return episode === null
-        ? timelineWindow(now, span ?? usual)
+        ? timelineWindow(now, span ?? usualSpan)
         : focusWindow(episode, now, { chosen: span, phone });
     },
-    [span, usual, showsWrites, phone, firstStep, lastStep],
+    [span, usualSpan, showsWrites, phone, firstStep, lastStep],
   );
   const around = useModel((_, now) => windowAround(now, held ?? following), [held, following]);
   const isPast = useIsPast();

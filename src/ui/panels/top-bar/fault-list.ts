@@ -9,6 +9,7 @@ import type { Command } from '../../../sim/command.ts';
 
 export interface ListedFault extends FaultWords {
   readonly key: string;
+  /** The commands that repair the fault. */
   readonly mend: readonly Command[];
 }
 

@@ -23,9 +23,9 @@ import { SummaryLead } from './summary-lead.tsx';
 /** A step's replay lasts this long in real time, regardless of its virtual duration. */
 const WATCH_MS = 2500;
 
-function play({ session, source }: Live, { from, to }: TraceSpan, isStill: boolean): void {
+function play({ session, source }: Live, { from, to }: TraceSpan, reducesMotion: boolean): void {
   session.stop();
-  if (isStill || to === from) return source.lookBack.to((from + to) / 2);
+  if (reducesMotion || to === from) return source.lookBack.to((from + to) / 2);
   source.lookBack.replay({ from, to, parts: [{ from, to, wallMs: WATCH_MS }] });
 }
 
@@ -33,17 +33,17 @@ export function TracePanel() {
   const live = useLive();
   const { key, subject, found } = useTrace();
   const span = useStep(key)?.span;
-  const isAway = useView() !== 'trace';
-  const isStill = useReducedMotion();
+  const isTraceHidden = useView() !== 'trace';
+  const reducesMotion = useReducedMotion();
   const switchPicture = (): void => {
-    showWithTrace(isAway ? 'trace' : null, subject ?? undefined);
-    if (!isAway && span !== undefined) play(live, span, isStill);
+    showWithTrace(isTraceHidden ? 'trace' : null, subject ?? undefined);
+    if (!isTraceHidden && span !== undefined) play(live, span, reducesMotion);
   };
   return (
     <section
       className="job why-panel trace-panel"
       aria-label={t('Trace')}
-      data-away={isAway || undefined}
+      data-away={isTraceHidden || undefined}
     >
       <header className="why-top">
         <h2>{found === null ? t('Trace') : unbroken(found.brief.question)}</h2>
@@ -51,7 +51,7 @@ export function TracePanel() {
       </header>
       <WholeLines className="why-body">
         {found === null ? (
-          isAway && <p className="job-text">{absenceWords(subject)}</p>
+          isTraceHidden && <p className="job-text">{absenceWords(subject)}</p>
         ) : (
           <SummaryLead brief={found.brief} trace={found.trace} />
         )}
@@ -59,16 +59,16 @@ export function TracePanel() {
       {found !== null && (
         <footer className="job-foot">
           <p className="job-note ellipsis">
-            {span?.label ?? (isAway ? null : t('Select a step to go to its moment.'))}
+            {span?.label ?? (isTraceHidden ? null : t('Select a step to go to its moment.'))}
           </p>
-          {(isAway || span !== undefined) && (
+          {(isTraceHidden || span !== undefined) && (
             <Button
               look="primary"
               className="job-button"
-              icon={isAway ? 'left' : 'play'}
+              icon={isTraceHidden ? 'left' : 'play'}
               onClick={switchPicture}
             >
-              {isAway ? t('Back to the trace') : t('Watch the selected step')}
+              {isTraceHidden ? t('Back to the trace') : t('Watch the selected step')}
             </Button>
           )}
         </footer>

@@ -15,15 +15,15 @@ interface Props {
 }
 
 export function CopyLesson({ close, edit }: Props): ReactNode {
-  const own = useCustomScenes(({ scenes }) => scenes);
-  const groups = useKnownGroups().filter(({ scenes }) => scenes !== own);
+  const custom = useCustomScenes(({ scenes }) => scenes);
+  const groups = useKnownGroups().filter(({ scenes }) => scenes !== custom);
   const [id, setId] = useState('');
   const builtIn = groups.flatMap(({ scenes }) => scenes);
   const chosen = builtIn.find((scene) => scene.id === id) ?? builtIn[0];
   if (chosen === undefined) return null;
   const copyId = `my-${chosen.id}`;
   // Reopen an existing copy if there is one, because a new copy with the same id would overwrite it.
-  const earlier = own.find((scene) => scene.id === copyId);
+  const earlier = custom.find((scene) => scene.id === copyId);
   const open = async (): Promise<void> => {
     const text = await sceneText(earlier ?? { ...chosen, id: copyId });
     close();

@@ -28,6 +28,7 @@ interface Props {
   /** Shown before the title, as in “Stop 2”. A task shows its number instead. */
   readonly group?: string | undefined;
   readonly title?: string;
+  /** Whether to offer the Share and Present buttons. */
   readonly share?: boolean;
   /** On a phone, combines the language and theme buttons into one menu. A title has the same effect. */
   readonly isCrowded?: boolean;

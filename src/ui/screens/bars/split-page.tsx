@@ -15,6 +15,7 @@ interface Props {
   readonly bar: ReactNode;
   /** The accessible name of the text column. */
   readonly label: string;
+  /** The content of the text column. */
   readonly words: ReactNode;
   /** The right column, an element with the class `desk-sheet`. */
   readonly children: ReactNode;

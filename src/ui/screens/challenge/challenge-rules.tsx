@@ -1,4 +1,4 @@
-// Lists the protocol rules that a challenge offers. The user may break one of them.
+// Lists the protocol rules that a challenge offers. The user may break one of them, and `off` is its id.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';

@@ -65,6 +65,7 @@ interface ClientRequests {
   readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
   /** The key to read. A lone client reads back the student's first write, so this is null until there is one. */
   readonly read: string | null;
+  /** The most recently written key. */
   readonly last: string | undefined;
 }
 
@@ -76,8 +77,8 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
-  const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
-  const hasConsole = usesPdCtl({ allow: typed });
+  const consoleVerbs = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
+  const hasConsole = usesPdCtl({ allow: consoleVerbs });
   // Keep the console after a win. The user may still be typing, and the remaining letters would act as shortcuts.
   if (isSolved && (!hasConsole || narrow)) return null;
   return (

@@ -36,7 +36,7 @@ export function HandInColumn({ scene, handIn }: Props) {
   const { challenge } = scene;
   const note = diagnosis === undefined ? '' : noteWords(diagnosis);
   if (challenge === null) return null;
-  const own = handIn.moment.recording.commands.slice(commandsOfScript(scene));
+  const studentCommands = handIn.moment.recording.commands.slice(commandsOfScript(scene));
   return (
     <section
       className="lesson challenge"
@@ -81,9 +81,11 @@ export function HandInColumn({ scene, handIn }: Props) {
       )}
       <ol
         className="handed-lines"
-        aria-label={t('{count, plural, one {# command} other {# commands}}', { count: own.length })}
+        aria-label={t('{count, plural, one {# command} other {# commands}}', {
+          count: studentCommands.length,
+        })}
       >
-        {own.map(({ at, command }, i) => (
+        {studentCommands.map(({ at, command }, i) => (
           <li key={i}>
             <span>{clock(at)}</span> <code>{printCommand(command)}</code>
           </li>

@@ -16,39 +16,40 @@ import { ActionRow, ItemRow, RowGroup, SchedulesRow } from './row-group.tsx';
 export const deeperIn = (chapter: Chapter): ItemPlace[] =>
   ITEMS.filter((item) => item.chapter === chapter && !ROAD.includes(item));
 
-const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; about: string }>> =
-  {
-    puzzle: () => ({
-      icon: 'lock',
-      title: t('Puzzles'),
-      about: t('You are the scheduler. Break it, then fix it.'),
-    }),
-    lesson: () => ({
-      icon: 'book',
-      title: t('Lessons'),
-      about: t('Guess, then watch what happens.'),
-    }),
-    experiment: () => ({
-      icon: 'flask',
-      title: t('Experiments'),
-      about: t('Change one thing, and measure the effect.'),
-    }),
-    rule: () => ({
-      icon: 'console',
-      title: t('Write the rule'),
-      about: t('You write one line. Loom tries to break it.'),
-    }),
-    challenge: () => ({
-      icon: 'target',
-      title: t('Challenges'),
-      about: t('Break the cluster. Loom is the referee.'),
-    }),
-    story: () => ({
-      icon: 'search',
-      title: t('True stories'),
-      about: t('Real bugs from TiKV’s history.'),
-    }),
-  };
+const HEADINGS: Readonly<
+  Record<DeeperKind, () => { icon: IconName; title: string; about: string }>
+> = {
+  puzzle: () => ({
+    icon: 'lock',
+    title: t('Puzzles'),
+    about: t('You are the scheduler. Break it, then fix it.'),
+  }),
+  lesson: () => ({
+    icon: 'book',
+    title: t('Lessons'),
+    about: t('Guess, then watch what happens.'),
+  }),
+  experiment: () => ({
+    icon: 'flask',
+    title: t('Experiments'),
+    about: t('Change one thing, and measure the effect.'),
+  }),
+  rule: () => ({
+    icon: 'console',
+    title: t('Write the rule'),
+    about: t('You write one line. Loom tries to break it.'),
+  }),
+  challenge: () => ({
+    icon: 'target',
+    title: t('Challenges'),
+    about: t('Break the cluster. Loom is the referee.'),
+  }),
+  story: () => ({
+    icon: 'search',
+    title: t('True stories'),
+    about: t('Real bugs from TiKV’s history.'),
+  }),
+};
 
 /** There is space for three columns, and any puzzles fill the first. */
 const columnsOf = ({ deeper }: Chapter): DeeperKind[][] =>
@@ -72,7 +73,7 @@ export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readon
       {filled.map((kinds) => (
         <div key={kinds[0]}>
           {kinds.map((kind) => (
-            <RowGroup key={kind} Heading="h3" {...HEADS[kind]()}>
+            <RowGroup key={kind} Heading="h3" {...HEADINGS[kind]()}>
               {itemsOf(kind).map((place) => (
                 <ItemRow key={place.id} place={place} />
               ))}

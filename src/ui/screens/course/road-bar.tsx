@@ -1,4 +1,4 @@
-// Renders the top bar of the road (the course map) and of the pages for operators and teachers.
+// Renders the top bar of the road (the course map) and, with `isDoor`, of the landing pages for operators and teachers.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';

@@ -6,6 +6,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { RoadBar } from './road-bar.tsx';
 
 interface Props {
+  /** Whether this is the landing page for operators or teachers, rather than the course map. */
   readonly isDoor?: boolean;
   readonly children: ReactNode;
 }

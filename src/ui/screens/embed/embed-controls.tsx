@@ -27,16 +27,16 @@ export function Controls(props: Props): ReactNode {
   const { playing } = useSessionState();
   const isMoving = usePastView()?.replaying ?? playing;
   /** The slider's position during a drag. It keeps the thumb where the reader put it, even in a step with zero duration. */
-  const [held, setHeld] = useState<number | null>(null);
+  const [dragged, setDragged] = useState<number | null>(null);
   useEffect(
     () =>
       listenToSpace(() => {
-        setHeld(null);
+        setDragged(null);
         onPlay();
       }),
     [onPlay],
   );
-  const value = held ?? positionOf(lookBack.targetAt);
+  const value = dragged ?? positionOf(lookBack.targetAt);
   const placed = (position: number) => ({ '--position': position / max }) as CSSProperties;
   return (
     <div className="embed-player">
@@ -73,12 +73,12 @@ export function Controls(props: Props): ReactNode {
           // Use onInput, because React's onChange fires again on release with the rendered value, which could undo a
           // quick click.
           onInput={({ currentTarget: { valueAsNumber } }) => {
-            setHeld(valueAsNumber);
+            setDragged(valueAsNumber);
             onSeek(valueAsNumber);
           }}
-          onPointerUp={() => setHeld(null)}
-          onKeyUp={({ key }) => /^Page/.test(key) && setHeld(null)}
-          onBlur={() => setHeld(null)}
+          onPointerUp={() => setDragged(null)}
+          onKeyUp={({ key }) => /^Page/.test(key) && setDragged(null)}
+          onBlur={() => setDragged(null)}
         />
       </div>
     </div>

@@ -37,10 +37,10 @@ export function EmbedPicture(): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const step = useScene(({ steps }) => steps.length);
   const hasMany = useManyRegions();
-  const own = useView();
+  const chosenView = useView();
   const isPast = useIsPast();
   // The list of calls is too large for an embed, so show the cluster instead.
-  const view = own === 'calls' ? (hasMany ? 'weave' : 'ring') : own;
+  const view = chosenView === 'calls' ? (hasMany ? 'weave' : 'ring') : chosenView;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const widest = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
   const space = size && {

@@ -19,7 +19,7 @@ import { useStepCaption } from '../../state/lesson/step-caption.ts';
 export function EmbedWords(): ReactNode {
   const state = useScene();
   const isPast = useIsPast();
-  const doing = useStepCaption();
+  const stepCaption = useStepCaption();
   const { refusal } = useEmbed();
   const { scene, steps, moves, asking, note } = state;
   if (scene === null || isFree(state) || isPast) return <Narrated />;
@@ -44,11 +44,14 @@ export function EmbedWords(): ReactNode {
       </FittedText>
     );
   const asked = scene.script[steps.length - 1]?.ask;
-  const instead = doing ?? tryWords(state);
+  const instead = stepCaption ?? tryWords(state);
   // Hidden text still takes up space, so that the picture does not shift while the user drags something in it.
   return (
     <FittedText>
-      <div className="embed-step" data-moved={moves.length > 0 || doing !== null || undefined}>
+      <div
+        className="embed-step"
+        data-moved={moves.length > 0 || stepCaption !== null || undefined}
+      >
         {asked && <p>{say(asked.question)}</p>}
         {head !== null && <h1>{head}</h1>}
         <p className="embed-reason">

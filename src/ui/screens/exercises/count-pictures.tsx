@@ -7,6 +7,7 @@ import { StoreCard } from '../../drawing/store-card.tsx';
 import { Card, Controls, numberOf, type FactPictureProps } from './fact-controls.tsx';
 
 interface PickProps {
+  /** The noun shown with each value, such as “replica”. */
   readonly word: string;
   /** Whether to draw the choices as store cards. Set for replicas and voters, but not for terms. */
   readonly isStore?: boolean;

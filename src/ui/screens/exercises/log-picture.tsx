@@ -29,7 +29,7 @@ const names = (): Readonly<Record<LogPicture, Names>> => ({
   },
 });
 
-const ON_A_PHONE = 4;
+const PHONE_COLUMNS = 4;
 
 export function TwoLogs({
   picture,
@@ -75,8 +75,8 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   const { last, terms } = logs[side];
   const marked = markedColumn(picture, side, logs);
   const moveEnd = (to: number): void => change({ ...logs, [side]: { terms, last: to } });
-  const from = phone ? Math.max(0, last - ON_A_PHONE + 1) : 0;
-  const columns = logs.indexes.slice(from, phone ? from + ON_A_PHONE : LENGTH);
+  const from = phone ? Math.max(0, last - PHONE_COLUMNS + 1) : 0;
+  const columns = logs.indexes.slice(from, phone ? from + PHONE_COLUMNS : LENGTH);
   const tags = [end, under].map(
     (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
   );

@@ -53,8 +53,8 @@ export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, test } = attempt;
   const { lowPanel, phone } = useScreenKind();
   const [chosen, setChosen] = useState<boolean | null>(null);
-  const folds = lowPanel && !phone;
-  const isOpen = !folds || (chosen ?? (test.type === 'running' || test.type === 'done'));
+  const isCollapsible = lowPanel && !phone;
+  const isOpen = !isCollapsible || (chosen ?? (test.type === 'running' || test.type === 'done'));
   const progress = progressOf(test);
   const scenarios =
     progress?.scenes ??
@@ -66,7 +66,7 @@ export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
       <header>
         <h2>{sentence('<strong>The referee</strong> tests your rule in three stages.')}</h2>
         <span role="status">{statusOf(test)}</span>
-        {folds && (
+        {isCollapsible && (
           <Button look="link" aria-expanded={isOpen} onClick={() => setChosen(!isOpen)}>
             {isOpen ? t('Hide the stages') : t('Show the stages')}
           </Button>

@@ -25,6 +25,7 @@ import { TopButton } from '../../components/top-button.tsx';
 interface Props {
   /** The exercise's name or number, or the path of its file. */
   readonly name: string;
+  /** A rule from a shared link, offered for the editor. */
   readonly answer?: string | undefined;
   readonly link?: string | undefined;
 }

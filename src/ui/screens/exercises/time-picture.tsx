@@ -14,6 +14,7 @@ interface Participant {
   readonly note: string;
   /** The label of each draggable marker, keyed by the name of its timestamp input. */
   readonly marks: Readonly<Record<string, string>>;
+  /** The names of other rule inputs that get a control on this card, but no marker. */
   readonly more?: readonly string[];
 }
 

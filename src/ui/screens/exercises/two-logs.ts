@@ -31,17 +31,18 @@ export const ENDS: Readonly<Record<LogPicture, Readonly<Record<LogSide, string>>
   tail: { theirs: 'lastSent', mine: 'myLastIndex' },
 };
 
-const run = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);
+const range = (from: number, length: number): number[] =>
+  Array.from({ length }, (_, i) => from + i);
 
 /** Returns seven indexes that include `low` and `high`. If the two are far apart, some in between are skipped. */
 function indexesAround(low: number, high: number): number[] {
-  if (high - low >= LENGTH) return [...run(low, 3), ...run(high - 2, 4)];
-  return run(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);
+  if (high - low >= LENGTH) return [...range(low, 3), ...range(high - 2, 4)];
+  return range(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);
 }
 
 /** Builds a log's terms: `before` in the columns left of `column`, and `from` in the rest. */
 const stepped = (before: number, column: number, from: number): number[] =>
-  run(0, LENGTH).map((i) => (i < column ? before : from));
+  range(0, LENGTH).map((i) => (i < column ? before : from));
 
 function termsOf(picture: LogPicture, facts: Facts, theirs: number, mine: number) {
   const fact = (name: string): number => Number(facts[name] ?? facts['prevTerm']);

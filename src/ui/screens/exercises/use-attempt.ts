@@ -30,6 +30,7 @@ export interface ExerciseAttempt {
    * it would overwrite a different answer that the student has written.
    */
   readonly offered: string | null;
+  /** The sample inputs for the rule, as shown in the picture. */
   readonly facts: Facts;
   /** Counts the calls to `load`. It is the picture's React key, so loading a new case resets the picture. */
   readonly loads: number;

@@ -1,4 +1,5 @@
-// Renders an experiment in three stages: the student guesses, the runs are computed, and the results are shown.
+// Renders an experiment in three stages: the student guesses, the runs are computed, and the results are shown. A trial
+// is the store that holds this progress.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';

@@ -24,6 +24,7 @@ interface Props {
 /** How far a tap or click may be from a dot and still select it. The dots are too small to hit exactly. */
 const REACH = 24;
 
+/** How many dots each key moves the selection up. */
 const RISES: Readonly<Record<string, number>> = {
   ArrowUp: 1,
   ArrowDown: -1,

@@ -62,8 +62,8 @@ function samplesOf(
   plotted: PlotData,
   point: PlottedPoint,
 ): { name: string; run: ExperimentRun | undefined }[] {
-  return groups(point.runs, (run) => stripOf(plotted, run)).flatMap(([historyStore, runs]) => {
-    if (historyStore !== null) return [{ name: STRIP_NAMES[historyStore](), run: runs[0] }];
+  return groups(point.runs, (run) => stripOf(plotted, run)).flatMap(([strip, runs]) => {
+    if (strip !== null) return [{ name: STRIP_NAMES[strip](), run: runs[0] }];
     return [
       { name: t('Lowest'), run: runs[0] },
       {

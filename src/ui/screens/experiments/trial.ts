@@ -14,6 +14,7 @@ export interface ExperimentHomework {
   readonly answer: string | null;
   readonly onGuess: (guess: CurveGuess) => void;
   readonly onAnswer: (option: string) => void;
+  /** The link to follow once the task is done. */
   readonly onward: NavLink;
 }
 

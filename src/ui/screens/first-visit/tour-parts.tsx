@@ -27,6 +27,7 @@ import { commandIcon } from '../../../projections/topics/commands/command-words.
 export { followTour, takeStep } from './tour-steps.ts';
 
 export interface TourView {
+  /** The narrator's headline. `then` is its reason or consequence. */
   readonly what: string;
   readonly then: string | null;
   readonly act: TourAct | null;

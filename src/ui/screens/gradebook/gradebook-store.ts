@@ -36,12 +36,14 @@ interface GradebookState extends ClassCheckState {
   readonly layout: RosterLayout;
   /** The heading of the column that the teacher chose for the grades, by assignment id. */
   readonly gradeHeadings: ReadonlyMap<string, string>;
+  /** The teacher's manual matches of submissions to students. */
   readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
   /** Checks the submissions against the most recently viewed assignment. */
   readonly check: ClassCheck | null;
   /** The number of dropped or pasted batches that are still being read. */
   readonly reading: number;
+  /** Counts pasted texts, to give each one a name. */
   readonly pastes: number;
 }
 

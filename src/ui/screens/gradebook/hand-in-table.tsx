@@ -30,14 +30,14 @@ const headings = (): string[] => [
 ];
 
 export const HandInList = memo(function HandInList({ book: { outcomes } }: { book: Gradebook }) {
-  const equal = equalRuns(outcomes);
+  const sameRunAs = equalRuns(outcomes);
   return (
     <section className="desk-sheet hand-in-list" aria-label={t('Single challenges')} tabIndex={0}>
       <table>
         <TableHead names={headings()} />
         <tbody>
           {outcomes.map((outcome, i) => (
-            <Line key={i} outcome={outcome} equal={equal[i] ?? ''} />
+            <Line key={i} outcome={outcome} equal={sameRunAs[i] ?? ''} />
           ))}
         </tbody>
       </table>
@@ -45,7 +45,7 @@ export const HandInList = memo(function HandInList({ book: { outcomes } }: { boo
   );
 });
 
-function Line({ outcome, equal }: { outcome: SubmissionResult; equal: string }) {
+function Line({ outcome, equal: sameRunAs }: { outcome: SubmissionResult; equal: string }) {
   const { entry, task, diagnosis } = outcome;
   const run = isRun(diagnosis) ? diagnosis : null;
   const name = listedName(outcome);
@@ -71,7 +71,7 @@ function Line({ outcome, equal }: { outcome: SubmissionResult; equal: string }) 
       <td>{run && ruleOffWords(run)}</td>
       <td>{run?.attempt?.actions}</td>
       <td>{run?.hints}</td>
-      <td>{equal}</td>
+      <td>{sameRunAs}</td>
     </tr>
   );
 }

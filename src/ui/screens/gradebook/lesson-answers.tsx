@@ -9,6 +9,7 @@ interface Props {
   readonly answers: LessonWork['answers'];
   /** The questions in the current version of the lesson. */
   readonly questions: readonly WordedQuestion[];
+  /** The answer key that was used for grading, if the lesson's questions have changed since. */
   readonly earlier: AnswerKey | null;
 }
 

@@ -50,14 +50,14 @@ export function PlatformForm({ book }: { book: Gradebook }) {
 function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   const title = assignmentTitle(book.assignment);
   const columns = useMemo(() => gradeColumns(table, title), [table, title]);
-  const earlier = useGradebook(({ gradeHeadings }) => gradeHeadings.get(book.assignment.id));
-  const [column, setColumn] = useState(() => likelyColumn(table, columns, earlier));
+  const savedHeading = useGradebook(({ gradeHeadings }) => gradeHeadings.get(book.assignment.id));
+  const [column, setColumn] = useState(() => likelyColumn(table, columns, savedHeading));
   const [replaces, setReplaces] = useState(false);
-  const [typed, setTyped] = useState<string | null>(null);
-  const outOf = typed ?? column?.maximum ?? '';
+  const [typedMaximum, setTyped] = useState<string | null>(null);
+  const outOf = typedMaximum ?? column?.maximum ?? '';
   const maximum = numberIn(outOf.trim());
   const problem = column === null ? doubtWords(table, columns) : columnProblem(column, maximum);
-  const returned =
+  const exported =
     column && problem === null ? exportGrades(book, table, column, { maximum, replaces }) : null;
   const choose = (value: string): void => {
     const chosen = columns.find(({ at }) => `${at}` === value);
@@ -68,9 +68,9 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
     setTyped(null);
   };
   const save = (): void => {
-    if (column === null || returned === null) return;
+    if (column === null || exported === null) return;
     setGradeHeading(book.assignment, column.heading);
-    download(returned.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
+    download(exported.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
     showDialog(null);
   };
   return (
@@ -97,7 +97,7 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
           onChange={setTyped}
         />
       )}
-      {returned?.differs === true && (
+      {exported?.differs === true && (
         <Checkbox
           className="roster-check"
           checked={replaces}
@@ -107,7 +107,7 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
         </Checkbox>
       )}
       <div className="roster-notes" role="status">
-        {(returned?.notes ?? [problem]).map((note, i) => (
+        {(exported?.notes ?? [problem]).map((note, i) => (
           <p key={i} className={i === 0 ? undefined : 'desk-note'}>
             {note}
           </p>
@@ -115,7 +115,7 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
       </div>
       <div className="dialog-actions">
         <ChangeRoster />
-        <Button look="primary" icon="download" disabled={returned === null} onClick={save}>
+        <Button look="primary" icon="download" disabled={exported === null} onClick={save}>
           {t('Save')}
         </Button>
       </div>

@@ -24,24 +24,26 @@ export async function withoutAssignment(
   sources: readonly DroppedSource[],
 ): Promise<readonly DroppedSource[]> {
   if (useAssignments.getState().all.length > 0) return sources;
-  const loose = sources.flatMap(({ path, file }) =>
+  const topLevelFiles = sources.flatMap(({ path, file }) =>
     file?.name === path && personOfPath(path) === null ? [file] : [],
   );
-  for (const file of loose) {
+  for (const file of topLevelFiles) {
     const read = await readAssignmentFile(file).catch(() => null);
     const text = read?.ok ? read.text : '';
     // Skip a class file (Loom bundled with the assignment) that arrives among other files, since a student probably
     // submitted it by mistake.
     if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
-    const own = loose.filter((each) => each === file || text.includes(each.name));
+    const assignmentFiles = topLevelFiles.filter(
+      (each) => each === file || text.includes(each.name),
+    );
     closeNotice();
-    const opened = await openAssignmentFiles(own);
+    const opened = await openAssignmentFiles(assignmentFiles);
     // Ignore the error for other file types, because a form export or an email may merely quote an assignment.
     if (!opened.ok && !/\.(ya?ml|json|html?)$/i.test(file.name)) continue;
     if (!opened.ok) showNotice({ tone: 'replication', text: opened.reason });
     else if (routeNow().screen === 'teachers')
       replaceRoute({ screen: 'teachers', page: 'gradebook' });
-    return sources.filter((source) => !own.some((each) => each === source.file));
+    return sources.filter((source) => !assignmentFiles.some((each) => each === source.file));
   }
   return sources;
 }

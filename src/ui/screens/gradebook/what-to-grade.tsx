@@ -32,8 +32,8 @@ export function WhatToGrade({
   entries: readonly GradeEntry[];
 }) {
   const { all } = useAssignments();
-  const [carried] = useState(carriedAssignment);
-  if (all.length === 0) return carried?.ok === false && <p>{carried.reason}</p>;
+  const [embedded] = useState(carriedAssignment);
+  if (all.length === 0) return embedded?.ok === false && <p>{embedded.reason}</p>;
   const choices = [
     ...all.map((each) => ({ id: each.id, title: assignmentTitle(each) })),
     { id: SINGLE, title: t('Single challenges') },

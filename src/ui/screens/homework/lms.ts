@@ -45,6 +45,7 @@ const isTrue = (answer: unknown): boolean => String(answer) === 'true';
 export class Lms {
   /** The student's name as the platform reports it, such as `Lee, Ann`. */
   readonly student: string;
+  /** The packed worksheet that the platform stored in an earlier session (`cmi.suspend_data`). */
   readonly suspended: string;
   readonly #api: ScormApi;
   readonly #beganMs = wallClock.now();

@@ -63,17 +63,18 @@ export function LessonColumn() {
  * previous text, so that neither the picture nor the buttons jump.
  */
 function LessonText(state: SceneState): ReactNode {
-  const doing = useStepCaption();
+  const caption = useStepCaption();
   const ref = useRef<HTMLDivElement>(null);
   const height = useRef(0);
   useLayoutEffect(() => {
     if (ref.current === null) return;
-    ref.current.style.height = doing === null || height.current === 0 ? '' : `${height.current}px`;
-    if (doing === null) height.current = ref.current.offsetHeight;
+    ref.current.style.height =
+      caption === null || height.current === 0 ? '' : `${height.current}px`;
+    if (caption === null) height.current = ref.current.offsetHeight;
   });
   return (
     <div className="lesson-words" role="status" aria-live="polite" ref={ref}>
-      {doing === null ? <StepText {...state} /> : <p className="lesson-say">{doing}</p>}
+      {caption === null ? <StepText {...state} /> : <p className="lesson-say">{caption}</p>}
     </div>
   );
 }

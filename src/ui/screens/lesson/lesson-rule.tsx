@@ -29,14 +29,14 @@ interface Props {
 export function Principle({ text, link }: Props): ReactNode {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
-  const folds = isTall(picture) && phone;
+  const isCollapsible = isTall(picture) && phone;
   const button = <RuleButton text={text} link={link} />;
   const words = (
     <span>
       <Terms>{text}</Terms>
     </span>
   );
-  return folds ? (
+  return isCollapsible ? (
     <details
       className="lesson-rule"
       onToggle={({ currentTarget: fold }) => {

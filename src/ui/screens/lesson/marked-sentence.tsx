@@ -11,6 +11,7 @@ import { Chip } from '../../views/highlights/chip.tsx';
 interface MarkedSentenceProps {
   /** The text as written in the open scene. */
   readonly text: LocalizedText;
+  /** The values of the variables that the text can mention. */
   readonly bound: Readonly<Record<string, Value>>;
 }
 

@@ -93,13 +93,13 @@ function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
  */
 function StandaloneControls(): ReactNode {
   const live = useLive();
-  const isFree = !useInScene();
-  const kill = isFree && toolActions().find(({ id }) => id === 'stop-start');
+  const isOwnCluster = !useInScene();
+  const kill = isOwnCluster && toolActions().find(({ id }) => id === 'stop-start');
   useLayoutEffect(() => joinDeck(live), [live]);
   useLayoutEffect(() => applyToolsToSelection(live), [live]);
   return (
     <PresentationControls turn={(way) => step(live, way)}>
-      {isFree && <HeadlineStep />}
+      {isOwnCluster && <HeadlineStep />}
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
     </PresentationControls>
   );

@@ -24,6 +24,7 @@ import { useTraffic } from '../../views/cluster/use-traffic.ts';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 
 interface Props {
+  /** The size of the projected area, in pixels. */
   readonly wall: Size;
   readonly accounts: readonly Bytes[];
   /** Whether the text is short enough to fit in a corner. */
@@ -42,7 +43,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const shown = useRegionShown();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const pointed = useScene((scene) => scene.pointed);
-  const own: PictureOptions = {
+  const baseOptions: PictureOptions = {
     region: isWhole ? null : shown,
     cast: useModel(visibleNodesOf),
     detail: hasMany ? 'usual' : 'plain',
@@ -52,7 +53,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
     ...useLessonOptions(),
     ...useTopicOptions(),
   };
-  const options = withPointed(own, pointed);
+  const options = withPointed(baseOptions, pointed);
   const { region, cast } = options;
   const traffic = useTraffic(options);
   const { topic } = traffic ?? options;

@@ -13,8 +13,8 @@ import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const BASE_FONT_SIZE = 14;
 /**
- * The font sizes to try, largest first, with the card width that each needs. There are only a few, so that the picture
- * rarely rescales.
+ * The font sizes (`type`) to try, largest first, with the card width that each needs. There are only a few, so that the
+ * picture rarely rescales.
  */
 const SIZES = [
   { type: MIN_FONT_SIZE, card: 150 },
@@ -36,16 +36,16 @@ export interface ProjectorPlacement {
 export function placeOnProjector(
   usual: Overview,
   options: PictureOptions,
-  wall: Size & { readonly foot?: number },
+  area: Size & { readonly foot?: number },
   { isBrief, traffic }: { readonly isBrief: boolean; readonly traffic: TrafficParts | null },
 ): ProjectorPlacement {
   const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
-  const unit = unitOf(wall);
-  const height = wall.height / unit - 44 - (wall.foot ?? 0);
+  const unit = unitOf(area);
+  const height = area.height / unit - 44 - (area.foot ?? 0);
   const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
   const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
   const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
-  const box = { x: x + (wall.width / unit - 1280) / 2, y: 12, width, height };
+  const box = { x: x + (area.width / unit - 1280) / 2, y: 12, width, height };
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
@@ -66,10 +66,10 @@ function trafficScale(
   traffic: TrafficParts,
   overview: Overview,
   { canSteer }: PictureOptions,
-  wall: Size,
+  area: Size,
 ): number {
   const fits = (scale: number): boolean => {
-    const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
+    const room = { width: area.width / scale, height: area.height / scale, canSteer };
     const { gutter, card } = traffic.planTraffic(overview, room, [], []);
     // A single Region without controls can use the narrow layout, which has no gutter.
     const isWideEnough = gutter > 0 || (overview.rows.length === 1 && !canSteer);
@@ -82,7 +82,7 @@ function trafficScale(
 function scaleOf(
   overview: Overview,
   { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
-  wall: Size,
+  area: Size,
 ): number {
   const { rows } = overview;
   // The number of Region rows that must be expanded: two to show a split, and enough to show every account.
@@ -92,7 +92,7 @@ function scaleOf(
   );
   for (const { type, card } of SIZES) {
     const scale = type / BASE_FONT_SIZE;
-    const room = { width: wall.width / scale, height: wall.height / scale, detail };
+    const room = { width: area.width / scale, height: area.height / scale, detail };
     const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
     const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
     const fits = plan.width <= room.width && plan.height <= room.height;

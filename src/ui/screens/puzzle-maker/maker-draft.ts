@@ -12,16 +12,20 @@ import type { Mode } from '../../../sim/mark.ts';
 export interface PuzzleTexts {
   readonly title: string;
   readonly story: string;
+  /** The bad outcome in the story's terms, such as “Seat 7 is sold twice.” */
   readonly harm: string;
   readonly roles: readonly string[];
 }
 
 /** The form fields that affect whether the puzzle is solvable. Bad outcomes (hazards) use the puzzle file's notation. */
 export interface PuzzleRules {
+  /** The bad outcome that the student must cause. `avoid` lists others that a fix must also prevent. */
   readonly breaksWith: string;
   readonly avoid: readonly string[];
   readonly modes: readonly Mode[];
+  /** Whether a fix may add or remove locks on reads. */
   readonly locks: boolean;
+  /** Whether a fix may reorder a transaction's steps. */
   readonly moves: boolean;
 }
 

@@ -53,6 +53,7 @@ const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: 
 const ANY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
 
 interface Search {
+  /** The draft puzzle that is being checked. */
   readonly of: PuzzleRead;
   readonly progress?: { readonly tried: number; readonly total: number };
   readonly found?: PuzzleCheck;

@@ -27,7 +27,7 @@ interface Props {
 export function ProgramEditor(props: Props): ReactNode {
   const { puzzle, fix, schedule } = props;
   const ids = idsInFix(puzzle, fix);
-  const own = defaultWriteValues(schedule);
+  const defaultValues = defaultWriteValues(schedule);
   return (
     <div className="puzzle-programs">
       {txnsOf(schedule).map((txn, who) => (
@@ -42,7 +42,7 @@ export function ProgramEditor(props: Props): ReactNode {
                   {...props}
                   id={ids[index] ?? ''}
                   step={step}
-                  label={plannedLabel(step, own.get(index))}
+                  label={plannedLabel(step, defaultValues.get(index))}
                   who={who}
                   place={place}
                 />

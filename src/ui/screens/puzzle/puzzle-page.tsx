@@ -54,9 +54,9 @@ export function PuzzlePage({ source }: { readonly source: string }): ReactNode {
   );
 }
 
-function linkAfter(place: number): NavLink {
-  const next = PUZZLES[place + 1];
-  if (place < 0) return linkTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
+function linkAfter(index: number): NavLink {
+  const next = PUZZLES[index + 1];
+  if (index < 0) return linkTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
   return next === undefined
     ? linkTo(t('Back to the course'), { screen: 'course' })
     : { words: t('Next puzzle'), go: () => openPuzzle(next) };
@@ -65,24 +65,24 @@ function linkAfter(place: number): NavLink {
 function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
   const key = `puzzle-answer.${puzzleStorageName(puzzle)}`;
   const [answer, setAnswer] = useState(() => storedAnswer(readLocal('localStorage', key)));
-  const place = PUZZLES.indexOf(puzzle);
-  const onRoad = place < 0 ? null : placeOf(puzzle.id, 'puzzle');
+  const index = PUZZLES.indexOf(puzzle);
+  const coursePlace = index < 0 ? null : placeOf(puzzle.id, 'puzzle');
   const save = (newer: PuzzleAnswer): void => {
     setAnswer(newer);
     writeLocal('localStorage', key, newer);
-    if (place >= 0) notePuzzle(puzzleProgressId(puzzle.id), newer.fix !== null);
+    if (index >= 0) notePuzzle(puzzleProgressId(puzzle.id), newer.fix !== null);
   };
   return (
     <PuzzleScreen
       puzzle={puzzle}
       answer={answer}
       onAnswer={save}
-      back={onRoad === null ? toCourse() : listOf(onRoad, { screen: 'puzzle' })}
-      onward={linkAfter(place)}
+      back={coursePlace === null ? toCourse() : listOf(coursePlace, { screen: 'puzzle' })}
+      onward={linkAfter(index)}
       group={
-        place < 0
+        index < 0
           ? t('Puzzle')
-          : t('Puzzle {number} of {count}', { number: place + 1, count: PUZZLES.length })
+          : t('Puzzle {number} of {count}', { number: index + 1, count: PUZZLES.length })
       }
     >
       <PuzzleMenus puzzle={puzzle} />

@@ -36,6 +36,7 @@ export interface RecoveryColumn {
   /** The remaining replicas, such as `1 of 3 replicas`. */
   readonly left: string;
   readonly lost: readonly LostWrite[];
+  /** Whether the recovery loses or endangers any of the Region's data. */
   readonly isHarmed: boolean;
   readonly outcome: string;
   readonly why: readonly string[];

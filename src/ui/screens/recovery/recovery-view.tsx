@@ -71,11 +71,11 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const [startedAt, setStartedAt] = useState<Micros | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
   const notNow = useRef<HTMLButtonElement>(null);
-  const resumes = useRef(false);
+  const shouldResume = useRef(false);
   useEffect(() => {
-    resumes.current ||= session.state().playing;
+    shouldResume.current ||= session.state().playing;
     session.stop();
-    return () => void (resumes.current && session.play());
+    return () => void (shouldResume.current && session.play());
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
   const blocker = useLiveModel((world) => blockerWords(world, request.stores), [request]);
@@ -114,7 +114,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     session.play();
   };
   const show = ({ confirmedAt, op }: LostWrite): void => {
-    resumes.current = false;
+    shouldResume.current = false;
     close();
     source.lookBack.to(confirmedAt);
     if (op !== null) select({ type: 'operation', op });

@@ -19,20 +19,20 @@ import { addressOf } from '../../platform/public-address.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 
-const recordingOf = (ask: RunPictureArgs): Promise<string> =>
-  experimentThreads().work('scheduleRecording', ask);
+const recordingOf = (args: RunPictureArgs): Promise<string> =>
+  experimentThreads().work('scheduleRecording', args);
 
 /**
  * Opens the schedule's run on the workbench. With `about`, it also opens that operation's “Why?” explanation or the rule
  * behind it.
  */
 export async function watchSchedule(
-  ask: RunPictureArgs,
+  args: RunPictureArgs,
   about?: { readonly op: number; readonly shows: 'why' | 'rule' },
 ): Promise<void> {
-  const recording = await repeatedRecording(recordingOf(ask));
+  const recording = await repeatedRecording(recordingOf(args));
   if (recording === null) return;
-  const { schedule, mode } = ask.plan;
+  const { schedule, mode } = args.plan;
   await watchRun({
     recording,
     name: t('This run'),
@@ -62,5 +62,5 @@ export const copyScheduleLink = (route: ScheduleRoute, text: string): void =>
     link: { save: () => download(`${text}\n`, 'schedule.txt', 'text/plain') },
   });
 
-export const saveScheduleRun = async (ask: RunPictureArgs): Promise<void> =>
-  download(await recordingOf(ask), RECORDING_FILE);
+export const saveScheduleRun = async (args: RunPictureArgs): Promise<void> =>
+  download(await recordingOf(args), RECORDING_FILE);

@@ -21,7 +21,7 @@ const HEIGHT_FOR_SQUARES = 720;
 
 /** The embed's initial route, saved for starting over because the reader's changes modify the URL. */
 let firstRoute: ScheduleRoute | undefined;
-let openings = 0;
+let nextKey = 0;
 
 export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure: ReactNode }> {
   const opened = firstRoute ?? route;
@@ -33,7 +33,7 @@ export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure:
   const hasRoom = !isPhoneNow() || (matchMedia(WIDE).matches && innerHeight >= HEIGHT_FOR_SQUARES);
   const end = hasRoom || opened.crashes !== undefined ? LAST_STEP : VERDICT_STEP;
   replaceRoute({ ...opened, step: opened.step ?? end });
-  return { ok: true, figure: <ScheduleEmbed key={openings++} first={opened.step ?? 0} /> };
+  return { ok: true, figure: <ScheduleEmbed key={nextKey++} first={opened.step ?? 0} /> };
 }
 
 function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {

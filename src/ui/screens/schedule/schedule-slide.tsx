@@ -29,12 +29,12 @@ const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
   experimentThreads().work('scheduleFrames', plan);
 
 /** Scrolls an embed to the table's newest row or, at the last step, to the grid of other runs. Returns a cleanup function. */
-function followNewest(wall: HTMLElement, step: number): () => void {
-  const table = wall.querySelector<HTMLElement>('.steps-view');
+function followNewest(slide: HTMLElement, step: number): () => void {
+  const table = slide.querySelector<HTMLElement>('.steps-view');
   // Scroll manually, because `scrollIntoView` would also scroll the host page.
   const observer = new ResizeObserver(() => {
-    if (table === null || wall.querySelector('[data-dragging]') !== null) return;
-    const main = wall.querySelector('.schedule-main:has([data-list])');
+    if (table === null || slide.querySelector('[data-dragging]') !== null) return;
+    const main = slide.querySelector('.schedule-main:has([data-list])');
     main?.scrollTo({ top: step === LAST_STEP ? main.scrollHeight : 0 });
     const row = [...table.querySelectorAll('.step-row:not([data-type="planned"])')].at(-1);
     const { bottom, height } = table.getBoundingClientRect();

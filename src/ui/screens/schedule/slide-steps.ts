@@ -37,8 +37,8 @@ export const scheduleSlideProgress = (): { readonly done: number; readonly steps
 });
 
 /**
- * Registers the slide's steps for navigation. The last frame shows the verdict. In a slide deck, the slide opens at step
- * `first`.
+ * Registers the slide's steps for navigation. The last frame shows the verdict, and `isComing` means that the frames are
+ * still loading. In a slide deck, the slide opens at step `first`.
  */
 export function useSlideSteps(frames: number, isComing: boolean, first: number): void {
   useLayoutEffect(() => {

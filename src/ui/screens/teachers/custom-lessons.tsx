@@ -51,7 +51,7 @@ export function CustomLessons({ said, say, forget }: Props) {
   const { granted } = usePersistence();
   useEffect(checkPersistence, []);
   const [isStoring] = useState(canStore);
-  const kept = [
+  const storedWords = [
     t('Your lessons, progress and clusters are stored only in this browser.'),
     granted
       ? t('It has agreed to keep them until you clear this site’s data.')
@@ -59,13 +59,13 @@ export function CustomLessons({ said, say, forget }: Props) {
           'It may delete them when space runs low, and Safari does after seven days without a visit. Save what matters as a file.',
         ),
   ];
-  const lost = [
+  const unstoredWords = [
     storageFullWords(),
     t(
       'New lessons and progress last only until you close or reload this tab. Save what matters as a file.',
     ),
   ];
-  const about = paragraph(isStoring ? kept : lost);
+  const about = paragraph(isStoring ? storedWords : unstoredWords);
   return (
     <div className="road-sheet own-lessons">
       <RowGroup icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>

@@ -20,19 +20,20 @@ export function nudged(
 ): CommandChange | null {
   const { index } = change;
   const { at: issuedAt, command } = changedCommand(recording, change);
-  const planned = killStepOf(command);
-  if (planned !== null) {
-    const beside = (from: typeof planned) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
-    const next = beside(change.type === 'step' ? change.step : planned);
-    const step = next === planned ? beside(planned) : next;
+  const killStep = killStepOf(command);
+  if (killStep !== null) {
+    const beside = (from: typeof killStep) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
+    const next = beside(change.type === 'step' ? change.step : killStep);
+    const step = next === killStep ? beside(killStep) : next;
     return step === undefined ? null : { type: 'step', index, step };
   }
   const from = change.type === 'move' ? change.at : issuedAt;
   const next = from + by * NUDGE;
   const target = next === issuedAt ? next + by * NUDGE : next;
   const at = Math.min(recording.end?.at ?? 0, Math.max(0, target));
-  const closed = forbiddenSpan(recording, index, at);
-  const free = closed === null ? at : by > 0 ? closed.to : closed.from - 1;
-  const hasRoom = free >= 0 && free !== from && forbiddenSpan(recording, index, free) === null;
-  return hasRoom ? { type: 'move', index, at: free } : null;
+  const forbidden = forbiddenSpan(recording, index, at);
+  const allowedAt = forbidden === null ? at : by > 0 ? forbidden.to : forbidden.from - 1;
+  const hasRoom =
+    allowedAt >= 0 && allowedAt !== from && forbiddenSpan(recording, index, allowedAt) === null;
+  return hasRoom ? { type: 'move', index, at: allowedAt } : null;
 }

@@ -29,6 +29,7 @@ type Key = Pick<ListedKey, 'space' | 'key' | 'bound'>;
 
 export interface HistoryDiff {
   readonly world: World;
+  /** The cluster's state in the other run, at the same virtual time. */
   readonly beside: World;
   /** The keys that read differently in the two histories, or that are locked in only one. */
   readonly keys: readonly Key[];

@@ -18,9 +18,9 @@ export function usePlayhead(
   until: Micros,
   { wallMs = usualMs(until - from), playsAtOnce = false } = {},
 ) {
-  const [moved, setMoved] = useState<number | null>(playsAtOnce ? from : null);
+  const [position, setMoved] = useState<number | null>(playsAtOnce ? from : null);
   const [isPlaying, setPlaying] = useState(playsAtOnce);
-  const at = Math.min(until, Math.floor(moved ?? until));
+  const at = Math.min(until, Math.floor(position ?? until));
   const playing = isPlaying && at < until;
   useEffect(() => {
     if (!playing) return undefined;

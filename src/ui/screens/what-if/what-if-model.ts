@@ -80,6 +80,7 @@ export interface BandSegment {
   readonly words: string;
   /** The label without the duration, for use where the full label does not fit. */
   readonly shortWords: string;
+  /** Whether every Region has a working leader (`led`), some have none (`nobody`), or keys are locked. */
   readonly look: 'led' | 'nobody' | 'locked';
 }
 

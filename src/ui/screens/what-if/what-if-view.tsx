@@ -50,6 +50,7 @@ const EXTENSION: Micros = 5_000_000;
 /** How much time the two timelines initially show after the change. The user can zoom out to see the rest. */
 const ZOOMED: Micros = 15_000_000;
 
+/** The 1-based number of the command to change (0 if the run has none), or a rule to switch off. */
 type Subject = NonNullable<Layers['whatIf']>;
 
 const firstChange = (subject: Subject): WhatIfChange =>

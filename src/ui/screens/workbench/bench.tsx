@@ -35,7 +35,7 @@ const cursorStyle = (tool: Tool) =>
 
 /** Returns the state of the workbench's side panel. On a phone, a closed panel still shows the headline. */
 function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
-  const isTyping = usePalette(({ opened }) => opened !== null);
+  const isPaletteOpen = usePalette(({ opened }) => opened !== null);
   const isInScene = useInScene();
   const isOpen = usePanels(({ side, isSheetOpen, isSideHidden }) =>
     phone ? isSheetOpen || (isInScene && side === 'now') : !isSideHidden,
@@ -43,7 +43,7 @@ function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
   const isRule = useIsRuleShown();
-  if (isTyping) return 'palette';
+  if (isPaletteOpen) return 'palette';
   return isOpen || isRule || (isCovered && !isTapping) ? 'open' : 'closed';
 }
 

@@ -22,7 +22,7 @@ export function Drawer() {
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
   const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || (isCovered && !isTapping);
-  const isTyping = usePalette(({ opened }) => opened !== null);
+  const isPaletteOpen = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
   // The style sheet reserves space for the picture, so the actual height may be less than the stored one.
   const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
@@ -31,7 +31,7 @@ export function Drawer() {
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
   // On a phone, hide the drawer while the bottom sheet or command palette is open. Otherwise show only its most recently
   // opened section.
-  if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
+  if (parts.length === 0 || (phone && (isSheetOpen || isPaletteOpen))) return null;
   const shown = phone ? parts.slice(-1) : parts;
   const nudge = (event: KeyboardEvent): void => {
     const by = BY_KEY[event.key];

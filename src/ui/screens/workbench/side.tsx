@@ -44,8 +44,8 @@ const TRACE = (
 export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const { phone } = useScreenKind();
   const isInScene = useInScene();
-  const beneath = usePanels(({ side }) => side);
-  const job = useCoveringSelection() === null ? beneath : 'selection';
+  const openPanel = usePanels(({ side }) => side);
+  const job = useCoveringSelection() === null ? openPanel : 'selection';
   const isRule = useIsRuleShown();
   const view = useView();
   const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
@@ -56,8 +56,8 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
       </Loading>
     ) : null;
   const isLesson = isInScene && job === 'now' && !isTrace;
-  const usual = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
-  const invitesActions = job === 'messages' || (job === 'now' && usual !== undefined);
+  const nowContent = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
+  const invitesActions = job === 'messages' || (job === 'now' && nowContent !== undefined);
   // The trace panel shares the layout of the “Why?” panel, because both show the same summary.
   const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
@@ -65,7 +65,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
       {isRule && <RuleCover />}
       <div className="bench-side-job">
         <Loading withScreen shows={job}>
-          <SidePanel now={isTrace ? TRACE : usual} />
+          <SidePanel now={isTrace ? TRACE : nowContent} />
         </Loading>
       </div>
       {invitesActions && !phone && <NewestAction />}

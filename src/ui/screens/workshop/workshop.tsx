@@ -42,8 +42,8 @@ export function Workshop(props: Props): ReactNode {
   const stored = useAssignments(({ all }) => all.find((each) => each.id === id));
   const assignment = useMemo(() => {
     // Prefer the assignment in the class file to the one stored in this browser, because it is what the students have.
-    const carried = carriedAssignment();
-    const inFile = carried?.ok && carried.assignment.id === id ? carried.assignment : undefined;
+    const embedded = carriedAssignment();
+    const inFile = embedded?.ok && embedded.assignment.id === id ? embedded.assignment : undefined;
     return (
       (onlyReview ? (stored ?? inFile) : (inFile ?? stored)) ?? (meeting && assignmentOf(meeting))
     );

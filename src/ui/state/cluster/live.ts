@@ -80,6 +80,7 @@ export const useLiveModel = <T>(make: ModelSelector<T>, deps: readonly unknown[]
 
 interface CachedModel<T> {
   readonly version: number | Detached;
+  /** The dependencies that the value was computed with. */
   readonly of: readonly unknown[];
   readonly region: RegionId | null;
   readonly value: T;

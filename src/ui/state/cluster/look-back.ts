@@ -57,7 +57,9 @@ export class LookBack {
   readonly #changed: () => void;
   readonly #listeners = new Set<() => void>();
   readonly #past = new WorldHistory();
+  /** The point in the past to show in the next frame, if it has changed. */
   #wanted: Cut | null = null;
+  /** The real time of the replay's previous frame. */
   #wallMs: number | null = null;
   /** The fraction of a microsecond of virtual time left over from the last frame. */
   #rest = 0;

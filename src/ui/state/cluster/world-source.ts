@@ -51,6 +51,7 @@ export class WorldSource {
   #listedIn: Language | null = languageNow();
   /** Looks up a record's position in the journal. */
   #numbers = new RecordNumbers();
+  /** The sum of `version` and `liveVersion` when the panels were last notified. */
   #announced = -1;
   #announcedToStage = -1;
   /** The listeners still to be notified in this round, and the number of frames left for them. */
@@ -61,6 +62,7 @@ export class WorldSource {
   /** The number of panels that have rendered in this round, and the limit per frame. */
   #rendered = 0;
   #rendersPerFrame = 1;
+  /** The virtual time that the engine had reached at the last batch of records. */
   #reached: Micros = 0;
   /** The error thrown while applying a record, if any. The world is then incomplete, so “Try again” must not draw it. */
   #foldError: unknown = null;

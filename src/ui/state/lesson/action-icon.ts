@@ -28,8 +28,8 @@ const icons = new WeakMap<SceneStep, IconName>();
 export function actionIcon(step: SceneStep): IconName {
   const known = icons.get(step);
   if (known !== undefined) return known;
-  const own = step.do.map(iconOfLine);
-  const icon = COMMAND_ICONS.find((each) => own.includes(each)) ?? 'play';
+  const lineIcons = step.do.map(iconOfLine);
+  const icon = COMMAND_ICONS.find((each) => lineIcons.includes(each)) ?? 'play';
   icons.set(step, icon);
   return icon;
 }

@@ -43,16 +43,16 @@ function isStudentAction(
   if (scene === null || acted.length === 0) return false;
   const beginsThen = (i: number): boolean =>
     Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;
-  const then = scene.script.filter((_, i) => beginsThen(i));
+  const candidates = scene.script.filter((_, i) => beginsThen(i));
   // Without a command, match by time alone. Challenges are excluded, because their script never counts as part of the
   // attempt.
   if (command === undefined)
-    return scene.challenge === null && then.some(({ id }) => acted.includes(id));
-  if (then.length === 0) return false;
+    return scene.challenge === null && candidates.some(({ id }) => acted.includes(id));
+  if (candidates.length === 0) return false;
   const line = printCommand(command);
   // Find the step that issued the command. A step that is still playing has not recorded its commands yet, so it always
   // matches.
-  const step = then.find(
+  const step = candidates.find(
     ({ id }) => steps.find((done) => done.id === id)?.lines.includes(line) ?? true,
   );
   return step !== undefined && acted.includes(step.id) && isActionOf(step, line);

@@ -14,7 +14,7 @@ type StagingActor = (typeof ACTORS)[number];
 
 /** Set while Loom is issuing commands, whose times are not known yet. */
 let inProgress: Staged | null = null;
-let known: { readonly cluster: string | undefined; readonly staged: Staged | null } | null = null;
+let cached: { readonly cluster: string | undefined; readonly staged: Staged | null } | null = null;
 
 function storedFor(cluster = ''): Staged | null {
   const stored = readLocal('localStorage', 'staged')?.[cluster];
@@ -25,8 +25,9 @@ function storedFor(cluster = ''): Staged | null {
 
 function show(session: Session): void {
   const cluster = session.state().cluster?.id;
-  if (known === null || known.cluster !== cluster) known = { cluster, staged: storedFor(cluster) };
-  const staged = inProgress ?? known.staged;
+  if (cached === null || cached.cluster !== cluster)
+    cached = { cluster, staged: storedFor(cluster) };
+  const staged = inProgress ?? cached.staged;
   const now = useScene.getState();
   if (now.live === null && now.staged !== staged) setScene({ staged });
 }
@@ -61,11 +62,11 @@ export async function asActor<T>(
     const cluster = session.state().cluster?.id;
     const issued = (await commandsOf(session)).slice(cluster === before ? earlier : 0);
     if (cluster !== undefined && issued.length > 0) {
-      known = { cluster, staged: { actor, at: [...new Set(issued.map(({ at }) => at))] } };
+      cached = { cluster, staged: { actor, at: [...new Set(issued.map(({ at }) => at))] } };
       const others = Object.entries(readLocal('localStorage', 'staged') ?? {}).slice(-CLUSTERS_MAX);
       writeLocal('localStorage', 'staged', {
         ...Object.fromEntries(others),
-        [cluster]: known.staged,
+        [cluster]: cached.staged,
       });
     }
     return done;

@@ -13,15 +13,15 @@ import { publishAttempt, type RefereeWatcher } from './referee-store.ts';
 export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   const newReferee = (records: readonly JournalRecord[]) => {
     const lab = new ClusterLab({ loom: '', build: '' });
-    const its = refereeIn(lab, scene);
+    const attached = refereeIn(lab, scene);
     lab.take(records);
-    return { lab, referee: its };
+    return { lab, referee: attached };
   };
-  let judged = newReferee([]);
+  let current = newReferee([]);
   const attempt = (): ChallengeAttempt | null =>
-    judged.referee?.hasBegun === true ? judged.referee.attempt : null;
+    current.referee?.hasBegun === true ? current.referee.attempt : null;
   const begin = (records: readonly JournalRecord[]): void => {
-    judged = newReferee(records);
+    current = newReferee(records);
   };
   const keptBefore = (records: number): readonly JournalRecord[] =>
     session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
@@ -34,13 +34,13 @@ export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
     // next batch publishes the result.
     rewind: () => begin(session.kept()),
     records: (batch) => {
-      judged.lab.take(batch);
+      current.lab.take(batch);
       publishAttempt();
     },
   });
   return {
     attempt,
-    at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
+    at: (records) => (records === null ? current : newReferee(keptBefore(records))).referee,
     hasActions: () => (attempt()?.actions ?? 0) > 0,
     whyForbidden,
     stop,

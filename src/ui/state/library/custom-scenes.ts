@@ -50,8 +50,8 @@ export const withCustomId = (scene: Scene): Scene =>
 
 /** Stores a scene, replacing any older one with its id. A built-in scene is not stored, and a modified copy gets a new id. */
 export function storeScene(incoming: Scene): Scene {
-  const ours = BUILT_IN.find(({ id }) => id === incoming.id);
-  const builtIn = ours === undefined ? null : readScene(ours);
+  const builtInSource = BUILT_IN.find(({ id }) => id === incoming.id);
+  const builtIn = builtInSource === undefined ? null : readScene(builtInSource);
   // Ignore the engine version (edition) when comparing, so that a copy saved by an earlier release still counts as the
   // built-in scene.
   const upgraded = { ...incoming, edition: NEWEST_EDITION };

@@ -21,6 +21,7 @@ interface JoinedAssignment {
   readonly title: LocalizedText;
   /** The encoded assignment, as it appears in its link. */
   readonly body: string;
+  /** The student's name. */
   readonly by: string;
   /** The assignment's rule exercises. They are stored separately, because decoding the body needs every built-in lesson. */
   readonly exercises: readonly AssignedExercise[];

@@ -9,6 +9,7 @@ import type { Micros, RegionId } from '../../../tikv/ids.ts';
 export interface Detached {
   readonly world: World;
   readonly at: Micros;
+  /** Expands a Region's row in this picture. */
   readonly openRow: (region: RegionId) => void;
 }
 

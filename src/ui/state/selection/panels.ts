@@ -11,6 +11,7 @@ export const DRAWER_PARTS = ['logs', 'links'] as const;
 export type DrawerPart = (typeof DRAWER_PARTS)[number];
 
 export interface Panels {
+  /** What the side panel shows. `now` is its default page, which describes the current moment. */
   readonly side: SideJob;
   /** Whether the side panel is hidden, so that the picture has the full width. */
   readonly isSideHidden: boolean;

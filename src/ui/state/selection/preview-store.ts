@@ -15,6 +15,7 @@ export interface PreviewTarget {
 }
 
 interface PreviewState {
+  /** The action being previewed, if any. */
   readonly aim: PreviewTarget | null;
   /** Whether the picture outlines the entity and shows the cost. A toolbar or menu shows the cost itself. */
   readonly isMarked: boolean;

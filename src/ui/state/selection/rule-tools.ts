@@ -4,6 +4,7 @@
 import { create } from 'zustand';
 
 interface RuleTools {
+  /** Whether the menu for switching off a rule is open. */
   readonly isBreaking: boolean;
   /** Null until the search is first opened. After that, its dialog stays mounted and keeps its results. */
   readonly isFinding: boolean | null;

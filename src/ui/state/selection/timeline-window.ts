@@ -36,7 +36,10 @@ export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   return { from, to: from + span };
 }
 
-/** The focus interval lies between these fractions of the width, leaving room for a label before it and a question after it. */
+/**
+ * The focus interval lies between these fractions of the width, leaving room for a label before it and a question after
+ * it. `closeUp` is the shortest span shown unless the user zooms.
+ */
 const WIDE = { from: 0.22, to: 0.66, closeUp: 4_500_000 };
 const NARROW = { from: 0.08, to: 0.7, closeUp: 3_000_000 };
 

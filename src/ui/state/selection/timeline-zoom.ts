@@ -10,6 +10,7 @@ interface TimelineZoom {
   readonly span: Micros | null;
   /** The span that is drawn. */
   readonly shown: Micros;
+  /** The frozen window, or null if the timeline follows the present. */
   readonly held: TimelineWindow | null;
 }
 

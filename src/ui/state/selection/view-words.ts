@@ -6,6 +6,7 @@ import { create } from 'zustand';
 export interface ViewWords {
   /** If this is not set, the narrator supplies the headline. */
   readonly what?: string | undefined;
+  /** The text below the headline, such as a reason or consequence. */
   readonly then?: string | null | undefined;
 }
 

@@ -13,24 +13,24 @@ import { lazyModule } from '../../components/lazy-component.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene, type SceneState } from '../lesson/scene-store.ts';
 
-const useCode = create(() => ({ withTraffic: narrate }));
+const useNarratorStore = create(() => ({ withTraffic: narrate }));
 
 export const loadTraffic = lazyModule(async () => {
   const { narrateTraffic } = await import('../../../projections/explanations/narrator/traffic.ts');
-  useCode.setState({ withTraffic: narrateTraffic });
+  useNarratorStore.setState({ withTraffic: narrateTraffic });
 });
 
 const hasTraffic = (world: World): boolean => world.traffic.lastLoad !== null;
 
 /** Returns the narrator to use. Challenges get no traffic narration, because it would give away the bottleneck. */
 const narratorFor = ({ scene }: SceneState): typeof narrate =>
-  scene?.challenge ? narrate : useCode.getState().withTraffic;
+  scene?.challenge ? narrate : useNarratorStore.getState().withTraffic;
 
 /** Loads the traffic narration when it is needed. Callers of `narration` must use the result as a dependency. */
 export function useNarratorVersion(): unknown {
   const isNeeded = useModel(hasTraffic);
   useLayoutEffect(() => void (isNeeded && loadTraffic()), [isNeeded]);
-  useCode();
+  useNarratorStore();
   return useScene(narratorFor);
 }
 

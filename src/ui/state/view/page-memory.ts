@@ -36,7 +36,7 @@ export function persistClock(session: Session): void {
   };
   if (readLocal('sessionStorage', 'clock')?.['playing'] === false) session.stop();
   let inUse: keyof typeof paces | null = null;
-  let noted = session.state();
+  let lastSaved = session.state();
   const follow = (): void => {
     const { cluster, playing, speed, autoPace } = session.state();
     const key = cluster?.settings['cpu.request-time'] ? 'traffic-clock' : 'clock';
@@ -46,8 +46,13 @@ export function persistClock(session: Session): void {
       session.setSpeed(pace.speed);
       return session.setAutoPace(pace.autoPace);
     }
-    if (playing === noted.playing && speed === noted.speed && autoPace === noted.autoPace) return;
-    noted = session.state();
+    if (
+      playing === lastSaved.playing &&
+      speed === lastSaved.speed &&
+      autoPace === lastSaved.autoPace
+    )
+      return;
+    lastSaved = session.state();
     paces[key] = { speed, autoPace };
     for (const [name, pace] of Object.entries(paces))
       writeLocal('sessionStorage', name, { playing, ...pace });

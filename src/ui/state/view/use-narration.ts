@@ -13,14 +13,14 @@ type HeadlineText = Pick<Narration, 'what' | 'then' | 'claims'>;
 export function useNarrator(): HeadlineText {
   const broken = useBrokenInvariants();
   const pinned = usePinned();
-  const speaker = useNarratorVersion();
+  const narratorVersion = useNarratorVersion();
   return useModel(
     (world, now) => {
       const { what, then, kind, claims } = narration(world, now, broken);
       const prompt = transferPrompt(world, now, pinned, kind);
       return prompt === null ? { what, then, claims } : { what: prompt, then: null, claims: [] };
     },
-    [broken, pinned, speaker],
+    [broken, pinned, narratorVersion],
   );
 }
 

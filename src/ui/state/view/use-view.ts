@@ -31,8 +31,8 @@ export const regionNow = ({ source }: Live): RegionId =>
  * single-Region picture would stay on the screen briefly after the split, with half of its keys missing.
  */
 export function useManyRegions(): boolean {
-  const isCalm = hasManyRegions(useShown().world);
-  return usePacedModel(isCalm, hasManyRegions, []);
+  const isThrottled = hasManyRegions(useShown().world);
+  return usePacedModel(isThrottled, hasManyRegions, []);
 }
 
 const NONE: readonly Bytes[] = [];
@@ -68,6 +68,7 @@ interface ViewFacts {
   readonly tools: boolean;
   /** Whether the whole cluster must be shown, because it has several Regions or is under traffic. */
   readonly many: boolean;
+  /** Whether the Calls view is offered. */
   readonly calls: boolean;
   readonly isBank: boolean;
 }

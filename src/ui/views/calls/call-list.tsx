@@ -28,7 +28,7 @@ const PAGE = 80;
 const PAGE_WHILE_BUSY = 24;
 /** Filters are offered once the list has more calls than this. */
 const FILTERS_FROM = 8;
-const OPEN_UP_TO = 3;
+const EXPANDED_CALLS_MAX = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 
 /** Memoized, so that it renders when `useCallLog` updates and not on every change to the surrounding screen. */
@@ -54,7 +54,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   const spans = items.map((item) => callSpanOf(item, source));
   if (to === matching.length && matching === log.items && log.others.length > 0)
     spans.push(othersSpan(log.others, source));
-  const timed = focus !== null && items.includes(focus) ? focus : newest;
+  const axisCall = focus !== null && items.includes(focus) ? focus : newest;
   const page = (item: CallItem | undefined) => setLast(item ? { item, isPointed: false } : null);
   const freezeList = () => {
     const item = items.at(-1);
@@ -66,7 +66,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   const startsUnfolded = ({ call, request }: CallSpan) =>
     call !== null &&
     request === null &&
-    (log.calls <= OPEN_UP_TO || call === focus || hasRetries(call));
+    (log.calls <= EXPANDED_CALLS_MAX || call === focus || hasRetries(call));
   const { box, onScroll } = useScrolling(chosen?.row ?? null);
   return (
     <section className="calls" aria-label={t('Your calls')}>
@@ -100,7 +100,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
           <Waterfall
             label={t('Calls and requests')}
             spans={spans}
-            domain={domainAround(items, timed, now)}
+            domain={domainAround(items, axisCall, now)}
             zero={0}
             Playhead={WaterfallPlayhead}
             selected={chosen?.row ?? null}

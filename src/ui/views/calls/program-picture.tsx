@@ -54,14 +54,14 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSe
   const isOpen = exchange !== undefined && now < (exchange.endedAt ?? Infinity);
   const card = programCard(world, isOpen ? { ...exchange, ...UNANSWERED } : exchange);
   const call = chosen?.call?.requests.some((each) => each.exchange === exchange) && chosen.call;
-  const named = call &&
+  const callLabel = call &&
     exchange &&
     card.status === 'up' && {
       doing: t('called {call}, which sent {rpc}', { call: call.name, rpc: exchange.rpc }),
     };
   return {
     region,
-    clients: [{ ...card, ...named }],
+    clients: [{ ...card, ...callLabel }],
     arrows: exchange === undefined ? [] : arrowsOf(world, now, card.node, exchange),
     tags: leaderTags(world, now, region),
     verdict: verdictOf(world, exchange, isOpen),

@@ -38,14 +38,14 @@ const logs = new WeakMap<WorldSource, { log: CallLog }>();
 function logOf({ session, source }: Live): CallLog {
   const known = logs.get(source);
   if (known !== undefined) return known.log;
-  const held = { log: new CallLog() };
-  logs.set(source, held);
+  const entry = { log: new CallLog() };
+  logs.set(source, entry);
   const records = (batch: ReturnType<Live['session']['kept']>): void => {
-    held.log.setLatency(microsOf(source.live.settings['network.latency']));
-    for (const record of batch) held.log.take(record);
+    entry.log.setLatency(microsOf(source.live.settings['network.latency']));
+    for (const record of batch) entry.log.take(record);
   };
   const reset = (): void => {
-    held.log = new CallLog();
+    entry.log = new CallLog();
     // Deferred, because the first call happens during a React render.
     queueMicrotask(clearCallSelection);
   };
@@ -54,7 +54,7 @@ function logOf({ session, source }: Live): CallLog {
     records(session.kept());
   };
   session.onRecords({ reset, rewind, records });
-  return held.log;
+  return entry.log;
 }
 
 /** Records calls whichever screen is open, so that none are lost when old journal records are dropped. */
@@ -68,7 +68,7 @@ const REFRESH_MS = 250;
 /** The refresh interval while a tab is catching up. It is long because redrawing the rows costs more than replaying the calls. */
 const CATCHING_UP_MS = 4000;
 
-const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
+const useLogVersion = create<{ readonly seen: string }>()(() => ({ seen: '' }));
 /** All readers of the log share one timer, so that the explanation and the list show the same moment. */
 const watch = { readers: 0, stop: (): void => undefined };
 
@@ -82,7 +82,7 @@ function watchLog(live: Live): () => void {
     const waits = (source.live.program?.open.length ?? 0) > 0;
     const isBusy = isBusyAt(logOf(live), source.liveAt());
     const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
-    if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
+    if (seen !== useLogVersion.getState().seen) useLogVersion.setState({ seen });
   };
   const later = throttled(refresh);
   const scheduleRefresh = (): void => later.request(REFRESH_MS);
@@ -97,7 +97,7 @@ function watchLog(live: Live): () => void {
 /** Re-renders when the log changes, and while a request is waiting for its response. */
 export function useCallLog(): CallLog {
   const live = useLive();
-  useSeen();
+  useLogVersion();
   useEffect(() => {
     // Watch the cluster of the most recently mounted component, because a lesson has a cluster of its own.
     watch.stop();

@@ -13,6 +13,7 @@ export interface ProgramWords {
   readonly then: string;
   /** The call that the text describes: the selected one, or else the most notable. */
   readonly call: ApiCall | null;
+  /** The start timestamp as the program sees it, or null if there is none. */
   readonly stamp: ReturnType<typeof explainCall>['stamp'];
 }
 

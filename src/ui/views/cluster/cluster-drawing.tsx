@@ -30,10 +30,13 @@ import type { TrafficParts } from './use-traffic.ts';
 import { useGlide, type GlideFrame } from './use-glide.ts';
 
 interface Props extends Omit<DrawnCluster, 'routes'> {
+  /** Identifies the size, history and zoom. When it changes, the layout jumps instead of animating. */
   readonly setting: string;
+  /** The Regions that the user or a lesson is focused on, whose rows are highlighted. */
   readonly pointedAt: readonly RegionId[];
   readonly options: PictureOptions;
   readonly traffic: TrafficParts | null;
+  /** Whether too much is happening to draw messages and timers. */
   readonly isBusy: boolean;
 }
 

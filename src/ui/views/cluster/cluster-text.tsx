@@ -32,24 +32,24 @@ import type { TextProps } from '../../drawing/view-props.ts';
 
 /** With more rows than this, a cell shows only its role, so that the table fits on a page. */
 const MOST_WITH_KEYS = 4;
-const KEYS = 4;
-const ENTRIES = 3;
+const KEYS_SHOWN = 4;
+const ENTRIES_SHOWN = 3;
 
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
-  const asked = topicOf(picture);
+  const requested = topicOf(picture);
   const isWhole = resolveView(picture).view === 'weave' && !resolveView(picture).pins;
-  const hasRates = asked ? asked.name === 'load' : isWhole && showsTraffic(world);
-  const topic = hasRates ? TRAFFIC : asked;
+  const hasRates = requested ? requested.name === 'load' : isWhole && showsTraffic(world);
+  const topic = hasRates ? TRAFFIC : requested;
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
   const isAboutRaft =
     !topic && !resolveView(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
-  const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS;
+  const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS_SHOWN;
   const usual = openRowsOf(world, world.at, {
     open: overview.rows.map(({ startKey }) => startKey),
     tiles,
-    cells: isAboutRaft ? ENTRIES : 0,
+    cells: isAboutRaft ? ENTRIES_SHOWN : 0,
     chosen,
     inUse: overview.inUse,
     detail: 'plain',

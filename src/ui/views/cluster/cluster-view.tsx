@@ -24,17 +24,18 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const pinned = usePinned();
   const hasMany = useManyRegions();
   const lesson = useLessonOptions();
-  const about = useTopicOptions();
+  const topicOptions = useTopicOptions();
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // With only one Region, omit the title on a phone to save space. Also omit it in the first lessons, which have not
   // introduced the word “Region” yet.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
   const isWhole = name === 'weave';
   const isInScene = useInScene();
-  const isBank = pinned.length > 0 && about.topic === undefined;
+  const isBank = pinned.length > 0 && topicOptions.topic === undefined;
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
   const footerHeight = !isBank ? 0 : phone ? 44 : 72;
-  const hasCorner = isWhole && !isBank && !about.topic?.heading && !phone && !isNarrow(width);
+  const hasCorner =
+    isWhole && !isBank && !topicOptions.topic?.heading && !phone && !isNarrow(width);
   const options: PictureOptions = {
     region: isWhole ? null : region,
     detail: hasNumbers ? 'numbers' : 'usual',
@@ -43,11 +44,11 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
     canSteer: true,
     favorsLeaders: isBank,
     ...lesson,
-    ...about,
+    ...topicOptions,
   };
   const hasTraffic = useTraffic(options) !== null;
-  const wholeHead = about.topic?.heading ? (
-    <TopicHeader topic={about.topic} />
+  const wholeHead = topicOptions.topic?.heading ? (
+    <TopicHeader topic={topicOptions.topic} />
   ) : (
     <ClusterHeader phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );

@@ -46,6 +46,7 @@ export interface PictureOptions {
   readonly hasLogMarks?: boolean;
   /** Labels the only row by its keys alone, for lessons that have not introduced Regions yet. */
   readonly hidesRegion?: boolean;
+  /** Hides which writes will be overwritten, because that could give away a lesson's answer. */
   readonly hidesDoom?: boolean;
   /** Shows the state of the cards and rows without the notes that explain its consequences. */
   readonly isBare?: boolean;

@@ -6,14 +6,14 @@ import { usePreviewedLoss } from '../controls/previewed-loss.ts';
 import type { Costs } from './costs.ts';
 import { useTools } from './use-tools.ts';
 
-const FREE: Costs = { stores: {}, regions: {} };
+const NO_COSTS: Costs = { stores: {}, regions: {} };
 
 export function useCosts(): Costs {
   const tools = useTools();
   const hovered = usePreviewedLoss();
   const tool = useViewer((viewer) => viewer.tool) ?? hovered?.tool ?? null;
   return useModel(
-    (world) => tools?.costsOf(world, tool, hovered?.store ?? null) ?? FREE,
+    (world) => tools?.costsOf(world, tool, hovered?.store ?? null) ?? NO_COSTS,
     [tools, tool, hovered],
   );
 }

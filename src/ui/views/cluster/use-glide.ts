@@ -27,6 +27,7 @@ interface Motion {
   readonly glide: Glide | null;
   readonly startedAt: number | null;
   readonly part: number;
+  /** The ids of the cards that are new in this layout. */
   readonly arrived: readonly string[];
 }
 

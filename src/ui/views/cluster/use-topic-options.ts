@@ -37,14 +37,16 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const marks = useScene(highlightShown);
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
-  const isEarly = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
-  const whole = topicOf(demo ?? (hasTools ? null : picture));
-  const asked = isEarly && whole === SIZES ? SIZES_WITHOUT_MAPS : whole;
+  const isBeforePd = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
+  const original = topicOf(demo ?? (hasTools ? null : picture));
+  const requested = isBeforePd && original === SIZES ? SIZES_WITHOUT_MAPS : original;
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
   // Drop a topic that hides keys once the user opens a Region, because they opened it to see its keys.
   const topic =
-    isOpened && (hasMany || asked?.name === 'load') && asked?.hasNoTiles ? undefined : asked;
+    isOpened && (hasMany || requested?.name === 'load') && requested?.hasNoTiles
+      ? undefined
+      : requested;
   const marksMajority = !useIsAnswerPending() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),
@@ -57,7 +59,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const hasPd =
       topic.name === 'zones' ||
       marks.includes('pd') ||
-      (hasMany && topic.hasNoTiles && !isTight && !isEarly);
+      (hasMany && topic.hasNoTiles && !isTight && !isBeforePd);
     const cast: VisibleNodes = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly CardModel[]): Tags =>
@@ -91,5 +93,5 @@ export function useTopicOptions(): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, marks, majority, hasMany, isTight, isEarly]);
+  }, [source, topic, tried, marks, majority, hasMany, isTight, isBeforePd]);
 }

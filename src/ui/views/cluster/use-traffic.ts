@@ -25,8 +25,8 @@ const loadParts = lazyModule(async () =>
  */
 export function useTraffic(options: PictureOptions): TrafficParts | null {
   const { region, topic, clients, favorsLeaders, keepsTiles } = options;
-  const isFree = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;
-  const isNeeded = region === null && (topic ? topic.name === 'load' : isFree);
+  const prefersRates = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;
+  const isNeeded = region === null && (topic ? topic.name === 'load' : prefersRates);
   useLayoutEffect(() => void (isNeeded && loadParts()), [isNeeded]);
   return useParts(({ code }) => (isNeeded ? code : null));
 }

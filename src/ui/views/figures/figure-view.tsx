@@ -53,20 +53,20 @@ export function useFigureOptions(name: FigureName): FigureOptions {
   const state = useScene();
   const region = useRegionShown();
   const { scene, steps, world } = state;
-  const isOwn = scene !== null && figureOf(pictureShown(state)) === name;
+  const isStepFigure = scene !== null && figureOf(pictureShown(state)) === name;
   const demo = useViewer(demoViewOf);
   const step = scene === null ? undefined : figureStepFor(scene, stepShown(state));
   const highlight = (world?.step ?? steps.at(-1))?.highlight;
   return useMemo(
     () => ({
       ...figureRequestOf(
-        resolveView(demo).parts ?? (isOwn ? shownParts(scene, step) : []),
+        resolveView(demo).parts ?? (isStepFigure ? shownParts(scene, step) : []),
         highlight ?? [],
         region,
       ),
-      isUnscripted: !isOwn,
+      isUnscripted: !isStepFigure,
     }),
-    [demo, isOwn, scene, step, highlight, region],
+    [demo, isStepFigure, scene, step, highlight, region],
   );
 }
 
@@ -91,8 +91,8 @@ export const figureView =
 function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
   const { name, width, height } = view;
   const state = useScene();
-  const ask = useFigureOptions(name);
-  const facts = useFacts(figure, ask);
+  const options = useFigureOptions(name);
+  const facts = useFacts(figure, options);
   useHues(figure, facts);
   const isSecret = isQuestionOpen(state);
   const handles = figureOf(pictureShown(state)) === name ? figureHandlesOf(state) : [];
@@ -131,7 +131,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
           facts={facts as never}
           room={room}
           narrow={narrow}
-          isMarked={(ref) => isRead && ask.highlight.includes(ref)}
+          isMarked={(ref) => isRead && options.highlight.includes(ref)}
           isSecret={isSecret}
           handles={handles.filter(({ place }) => place !== null)}
         />

@@ -39,7 +39,7 @@ export function useTriedRun(): FigureRun | undefined {
 export function useFacts(figure: FigureDef, ask: FigureOptions): unknown {
   const live = useLive();
   const records = useMemo(() => recordsOf(live), [live]);
-  const own = useStageModel(
+  const liveFacts = useStageModel(
     (world, now) => figure.facts({ world, records: records(world), now }, ask),
     [figure, records, ask],
   );
@@ -47,7 +47,7 @@ export function useFacts(figure: FigureDef, ask: FigureOptions): unknown {
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
   // Keep the previous data while the lesson replays from its start.
   const isLoading = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
-  const facts = tried ?? own;
+  const facts = tried ?? liveFacts;
   const [last, setLast] = useState({ figure, facts });
   if (isLoading && last.figure === figure) return last.facts;
   if (last.figure !== figure || last.facts !== facts) setLast({ figure, facts });

@@ -39,13 +39,13 @@ function chipFor(target: Element): string | null {
 
 /** Tracks the pointer over pictures other than figures. Chips and figures handle their own hover. */
 function followPointer(): () => void {
-  let own: string | null = null;
+  let lastLit: string | null = null;
   const onOver = ({ target }: PointerEvent): void => {
     if (!(target instanceof Element)) return;
     const lightsItself = target.closest('.mark-chip, .figure-thing') !== null;
     const lit = lightsItself || target.closest('.stage') === null ? null : chipFor(target);
-    if (lit !== own && !lightsItself) useMarks.setState({ lit });
-    own = lit;
+    if (lit !== lastLit && !lightsItself) useMarks.setState({ lit });
+    lastLit = lit;
   };
   addEventListener('pointerover', onOver);
   return () => {

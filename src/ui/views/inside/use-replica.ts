@@ -18,6 +18,7 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 interface ReplicaChoice {
+  /** The replica to show. */
   readonly asked: ReplicaQuery;
   readonly choose: (store: NodeId) => void;
   /** Whether a lesson step chose this picture, in which case there are no links to the Region or cluster. */

@@ -64,7 +64,9 @@ export interface ClientMap {
   readonly isUp: boolean;
   readonly regions: readonly ActualRegion[];
   readonly cache: readonly CacheEntry[];
+  /** A description of what PD knows about the Regions. */
   readonly pdKnows: string;
+  /** A description of when the client last asked PD. */
   readonly lookup: string;
   /** The key of the newest request, and the row of the Region that actually holds it. */
   readonly sought: (MapKey & { readonly row: number; readonly op: number }) | null;

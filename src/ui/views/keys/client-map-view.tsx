@@ -52,8 +52,8 @@ function useClient(step: string) {
   const pointed = useScene(({ steps }) =>
     clients.find((each) => steps.at(-1)?.highlight.includes(`client:${each}`)),
   );
-  const [own, choose] = useChoice<NodeId>(step);
-  const client = clients.find((each) => each === own) ?? pointed ?? clients[0] ?? 'c1';
+  const [chosen, choose] = useChoice<NodeId>(step);
+  const client = clients.find((each) => each === chosen) ?? pointed ?? clients[0] ?? 'c1';
   return { clients, client, choose };
 }
 

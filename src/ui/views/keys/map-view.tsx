@@ -76,9 +76,9 @@ export function MapView(props: PictureProps) {
   const map = useModel(orderedMap);
   const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
   const atFirst = useMemo(() => (first ? { ...first, count: 1 } : null), [first]);
-  const free = useSeek<Cursor>(props, useModel(newestScan), atFirst);
-  const held = useScanHandles();
-  const [cursor, choose] = held ?? free;
+  const userScan = useSeek<Cursor>(props, useModel(newestScan), atFirst);
+  const lessonScan = useScanHandles();
+  const [cursor, choose] = lessonScan ?? userScan;
   const hasRegions = !useIsAhead('mark:range');
   const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
   const at = measuresOf(props, map);
@@ -144,7 +144,7 @@ export function MapView(props: PictureProps) {
               layout={layout}
               at={at}
               seek={seek}
-              readOnly={props.wall || held !== null}
+              readOnly={props.wall || lessonScan !== null}
             />
             <Steps walk={walk} at={at} sight={scroll} seek={seek} />
           </>

@@ -41,12 +41,14 @@ export function NamedRegion(props: BoxProps): ReactNode {
   );
 }
 
+/** Renders a Region's status, such as which store leads it. */
 export const Leads = ({ id }: { readonly id: RegionId }): string =>
   useModel((world) => statusLabel(regionStatus(world, id)), [id]);
 
 interface CardProps {
   readonly store: NodeId;
   readonly region: RegionId;
+  /** Whether the card is clickable. */
   readonly tools: boolean;
   /** The names by which a lesson can highlight the card. */
   readonly names: string | undefined;

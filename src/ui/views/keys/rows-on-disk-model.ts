@@ -48,6 +48,7 @@ export interface RowsOnDiskModel {
   /** The positions of the safe point (null before the first garbage collection) and of the newest timestamp. */
   readonly safePoint: number | null;
   readonly newest: number;
+  /** A warning that some keys are missing, because the page tracks only so many. */
   readonly gap: string | null;
 }
 

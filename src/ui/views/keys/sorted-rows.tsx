@@ -20,6 +20,7 @@ export function rowFontSize({ size, rowHeight }: Pick<RowMeasures, 'size' | 'row
 }
 
 interface FrameProps {
+  /** The picture's measurements. */
   readonly at: RowMeasures;
   /** A note that explains why rows may be missing. */
   readonly gap: string | null;

@@ -7,6 +7,7 @@ import type { runTrial, PlacementTrial } from '../../../scenes/range-or-hash.ts'
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { postpone } from '../../clock/timers.ts';
 
+/** The result of a trial, which is one such replay with keys placed by range or by hash. */
 export type TrialOutcome = Awaited<ReturnType<typeof runTrial>>;
 
 /** The debounce delay for typing and incoming writes, so that only the final state is run. */

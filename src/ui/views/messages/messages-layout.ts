@@ -32,6 +32,7 @@ export interface MessagesLayout {
   readonly top: number;
   readonly height: number;
   readonly laneY: ReadonlyMap<NodeId, number>;
+  /** The messages and marks to draw. */
   readonly figures: readonly PlacedItem[];
 }
 

@@ -15,6 +15,7 @@ import { useViewer, type Selection } from '../../state/selection/viewer-store.ts
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 
+/** The maximum number of messages and marks that the diagram draws. */
 export const DRAWN_MAX = 240;
 
 export interface MessagesOptions {
@@ -31,9 +32,9 @@ export interface MessagesOptions {
 
 export const ALL: DiagramFocus = { type: 'all' };
 
-const FRESH = { focus: ALL, range: null, isHeld: false } as const;
+const DEFAULTS = { focus: ALL, range: null, isHeld: false } as const;
 
-const useStore = create<MessagesOptions>(() => ({ ...FRESH, history: 0, room: 36 }));
+const useStore = create<MessagesOptions>(() => ({ ...DEFAULTS, history: 0, room: 36 }));
 
 /** Unfreezes the view once nothing is selected. The subject of an open “Why?” panel counts as selected. */
 function release(): void {
@@ -46,7 +47,9 @@ useViewer.subscribe(release);
 useWhy.subscribe(release);
 
 const optionsIn = ({ source }: Live, options: MessagesOptions): MessagesOptions =>
-  options.history === source.history ? options : { ...options, ...FRESH, history: source.history };
+  options.history === source.history
+    ? options
+    : { ...options, ...DEFAULTS, history: source.history };
 
 export const useMessagesOptions = (): MessagesOptions => optionsIn(useLive(), useStore());
 
@@ -54,7 +57,7 @@ export const setMessagesOptions = (live: Live, change: Partial<MessagesOptions>)
   useStore.setState((options) => ({ ...optionsIn(live, options), ...change }));
 
 export const setFocus = (live: Live, focus: DiagramFocus): void =>
-  setMessagesOptions(live, { ...FRESH, focus });
+  setMessagesOptions(live, { ...DEFAULTS, focus });
 
 /** Keeps the range inside the history, and at least a millisecond long. */
 export function setRange(live: Live, requested: Interval): void {

@@ -19,6 +19,7 @@ interface PictureProps {
   readonly lanes: readonly DiagramLane[];
   readonly width: number;
   readonly selected: PlacedItem | null;
+  /** Whether an item is drawn at full strength. Items outside the selected event's causal past are faded. */
   readonly isSolid: (figure: PlacedItem) => boolean;
   /** Null unless the picture extends past the playhead. */
   readonly playhead: Micros | null;

@@ -28,6 +28,7 @@ interface Props {
   /** The schedule whose run the table shows. The table is empty until there is a run. */
   readonly schedule: Schedule;
   readonly table: ScheduleTable | undefined;
+  /** What each transaction does, for its column's header, if the schedule is a built-in example. */
   readonly roles: readonly string[] | undefined;
   readonly onFold?: OnFold | undefined;
   readonly onWhy?: ((op: number) => void) | undefined;

@@ -60,6 +60,7 @@ function StepPicture({
   asked,
   edition,
 }: {
+  /** The schedule that the lesson step specifies, and what to show of it. */
   readonly asked: StepSchedule;
   readonly edition: number;
 }): ReactNode {

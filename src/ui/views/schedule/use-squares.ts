@@ -27,6 +27,7 @@ interface OrderResults {
    */
   readonly programs: string;
   readonly rows: Rows;
+  /** The modes that the user asked to run. With many orders, the other modes do not run automatically. */
   readonly asked: readonly Mode[];
   readonly error: string | null;
 }
@@ -47,6 +48,7 @@ export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {
   readonly offered: readonly Mode[];
   /** The modes that have run or will run. */
   readonly modes: readonly Mode[];
+  /** Adds a mode to those that run. */
   readonly ask: (mode: Mode) => void;
 }
 

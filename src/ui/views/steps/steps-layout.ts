@@ -55,11 +55,11 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
   );
   const rest = room - fixed - count * keyWidth;
   const clientWidth = clampRounded(CLIENT_MIN, (rest - 64) / clients.length, 320);
-  const reach = clampRounded(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
-  const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * reach;
+  const sideGap = clampRounded(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
+  const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * sideGap;
   const start = MARGIN + Math.max(0, Math.floor((room - whole) / 2));
   const middle = {
-    left: start + clientWidth + reach,
+    left: start + clientWidth + sideGap,
     width: Math.max(0, count * (keyWidth + KEY_GAP) - KEY_GAP),
   };
   const tops = [0];
@@ -75,7 +75,9 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
     client: (client) => {
       const place = clients.indexOf(client) - 1;
       const left =
-        place < 0 ? start : middle.left + middle.width + reach + place * (clientWidth + CLIENT_GAP);
+        place < 0
+          ? start
+          : middle.left + middle.width + sideGap + place * (clientWidth + CLIENT_GAP);
       return { left, width: clientWidth };
     },
     key: (key) => ({

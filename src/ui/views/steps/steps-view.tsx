@@ -36,6 +36,7 @@ import { StepsList } from './steps-list.tsx';
 import { COLUMNS_FROM, SCROLLBAR } from './table-parts.ts';
 import { hidesVerdict, useTable } from './use-table.ts';
 
+/** How many more of the older transactions each click reveals. */
 const OLDER_AT_ONCE = 10;
 
 export function StepsView(props: ViewProps): ReactNode {

@@ -42,8 +42,8 @@ export function blamedDecision(
     if (record === null || record.at > until) break;
     for (const verdict of verdictsIn(record)) {
       if (!ids.includes(verdict.rule) || !wasChanged(verdict)) continue;
-      const own = cluesIn({ ...verdict.facts, ...record.event });
-      const shared = own.filter((clue) => clues.includes(clue)).length;
+      const verdictClues = cluesIn({ ...verdict.facts, ...record.event });
+      const shared = verdictClues.filter((clue) => clues.includes(clue)).length;
       if (shared >= (best?.shared ?? 0)) best = { record, verdict, shared };
     }
   }

@@ -25,6 +25,7 @@ import {
 } from './rule-causes.ts';
 
 export interface Explanation {
+  /** The short answer, shown above the details. */
   readonly brief: WhySummary;
   /** The top-level statements of the detailed answer. Their causes are listed below them as a chain of steps. */
   readonly roots: readonly AnswerRoot[];

@@ -55,11 +55,11 @@ function timeoutsOf(settings: Settings): { readonly shortest: number; readonly l
  */
 export function longTimeout(query: Query, at: Micros): SettingName | null {
   const { settings } = query.world;
-  const own = timeoutsOf(settings);
+  const actual = timeoutsOf(settings);
   const usual = timeoutsOf(settingsFrom({}));
-  if (own.shortest >= 2 * usual.shortest)
+  if (actual.shortest >= 2 * usual.shortest)
     return TIMEOUT_SETTINGS.find((name) => isRaised(query, name, at)) ?? null;
-  return own.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
+  return actual.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
 }
 
 export function timeoutClause({ world: { settings } }: Query): string {

@@ -58,22 +58,31 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
   if (proposed === undefined) return [];
   const { index, command } = proposed.event;
   const wait = { from: Math.max(proposed.at, span.from), to: Math.min(endOf(index), span.to) };
-  const own = diskFaults(query, store, wait, SLOW_DISK);
+  const diskCauses = diskFaults(query, store, wait, SLOW_DISK);
   const causes =
-    own.length > 0 || proposed.id.node !== store ? own : noMajority(query, member, wait);
+    diskCauses.length > 0 || proposed.id.node !== store
+      ? diskCauses
+      : noMajority(query, member, wait);
   const sentence = t(
     '{store} could not finish {change} in Region {region}{isOwn, select, true {, because it had to wait for its disk} other {}}.',
     {
       store: nodeName(store),
       change: CHANGES[command]?.() ?? command,
       region,
-      isOwn: own.length > 0,
+      isOwn: diskCauses.length > 0,
     },
   );
   const because = (): Cause[] => [...causes, ...whyOrdered(query, region, proposed)];
   return causes.length === 0
     ? []
-    : [cause(own.length > 0 ? ['disk-wait', store] : 'no-majority', proposed, sentence, because)];
+    : [
+        cause(
+          diskCauses.length > 0 ? ['disk-wait', store] : 'no-majority',
+          proposed,
+          sentence,
+          because,
+        ),
+      ];
 }
 
 function snapshotWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {

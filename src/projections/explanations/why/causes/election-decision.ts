@@ -22,7 +22,7 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
   });
   const won = lastElection(query, region, world.at);
   // Find the newest campaign still in progress. A campaign ends when any store wins or its candidate hears from a leader.
-  const [asking] = voters
+  const [ongoingCampaign] = voters
     .flatMap((replica) =>
       lastCampaign(query, replica, world.at).filter(
         ({ record }) => record.at >= (replica.heardAt ?? 0),
@@ -30,7 +30,7 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
     )
     .filter(({ record }) => record.n > (won?.n ?? -1))
     .toSorted((a, b) => b.record.n - a.record.n);
-  if (asking === undefined) {
+  if (ongoingCampaign === undefined) {
     const isCounting =
       isLeaderless && voters.some(({ timer, sleep }) => timer !== null && !sleep.asleep);
     return isCounting
@@ -42,12 +42,12 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
       : null;
   }
   const refusal = newest(query, 'raft/voted', having({ region, granted: false }));
-  if (refusal !== null && refusal.n > asking.record.n) return voteDecision(query, refusal);
+  if (refusal !== null && refusal.n > ongoingCampaign.record.n) return voteDecision(query, refusal);
   // Show no rule if a majority is unreachable, because that is a better explanation than the timeout.
   if (ofKind(whyLeader(query, region, world.at), 'no-majority').length > 0) return null;
-  const decision = asking.decision ?? ruleStatus(query, 'raft/vote-majority');
+  const decision = ongoingCampaign.decision ?? ruleStatus(query, 'raft/vote-majority');
   const heading = t('{store} does not have enough votes yet.', {
-    store: nodeName(asking.record.id.node),
+    store: nodeName(ongoingCampaign.record.id.node),
   });
-  return { ...answer(asking.record, ''), decision, heading };
+  return { ...answer(ongoingCampaign.record, ''), decision, heading };
 }

@@ -33,6 +33,7 @@ import { ruleStatus } from '../../../topics/rules/decisions.ts';
  * its CheckLeader, or votes.
  */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
+/** The need for the log to be stored up to `index`. */
 type Logged = Readonly<Record<'index', number>>;
 
 /** Returns a predicate that matches the requests and responses for `need`, such as a Region's vote messages. */

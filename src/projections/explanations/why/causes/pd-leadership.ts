@@ -52,8 +52,8 @@ export function pdStepDown(query: Query, record: RecordOf<'pd/stepped-down'>): C
     // member campaigns after up to two election timeouts of silence.
     const lease = leaseOf(query.world.settings);
     const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
-    const own = outages(query, node, span);
-    if (own.length > 0) return own;
+    const downtime = outages(query, node, span);
+    if (downtime.length > 0) return downtime;
     const faults = (other: NodeId): Cause[] => [
       ...whySilent(query, node, other, span),
       ...diskFaults(query, other, span, SLOW_DISK),

@@ -43,15 +43,15 @@ export function recoveryOf(query: Query, region: RegionId, span: Interval): Caus
 
 /** Returns a stage's cause, extended with whatever delayed the stage or made it fail. */
 function withDelays(query: Query, region: RegionId, stage: StageRecord, span?: Interval): Cause {
-  const own = stageCause(query, stage);
-  if (stage.event.stage === 'Finished') return own;
+  const base = stageCause(query, stage);
+  if (stage.event.stage === 'Finished') return base;
   const all = during(query, 'pd/recovery-stage', { from: 0, to: stage.at });
   const stages = all.slice(0, all.indexOf(stage) + 1);
-  const sound = stages.findLastIndex(({ event }) => event.error === null);
+  const lastGood = stages.findLastIndex(({ event }) => event.error === null);
   // This stage is assumed to have failed when the next one started.
-  const at = stages[sound + 1]?.at ?? span?.to ?? stage.at;
-  const because = (): Cause[] => stageDelays(query, region, stages[sound] ?? stage, at);
-  return { ...own, because: () => [...because(), ...own.because()] };
+  const at = stages[lastGood + 1]?.at ?? span?.to ?? stage.at;
+  const because = (): Cause[] => stageDelays(query, region, stages[lastGood] ?? stage, at);
+  return { ...base, because: () => [...because(), ...base.because()] };
 }
 
 /** Finds what delayed a recovery stage: a surviving store that had not reported, or a force leader waiting for its voters. */

@@ -30,7 +30,10 @@ import { awaitedKey, longestFirst } from '../waits/path-segments.ts';
 /** Heartbeats are sent every half TTL, so a much shorter delay cannot make a lock expire. */
 const MIN_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
 
-/** Explains why a transaction's primary lock had expired by `found`. Causes involving its heartbeats come first. */
+/**
+ * Explains why a transaction's primary lock had expired by the time of the record `found`. Causes involving its
+ * heartbeats come first.
+ */
 export function whyExpired(query: Query, startTs: number, found: JournalRecord): Cause[] {
   const heldUp = (span: Interval): Cause[] => ofKind(whyLocked(query, startTs, span), 'held-up');
   const until = { from: 0, to: found.at };

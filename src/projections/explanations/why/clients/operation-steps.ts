@@ -50,8 +50,8 @@ export function symptomOf(
   const call =
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
   const sent = query.records.numbered(call?.n ?? -1);
-  const isOwn = delay.cost === 'lock' || delay.cost === 'conflict';
-  if (call === undefined || sent === null || !isRetried || isOwn) return stepOf(delay.cause);
+  const isContention = delay.cost === 'lock' || delay.cost === 'conflict';
+  if (call === undefined || sent === null || !isRetried || isContention) return stepOf(delay.cause);
   const [refusal] = handlingRecords(query, [call], 'raftstore/request-refused');
   const [, to = id] = call.nodes;
   const node = nameIn(query.world, to);

@@ -32,8 +32,8 @@ export function withTransactionNames(
     ...steps,
     ...chain.map(({ at, n, record }) => ({ at, n, node: record.node })),
   ];
-  const own = trace && runningAt(query, trace.client, trace.to);
-  const found = [own, ...cited.map((each) => transactionAt(query, each))];
+  const tracedTxn = trace && runningAt(query, trace.client, trace.to);
+  const found = [tracedTxn, ...cited.map((each) => transactionAt(query, each))];
   const named = [...new Set(found.filter((txn) => txn !== null))].slice(0, NAMED_MAX);
   if (named.length === 0) return summary;
   const names = named

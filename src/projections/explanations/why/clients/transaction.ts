@@ -56,17 +56,17 @@ export function whyTransaction(query: Query, name: string): Explanation {
   const status = step.ended?.event.outcome.status;
   if (status === 'ok' && ended === null)
     return { ...whyInactive(query, txn), roots: [...roots, ...lastRead(query, txn)] };
-  const own = whyJourney(query, step);
+  const ofStep = whyJourney(query, step);
   const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
   const isHarmed =
-    step.delays.length === 0 && !['none', 'setting'].includes(own.brief.reason.root.kind);
+    step.delays.length === 0 && !['none', 'setting'].includes(ofStep.brief.reason.root.kind);
   if (!isEventful && !isHarmed) return { ...whyTook(query, whole), roots };
   const scope = t(
     'This is about {client}’s request to {operation}, and not about the whole transaction.',
     { client: nodeName(txn.client), operation: requestWords(request) },
   );
-  const remarks = [...own.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
-  return { ...own, brief: { ...own.brief, remarks }, roots };
+  const remarks = [...ofStep.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
+  return { ...ofStep, brief: { ...ofStep.brief, remarks }, roots };
 }
 
 /** Explains a transaction that has no request to examine, because its client is dead or idle or its records are gone. */

@@ -49,10 +49,10 @@ export function blockersOf(
   }
   return [...byKind].map(([kind, set]) => {
     const stores = [...set].toSorted((a, b) => a - b);
-    const own = stores.flatMap((store) => causesOf(probe, kind, store));
+    const storeCauses = stores.flatMap((store) => causesOf(probe, kind, store));
     const ruled =
       kind === 'labels' || kind === 'nearer' ? rules.filter((rule) => groupOf(probe, rule)) : [];
-    const causes = [...ruled.flatMap((rule) => namedRule(probe, rule).causes), ...own];
+    const causes = [...ruled.flatMap((rule) => namedRule(probe, rule).causes), ...storeCauses];
     return blocker(CLAUSES[kind](storeNames(stores), stores.length), causes);
   });
 }

@@ -30,10 +30,13 @@ import { lastElection } from '../causes/elections.ts';
 
 /** PD's view of the cluster, together with the Region that the user asked about. */
 export interface PdProbe {
+  /** The context of the question: the `World` and the journal. */
   readonly asked: Query;
   readonly region: RegionId;
+  /** The state from which `view` was built. */
   readonly parts: ViewParts;
   readonly view: ClusterView;
+  /** What PD knows about the Region. */
   readonly known: KnownRegion;
 }
 

@@ -74,11 +74,11 @@ export function shiftOf(
   const isBound = request.read.isBound && !isSecond;
   const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
   const wanted = Math.max(0, at - ago);
-  const isTaken =
+  const isExistingTs =
     last(query, 'raftstore/safe-ts-changed', chosen, having({ safeTs: readTs })) ??
     last(query, 'pd/tso-given', chosen, having({ timestamp: readTs }));
-  if (isBound && moment >= wanted && (isTaken || at < chosen.at)) return null;
-  const heard = last(
+  if (isBound && moment >= wanted && (isExistingTs || at < chosen.at)) return null;
+  const tsoResponse = last(
     query,
     'network/sent',
     chosen,
@@ -87,20 +87,25 @@ export function shiftOf(
       timestampIn(sent) !== null &&
       deliveryOf(query, sent, at)?.event.type === 'network/delivered',
   );
-  if (heard === null) return null;
-  const arrivedAt = deliveryOf(query, heard, at)?.at ?? at;
+  if (tsoResponse === null) return null;
+  const arrivedAt = deliveryOf(query, tsoResponse, at)?.at ?? at;
   const by = moment - wanted;
   const byClient =
-    timeIn(readTs) - Math.max(0, timeIn(timestampIn(heard) ?? 0) + at - arrivedAt - ago);
+    timeIn(readTs) - Math.max(0, timeIn(timestampIn(tsoResponse) ?? 0) + at - arrivedAt - ago);
   // Exclude the time that the timestamp spent traveling to the client, because that is network latency and not clock
   // skew.
-  const byPd = by - byClient + Math.min(wanted, arrivedAt - heard.at);
+  const byPd = by - byClient + Math.min(wanted, arrivedAt - tsoResponse.at);
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.
   const slack = 2 * microsOf(settingAt(query, 'pd.tso-update-physical-interval', at));
-  const [share, node] = (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, heard.id.node];
+  const [share, node] =
+    (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, tsoResponse.id.node];
   if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
-  const found = shiftCause(query, chosen, { node, by, since: Math.min(wanted, moment, heard.at) });
+  const found = shiftCause(query, chosen, {
+    node,
+    by,
+    since: Math.min(wanted, moment, tsoResponse.at),
+  });
   return found && { wanted, cause: found };
 }
 

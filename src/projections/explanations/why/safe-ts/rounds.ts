@@ -78,26 +78,29 @@ export const lastRound = (query: Query, region: RegionId, at: Micros, store?: No
  */
 export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeTsBlocker | null {
   const { interval, trip } = roundTimingAt(query, at);
-  const won = lastElection(query, region, at);
-  const round = lastRound(query, region, at, won?.id.node);
-  const newest = latest([won, round]);
+  const election = lastElection(query, region, at);
+  const round = lastRound(query, region, at, election?.id.node);
+  const newest = latest([election, round]);
   if (newest === null) return null;
   const { node: store } = newest.id;
   const leader = nodeName(store);
   const member = { store, region };
   const isRecent = (record: Cause['record']): boolean => at - record.at <= interval + 2 * trip;
-  const own = newest === round && isRecent(round) ? roundBlocker(query, round) : null;
-  if (own !== null) return own;
+  const roundCause = newest === round && isRecent(round) ? roundBlocker(query, round) : null;
+  if (roundCause !== null) return roundCause;
   const span = { from: newest.at, to: at };
-  const [lost] = [...(won ? leaderLost(query, won, span) : []), ...outages(query, store, span)];
+  const [lost] = [
+    ...(election ? leaderLost(query, election, span) : []),
+    ...outages(query, store, span),
+  ];
   if (lost !== undefined) {
     const effect = t('Region {region} had no working leader to resolve a timestamp', { region });
-    const isOver = won !== null && leaderLost(query, won, instantAt(at)).length === 0;
+    const isOver = election !== null && leaderLost(query, election, instantAt(at)).length === 0;
     return safeTsBlocker(
       'no-leader',
       lost.record,
       effect,
-      isOver || !won ? [lost] : whyLeader(query, region, at),
+      isOver || !election ? [lost] : whyLeader(query, region, at),
     );
   }
   const check = lastCheck(query, member, at - trip - 1);
@@ -110,10 +113,10 @@ export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeT
   if (!isRecent(since)) return pdBlocker(query, store, since, at);
   if (since === check) return majorityBlocker(query, member, check, at);
   const effect = t('{leader} had only just become the leader', { leader });
-  return since === won
+  return since === election
     ? withClaims(
-        safeTsBlocker('new-leader', won, effect, whyLeader(query, region, at)),
-        ledClaim(member, won.at),
+        safeTsBlocker('new-leader', election, effect, whyLeader(query, region, at)),
+        ledClaim(member, election.at),
       )
     : null;
 }

@@ -99,9 +99,11 @@ function lagOf(query: Query, { store, region }: ReplicaRef, limit: Limit, safeTs
 function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
   const { store, region, to, safeTs } = lag;
   const name = nodeName(store);
-  const set = changeOf(query, RESOLVED_TS_ENABLE, to);
+  const configChange = changeOf(query, RESOLVED_TS_ENABLE, to);
   if (!settingAt(query, RESOLVED_TS_ENABLE, to))
-    return set && safeTsBlocker('off', set, offWords(), commandCause(set));
+    return (
+      configChange && safeTsBlocker('off', configChange, offWords(), commandCause(configChange))
+    );
   const [start] = lag.past.state === 'starting' ? whyStarting(query, store, to) : [];
   if (start !== undefined)
     return safeTsBlocker(
@@ -209,11 +211,11 @@ function undelivered(query: Query, lag: Lag, missing: readonly SendRecord[]): Sa
  */
 function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
   const { store, region, to, started } = lag;
-  const set = changeOf(query, RESOLVED_TS_ENABLE, to);
+  const configChange = changeOf(query, RESOLVED_TS_ENABLE, to);
   const merged = last(query, 'raftstore/region-merged', to, isOf(lag));
   const installed = last(query, 'raftstore/snapshot-installed', to, isOf(lag));
   const resumed = last(query, 'node/resumed', to, having({ node: store }));
-  const record = latest([set, started, merged, installed, resumed]);
+  const record = latest([configChange, started, merged, installed, resumed]);
   if (record === null || to - record.at > lag.usual) return null;
   const split = splitOff(query, region, to);
   const booted = last(query, 'node/booted', record, having({ node: store })) ?? record;
@@ -222,7 +224,7 @@ function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
     .slice(-1)
     .flatMap((stop) => whyStopped(query, stop, store));
   const reasons = [
-    ['on', record === set && []],
+    ['on', record === configChange && []],
     ['merge', record === merged && [mergeCause(query, merged)]],
     ['snapshot', record.at === installed?.at && whyLagging(query, { ...lag, to: record.at })],
     ['resume', record === resumed && stops],

@@ -65,23 +65,27 @@ function suspectsOf(delay: Delay): Suspect[] {
 }
 
 /** Returns the costliest wait, its root cause and the fault responsible, or null if the operation never waited. */
-export function costliestDelay(query: Query, delays: readonly Delay[], called: RegionId | null) {
+export function costliestDelay(
+  query: Query,
+  delays: readonly Delay[],
+  calledRegion: RegionId | null,
+) {
   const costliest = attributeDelays(delays);
   if (costliest === null) return null;
   const { delay, suspects } = costliest;
   const [suspect, ...others] = suspects;
-  const region = delay.gap?.region ?? called;
+  const region = delay.gap?.region ?? calledRegion;
   if (suspect)
     return { ...costliest, blame: blameOn(query, suspect, others, region), fault: suspect };
-  const { rivals, ...own } = ofOneRival(query, delays, costliest, region);
-  const found = ordinaryBlame(query, own.delay.cause, region);
+  const { rivals, ...narrowed } = ofOneRival(query, delays, costliest, region);
+  const found = ordinaryBlame(query, narrowed.delay.cause, region);
   const blame = found && {
     ...found,
     reason: { ...found.reason, more: found.reason.more + rivals },
   };
   const fault = blame && isFault(commandOfCause(blame.suspect.cause)) ? blame.suspect : null;
   // If a fault was found, count only this wait, because the fault does not explain other waits of the same kind.
-  return { ...own, blame, fault, time: fault ? lengthOf(own.delay) : own.time };
+  return { ...narrowed, blame, fault, time: fault ? lengthOf(narrowed.delay) : narrowed.time };
 }
 
 /**

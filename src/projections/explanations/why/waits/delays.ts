@@ -95,15 +95,15 @@ export interface TracedOp extends OpLifetime {
 }
 
 /** Caches the results of `journeyOf`. When operations wait for each other, the same ones are looked up many times. */
-const known = new WeakMap<Query, Map<number, TracedOp | null>>();
+const journeyCache = new WeakMap<Query, Map<number, TracedOp | null>>();
 
 /** Traces an operation and explains its delays. Returns null if the journal does not contain its start. */
 export function journeyOf(query: Query, op: number): TracedOp | null {
-  const journeys = known.get(query) ?? new Map<number, TracedOp | null>();
-  known.set(query, journeys);
+  const journeys = journeyCache.get(query) ?? new Map<number, TracedOp | null>();
+  journeyCache.set(query, journeys);
   if (!journeys.has(op)) {
-    const course = lifetimeOf(query, op);
-    journeys.set(op, course && explained(query, course));
+    const lifetime = lifetimeOf(query, op);
+    journeys.set(op, lifetime && explained(query, lifetime));
   }
   return journeys.get(op) ?? null;
 }
@@ -139,9 +139,9 @@ export function delaysIn(
   return pathSegmentsOf(trace, calls).flatMap((each) => delayOf(query, op, each, calls) ?? []);
 }
 
-function explained(query: Query, course: OpLifetime): TracedOp {
-  const { op, client, death } = course;
-  const trace = traceOf(query, course);
+function explained(query: Query, lifetime: OpLifetime): TracedOp {
+  const { op, client, death } = lifetime;
+  const trace = traceOf(query, lifetime);
   const calls = callsIn(trace);
   const delays = delaysIn(query, op, trace);
   // Collect the rejections that are not already part of a delay. Only those that reached the client affected the
@@ -157,11 +157,11 @@ function explained(query: Query, course: OpLifetime): TracedOp {
   const causes = [
     ...redirects,
     ...lostRoute(query, calls),
-    ...locksRefused(query, course, delays),
+    ...locksRefused(query, lifetime, delays),
     ...pruneCauses(ofKind(commitCauses, 'committed', 'replaced'), trace.to),
     ...(death === null ? [] : whyStopped(query, death, client)),
   ];
-  return { ...course, trace, calls, delays, causes };
+  return { ...lifetime, trace, calls, delays, causes };
 }
 
 /** The longest time that one message or one disk write takes in a healthy cluster with these settings. */
@@ -455,8 +455,8 @@ function lockCause(
  * Finds a lock that a request ran into without waiting for it. This happens if the client already knows the outcome of
  * the lock's transaction, or if waiting would cause a deadlock.
  */
-function locksRefused(query: Query, course: OpLifetime, delays: readonly Delay[]): Cause[] {
-  const { op, started, to } = course;
+function locksRefused(query: Query, lifetime: OpLifetime, delays: readonly Delay[]): Cause[] {
+  const { op, started, to } = lifetime;
   const span = { from: started.at, to };
   const [locking] = during(query, 'client/txn-locking', span, ({ event }) => event.op === op);
   const startTs = locking?.event.startTs;

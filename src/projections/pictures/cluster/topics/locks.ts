@@ -50,14 +50,17 @@ function captionOf(
   row?: KeyVersions | null,
 ): TileCaption {
   if (row?.lock?.startTs === txn.startTs) {
-    const own = txn.keys.find(({ key }) => key === row.key);
-    const least = own?.minCommitTs === undefined ? null : tsWord(world, own.minCommitTs);
+    const trackedKey = txn.keys.find(({ key }) => key === row.key);
+    const minCommit =
+      trackedKey?.minCommitTs === undefined ? null : tsWord(world, trackedKey.minCommitTs);
     // Untranslated: these are TiKV’s identifiers.
     const fields =
-      least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
+      minCommit === null
+        ? []
+        : [`min_commit_ts ${minCommit}`, `commit_ts ≥ ${minCommit}`, `ts ≥ ${minCommit}`];
     const pointer = pointerWords(row.lock, row.key);
     const expired =
-      now >= (own?.expiresAt ?? Infinity)
+      now >= (trackedKey?.expiresAt ?? Infinity)
         ? pointer.map((lock) => t('expired · {lock}', { lock }))
         : [];
     return {

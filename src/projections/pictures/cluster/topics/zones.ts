@@ -44,15 +44,15 @@ function zonesVerdict(world: World): FigureVerdict {
   if (leader === undefined || !working.includes(leader))
     return verdict(rich('Writes wait for <strong>a new leader</strong>.'), 'election');
   const groups = zonesOf(world);
-  const weak = groups.find(
+  const criticalZone = groups.find(
     ({ stores }) => !canDecide(world, region.id, (at) => !stores.includes(at)),
   );
-  if (groups.length > 1 && weak !== undefined)
+  if (groups.length > 1 && criticalZone !== undefined)
     return verdict(
       rich(
         'One zone holds {count} of {all} replicas. <strong>Losing it stops all writes.</strong>',
         {
-          count: voters.filter((store) => weak.stores.includes(store)).length,
+          count: voters.filter((store) => criticalZone.stores.includes(store)).length,
           all: voters.length,
         },
       ),

@@ -50,8 +50,8 @@ function ratesOn(world: World, card: CardModel): string[] {
   if (!world.replicas[store]?.[region]?.initialized) return [card.instead, ''];
   const { served = 0, copied = 0 } = measureTraffic(world, 1).stores[store]?.replicas[region] ?? {};
   if (status === 'leader') return served === 0 && copied > 0 ? [] : servesWordings(served);
-  const isAsked = Object.values(world.clients).some(({ load }) => load?.load.path === 'any');
-  if (isAsked && served > 0) return servesWordings(served);
+  const usesAnyReplica = Object.values(world.clients).some(({ load }) => load?.load.path === 'any');
+  if (usesAnyReplica && served > 0) return servesWordings(served);
   return copied > 0 ? copiesWordings(copied) : [];
 }
 

@@ -15,6 +15,7 @@ import { isOpen, voteRounds, winnersOf, type VoteRound } from './vote-rounds.ts'
 
 export interface ElectionStore {
   readonly store: NodeId;
+  /** The status of the store's replica. */
   readonly standing: DetailedStatus;
   readonly knowsLeader: boolean;
   readonly term: number;
@@ -37,6 +38,7 @@ export interface ElectionFacts {
   readonly from: Micros;
   readonly to: Micros;
   readonly stores: readonly ElectionStore[];
+  /** The periods in which a store was cut off from all the others. */
   readonly cuts: readonly CutOff[];
   /** The rounds since the previous leader was elected. */
   readonly rounds: readonly VoteRound[];

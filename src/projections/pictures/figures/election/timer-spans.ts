@@ -39,6 +39,7 @@ interface Moment {
   isElection?: boolean;
   /** Whether the student changed the timer's length. */
   isSteered?: boolean;
+  /** Why the current span ends. Each value starts a span of that kind, except `gone`, which starts none. */
   stops?: 'down' | 'paused' | 'asleep' | 'gone';
 }
 

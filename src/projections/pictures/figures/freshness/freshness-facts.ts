@@ -28,7 +28,9 @@ export type ReadKind = 'leader' | 'follower' | 'stale';
 
 /** The figure freezes at a read's start for at most this long, to show the state that the read encountered. */
 const HELD_FOR: Micros = 2_000_000;
+/** The figure stays frozen at a read's start until this long after the read has ended. */
 const JUST_ENDED: Micros = 100_000;
+/** A stale read is shown until this long after it has ended. */
 const FORGOTTEN_AFTER: Micros = 10_000_000;
 
 const momentOf = (world: World, ts: PlainTs): Micros =>

@@ -6,8 +6,9 @@ import type { RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from './run.ts';
 
 /**
- * The colors of a figure: violet for elections, blue for replication, amber for locks and waits, green for what is
- * safe, and red for faults. `term1` to `term3` color Raft terms, from the oldest to the newest.
+ * The colors of a figure: violet for elections, blue for replication, amber for locks and waits, green for what is safe,
+ * and red for faults. `ink` is the text color, and `cloth` is a muted neutral. `term1` to `term3` color Raft terms, from
+ * the oldest to the newest.
  */
 export type Hue =
   | 'ink'

@@ -11,6 +11,7 @@ import { isSetupOp } from '../../../state/samples.ts';
 export interface ClientWrite {
   readonly client: NodeId;
   readonly entry: FigureEntry;
+  /** The result as the client knows it. */
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 

@@ -57,6 +57,7 @@ export interface LogsFacts {
    * write.
    */
   readonly subject: EntryOutcome | null;
+  /** How each voter would do as a candidate in the next election. */
   readonly prospects: readonly VoteForecast[];
   /** The terms that get a color, oldest first. */
   readonly terms: readonly number[];
@@ -66,6 +67,7 @@ export interface LogsFacts {
   readonly read: NewestRead | null;
   /** Each store's value for the key being read or, with the `data` option, for the key that `subject` writes. */
   readonly data: StoreData | null;
+  /** The link that the lesson highlights, if any. */
   readonly link: MarkedLink | null;
   /** Whether the number of disks is shown below each column. */
   readonly showsCounts: boolean;

@@ -53,16 +53,16 @@ function stepsOf(
   const name = nodeName(replica.store);
   const steps: ReadStep[] = [];
   if (replica.isLeader) {
-    const { term, hasCommittedInTerm: isOwn } = replica;
+    const { term, hasCommittedInTerm: hasCommitted } = replica;
     steps.push(
       step(
-        isOwn
+        hasCommitted
           ? t('{name} has committed an entry of its term, {term}', { name, term })
           : t('{name} has not yet committed any entry of its term, {term}', { name, term }),
-        isOwn,
+        hasCommitted,
       ),
     );
-    if (isOwn && failure === undefined)
+    if (hasCommitted && failure === undefined)
       steps.push(
         step(
           readIndex === undefined

@@ -35,10 +35,12 @@ export interface StoreCard {
   readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
   readonly isInstalling: boolean;
   readonly peer: PeerId | null;
+  /** The store's newest value for the figure's key. */
   readonly copy: ValueCopy | null;
   readonly zone: string | null;
   /** The latency from the leader to this store. */
   readonly delay: Micros | null;
+  /** The store's state according to PD. */
   readonly atPd: StoreState | null;
 }
 

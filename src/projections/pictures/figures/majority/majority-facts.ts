@@ -64,13 +64,16 @@ export interface MajorityFacts {
   readonly region: RegionId;
   /** The Region's key range, or null if the Region does not exist. */
   readonly bounds: Bounds | null;
+  /** The number of Regions in the cluster. */
   readonly regions: number;
+  /** The number of stores in the cluster. */
   readonly stores: number;
   readonly key: Bytes | null;
   readonly cards: readonly StoreCard[];
   /** The Region's voter counts, or null if the Region does not exist. */
   readonly count: VoterCount | null;
   readonly leaders: readonly NodeId[];
+  /** The last committed write, with the stores that had it on disk when it was committed. */
   readonly saved: SavedGroup | null;
   /** The stores that elected the leader. Null if the membership has changed since, because the old majority no longer applies. */
   readonly elected: ElectingGroup | null;

@@ -50,7 +50,7 @@ const FEW_RANGES = 3;
 const RANGES_MAX = 5;
 const ROWS_MAX = 7;
 
-const earlier = (region: Region): Region => ({
+const atPreviousEpoch = (region: Region): Region => ({
   ...region,
   epoch: { ...region.epoch, version: region.epoch.version - 1 },
 });
@@ -63,9 +63,9 @@ function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, EpochOri
         begins: event.regions.map((part) => [part, part.id === event.region ? 'split' : 'born']),
       };
     case 'raftstore/merge-prepared':
-      return { ends: [earlier(event.to)], begins: [[event.to, 'frozen']] };
+      return { ends: [atPreviousEpoch(event.to)], begins: [[event.to, 'frozen']] };
     case 'raftstore/merge-rolled-back':
-      return { ends: [earlier(event.to)], begins: [[event.to, 'thawed']] };
+      return { ends: [atPreviousEpoch(event.to)], begins: [[event.to, 'thawed']] };
     case 'raftstore/region-merged':
       return { ends: [event.from, event.source], begins: [[event.to, 'merged']] };
     default:

@@ -32,6 +32,7 @@ export interface MergeFacts {
   readonly isUnderWay: boolean;
   readonly rows: readonly KeyRow[];
   readonly boxes: readonly RegionBox[];
+  /** The client operations to draw. */
   readonly errands: readonly MergeOp[];
   readonly locks: readonly LockInterval[];
   /** The time at which the displayed split was requested. */

@@ -22,6 +22,7 @@ export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'f
  */
 export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
+/** A round's main outcome. A `torn` transaction is committed on some keys and rolled back on others. */
 export type RoundOutcome =
   | { readonly kind: 'idle' | 'running' }
   | ({ readonly kind: 'torn' | 'failed' | 'unanswered' } & RaceSubject)

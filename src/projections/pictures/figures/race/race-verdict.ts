@@ -23,31 +23,35 @@ const txnWords = ({ client, actor }: RaceSubject): string =>
 export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
   const newest = rounds.at(-1);
   if (newest === undefined) return verdict(rich('No transaction has begun yet.'));
-  const [checks, locks] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
+  const [optimistic, pessimistic] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
     rounds.find(({ way }) => way === wanted),
   );
-  return (checks && locks && comparison(checks, locks)) ?? roundVerdict(newest);
+  return (optimistic && pessimistic && comparison(optimistic, pessimistic)) ?? roundVerdict(newest);
 }
 
-function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
-  if (checks.last === null || locks.last === null) return null;
-  const first = checks.outcome.kind;
-  const second = locks.outcome.kind;
-  if (first === 'committed' && second === 'committed' && checks.last.client === locks.last.client)
+function comparison(optimistic: RaceRound, pessimistic: RaceRound): FigureVerdict | null {
+  if (optimistic.last === null || pessimistic.last === null) return null;
+  const first = optimistic.outcome.kind;
+  const second = pessimistic.outcome.kind;
+  if (
+    first === 'committed' &&
+    second === 'committed' &&
+    optimistic.last.client === pessimistic.last.client
+  )
     return verdict(
       rich(
         '{client} takes <strong>{plain}</strong> if it checks at the end, and <strong>{locked}</strong> if it locks first.',
         {
-          client: locks.last.client,
-          plain: seconds(checks.last.to - checks.last.from),
-          locked: seconds(locks.last.to - locks.last.from),
+          client: pessimistic.last.client,
+          plain: seconds(optimistic.last.to - optimistic.last.from),
+          locked: seconds(pessimistic.last.to - pessimistic.last.from),
         },
       ),
       'commit',
       'commit',
     );
-  const values = pairsWords(finalValues(checks));
-  if (values === '' || values !== pairsWords(finalValues(locks))) return null;
+  const values = pairsWords(finalValues(optimistic));
+  if (values === '' || values !== pairsWords(finalValues(pessimistic))) return null;
   if (first === 'wasted' && second === 'waited')
     return verdict(
       rich(

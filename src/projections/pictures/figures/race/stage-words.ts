@@ -30,7 +30,7 @@ export function stageWords(
   const keys = series(stage.keys.filter(hasLane).map(shown));
   // If the figure shows only one key, a bar need not name it.
   const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
-  const stack = (verb: string): string =>
+  const multiline = (verb: string): string =>
     [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
   const problem = problemWords(stage, attempt, keys);
   if (problem !== null) return problem;
@@ -43,14 +43,14 @@ export function stageWords(
   if (does === 'request')
     return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
   const [long, verb] = stageNames(does, isPessimistic, keys);
-  const of = (what: string): string => stageNames(does, isPessimistic, what)[0];
+  const labelFor = (what: string): string => stageNames(does, isPessimistic, what)[0];
   switch (does) {
     case 'read':
       if (values === '') return [...named(long), verb];
       return [
-        ...named(of(pairsWords(pairs))),
-        ...named(stack(verb)),
-        round.keys.length > 1 && pairs.length === 1 ? pairsWords(pairs) : of(values),
+        ...named(labelFor(pairsWords(pairs))),
+        ...named(multiline(verb)),
+        round.keys.length > 1 && pairs.length === 1 ? pairsWords(pairs) : labelFor(values),
         [verb, ...pairs.map(([, value]) => raceValueWords(value))].join('\n'),
         values,
       ];
@@ -65,11 +65,11 @@ export function stageWords(
       if (stage.to === null && !attempt.isCommitted)
         return [t('Commit: in progress'), t('Commit\nin progress'), verb];
       if (values === '' || !attempt.isCommitted) return [verb];
-      if (round.keys.length === 1) return [of(values), verb];
+      if (round.keys.length === 1) return [labelFor(values), verb];
       // Hide the values while a lock remains, because they would give away how that lock is resolved.
       return round.keys.some(({ locks }) => locks.at(-1)?.to === null)
         ? [verb]
-        : [of(pairsWords(pairs)), stack(verb), verb];
+        : [labelFor(pairsWords(pairs)), multiline(verb), verb];
     case 'one-phase':
       return [long, verb];
     case 'rollback':

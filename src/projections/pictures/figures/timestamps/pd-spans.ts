@@ -26,10 +26,10 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
   }
   const newest = [...rounds.values()].findLast(({ answered }) => answered.size >= needed);
   if (newest === undefined) return null;
-  const set = records.findLast(
+  const clockEvent = records.findLast(
     ({ event, at: when }) => event.type === 'node/clock-set' && event.node === member && when <= at,
   )?.event;
-  const rate = 1 + (set?.type === 'node/clock-set' ? set.ppm : 0) / 1_000_000;
+  const rate = 1 + (clockEvent?.type === 'node/clock-set' ? clockEvent.ppm : 0) / 1_000_000;
   return newest.sentAt + Math.round(leaseOf(world.settings) / rate);
 }
 

@@ -13,7 +13,7 @@ interface LeaseEnd {
   readonly at: Micros;
 }
 
-const AFTER: Partial<Record<JournalRecord['event']['type'], LaneSpanKind | null>> = {
+const SPAN_KIND_AFTER: Partial<Record<JournalRecord['event']['type'], LaneSpanKind | null>> = {
   'raft/became-follower': null,
   'raft/became-pre-candidate': 'election',
   'raft/became-candidate': 'election',
@@ -28,22 +28,22 @@ const AFTER: Partial<Record<JournalRecord['event']['type'], LaneSpanKind | null>
 function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpan[] {
   const spans = new SpanList();
   const clocks = new Map<NodeId, NodeClock>();
-  const ends = new Map<NodeId, LeaseEnd>();
+  const leaseEnds = new Map<NodeId, LeaseEnd>();
   const endAt = (node: NodeId, own: Micros, at: Micros): void =>
-    void ends.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
+    void leaseEnds.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
   // Closes the leases that have expired by `at`, because no event reports an expiry.
   const expire = (at: Micros): void => {
-    for (const [node, end] of ends)
+    for (const [node, end] of leaseEnds)
       if (end.at <= at && spans.kindOf(node) === 'lease') spans.enter(node, 'no-lease', end.at);
   };
   for (const { at, id, event } of records) {
-    const after = AFTER[event.type];
+    const after = SPAN_KIND_AFTER[event.type];
     if (event.type === 'node/clock-set') {
       expire(at);
       const clock = clocks.get(event.node) ?? newClock();
       setClock(clock, at, event);
       clocks.set(event.node, clock);
-      const end = ends.get(event.node);
+      const end = leaseEnds.get(event.node);
       if (end !== undefined) endAt(event.node, end.own, at);
     } else if (event.type === 'raftstore/lease-changed' && event.region === region) {
       expire(at);
@@ -59,7 +59,7 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpa
   }
   expire(now);
   return spans
-    .all((node, kind) => (kind === 'lease' ? (ends.get(node)?.at ?? now) : now))
+    .all((node, kind) => (kind === 'lease' ? (leaseEnds.get(node)?.at ?? now) : now))
     .filter(({ node }) => world.nodes[node]?.kind === 'store');
 }
 

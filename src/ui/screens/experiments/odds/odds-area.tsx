@@ -21,6 +21,7 @@ import { OutcomeChooser } from './outcome-chooser.tsx';
 
 interface AreaProps {
   readonly visit: string;
+  /** The outcome in the URL, or an empty string if it names none. */
   readonly asked: string;
   readonly actor: Actor;
 }

@@ -16,10 +16,12 @@ import { isCurrent, onVisit, replaceRoute, routeNow } from '../../../navigation/
 export interface OddsState {
   readonly stage: 'running' | 'canceled' | 'refused' | 'done';
   readonly run: OddsRun | null;
+  /** The outcomes that the user can choose to measure. */
   readonly offers: readonly TimedOutcome[];
   /** Some of its points are missing until the stage is `done`. */
   readonly odds: Odds | null;
   readonly done: number;
+  /** The total number of runs to compute, of which `done` have finished. */
   readonly planned: number;
   readonly problem: string | null;
 }

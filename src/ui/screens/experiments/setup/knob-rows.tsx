@@ -1,4 +1,5 @@
-// Renders the rows of an experiment's "Change the setup" form that choose which parameters vary and which stay fixed.
+// Renders the rows of an experiment's "Change the setup" form that choose which parameters (knobs) vary and which stay
+// fixed.
 
 import type { ReactNode } from 'react';
 import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';

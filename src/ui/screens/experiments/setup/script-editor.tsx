@@ -11,6 +11,7 @@ import {
 
 interface ScriptEditorProps {
   readonly text: string;
+  /** The error to show in the editor, if any. */
   readonly wrong: EditorProblem | undefined;
   readonly onChange: (text: string) => void;
   readonly onRun: () => void;

@@ -13,6 +13,7 @@ import { largePerLine, smallTiles, topicGrid } from './topic-tiles.ts';
 
 const TILE_GAP = 4;
 export const LOW_TILE = 40;
+/** The height in pixels of a Raft log with labeled entries. */
 const NAMED_LOG = 32;
 /** The height in pixels of a Raft log that shows each entry's index above its name. */
 export const NUMBERED_LOG = 50;
@@ -54,11 +55,11 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   const named =
     plan.detail === 'logs' ? 3 : clamp(2, Math.floor((width - 2 * padding - 26) / NAMED_CELL), 4);
   const cells = log > 0 ? named : width < 220 ? 3 : 5;
-  const own = topicGrid(plan.topic, {
+  const topicSpace = topicGrid(plan.topic, {
     width: width - 2 * padding,
     height: height - head - padding - log,
   });
-  return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...own };
+  return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...topicSpace };
 }
 
 /**

@@ -81,10 +81,10 @@ export function spreadStores(
       : size.width < 1000
         ? 132
         : 146;
-  const near = narrow || heads.length > 6 ? 5 : 12;
-  const apart = narrow ? 18 : 44;
+  const storeGap = narrow || heads.length > 6 ? 5 : 12;
+  const groupGap = narrow ? 18 : 44;
   const gaps = groups.flatMap(({ stores }, g) =>
-    stores.map((_, i) => (i > 0 ? near : g > 0 ? apart : 0)),
+    stores.map((_, i) => (i > 0 ? storeGap : g > 0 ? groupGap : 0)),
   );
   const left = margin + gutter;
   const taken = left + margin + sum(gaps);

@@ -10,9 +10,11 @@ export type OpenRowMap = ReadonlyMap<Bytes, boolean>;
 
 export interface OpenRowOptions {
   readonly rows: readonly Bytes[];
+  /** The maximum number of open rows. */
   readonly room: number;
   /** The rows that the user or a lesson asked for, which open immediately. */
   readonly chosen: readonly Bytes[];
+  /** The rows in which something is happening, most urgent first. */
   readonly eventful: readonly Bytes[];
   /** Whether the rows have the pointer or keyboard focus, in which case none may close automatically. */
   readonly isHeld: boolean;

@@ -34,12 +34,12 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
   if (sides === null || sides.flat().length === 0) return null;
   const { detail = 'usual' } = room;
   const stores = sides.flat();
-  const isTorn = sides.length > 1;
+  const isPartitioned = sides.length > 1;
   const narrow = isNarrow(room.width);
   const across = Math.min(1100, room.width - 2 * marginOf(room.width));
   const left = (room.width - across) / 2;
   const apart = across * (detail === 'plain' ? 0.3 : 0.2);
-  const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : apart;
+  const between = narrow ? 32 : isPartitioned ? clamp(120, across * 0.29, 300) : apart;
   const widest =
     detail !== 'plain' && overview.topic !== 'stores' ? 440 : stores.length > 4 ? 260 : 340;
   const width = Math.min(widest, stores.length === 1 ? across : (across - between) / 2);
@@ -59,8 +59,8 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
   const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
   const actors = parted ?? planActors(overview, line);
   const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
-  const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
-  const places = isTorn ? stacked(sides) : clockwise(stores.length);
+  const caption = isPartitioned ? CAPTION * (hasCompany ? 2 : 1) : 0;
+  const places = isPartitioned ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
   // If a client's link has a fault, leave room for the fault's label.
   const hasFault = overview.clients.some(({ node }) =>
@@ -70,9 +70,9 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     actors.boxes.length === 0
       ? 16
       : clamp(room.height < 480 && !hasFault ? 16 : 34, room.height / levels - 280, 64);
-  const footer = RING_FOOTER + (isTorn ? CAPTION : 0);
+  const footer = RING_FOOTER + (isPartitioned ? CAPTION : 0);
   const free = room.height - actors.bottom - lane - caption - footer;
-  const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
+  const least = isPartitioned ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
   // If the cards would be too short, fall back to columns. A phone scrolls instead, because its action bar changes the
   // available height on every tap, which would keep switching the layout.
@@ -85,7 +85,7 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     ),
   );
   const spare = Math.max(0, free - levels * height);
-  const gap = clamp(least, spare / Math.max(1, levels - 1), isTorn ? 16 : across * 0.3);
+  const gap = clamp(least, spare / Math.max(1, levels - 1), isPartitioned ? 16 : across * 0.3);
   // Center the ring if there are no clients or PD above it. Move a single store down to make room for its link's label.
   const share = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
   const drop = Math.max(0, spare - (levels - 1) * gap) * share;
@@ -110,7 +110,7 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     gutter: 0,
     card: { width: width - 2 * RIM, height: height - 2 * RIM, inset: RIM },
     cardTop: (store) => boxIn(boxes, store).y + RIM,
-    ...(isTorn && {
+    ...(isPartitioned && {
       tear: {
         width: overview.groups.length > 1 ? across - 2 * width : 0,
         partsActors: parted !== null,

@@ -57,16 +57,16 @@ export function smallTiles(
   const dx = (area.width + GAP) / perLine;
   let column = 0;
   let line = 0;
-  let cuts = 0;
+  let splitsHeight = 0;
   const places = tiles.map(({ isAfterSplit }) => {
     if (isAfterSplit || column === perLine) [column, line] = [0, line + 1];
-    if (isAfterSplit) cuts += CUT_HEIGHT;
-    return { x: area.x + dx * column++, line, below: cuts };
+    if (isAfterSplit) splitsHeight += CUT_HEIGHT;
+    return { x: area.x + dx * column++, line, below: splitsHeight };
   });
   const usual = clamp(SMALL.height, (area.height + GAP) / Math.ceil(limit / perLine), 56);
   // On a short card, the split lines get at most half of the height.
-  const squeeze = Math.min(1, area.height / 2 / cuts);
-  const dy = Math.min(usual, (area.height + GAP - cuts * squeeze) / (line + 1));
+  const squeeze = Math.min(1, area.height / 2 / splitsHeight);
+  const dy = Math.min(usual, (area.height + GAP - splitsHeight * squeeze) / (line + 1));
   const size = { width: dx - GAP, height: dy - GAP };
   return places.map((it) => ({ ...size, x: it.x, y: area.y + it.line * dy + it.below * squeeze }));
 }

@@ -20,7 +20,7 @@ import {
 
 /** The minimum column width, chosen so that five stores in three zones fit on a phone. */
 const NARROWEST_COLUMN = 60;
-const NEAR = 5;
+const CARD_GAP = 5;
 /** A wide gap has room for a horizontal label. In a narrow one, the label is vertical. */
 export const GAP = { narrow: 32, wide: 80 };
 /** The link between non-adjacent zones runs above the frames and needs this height. */
@@ -54,7 +54,10 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   const shareOf = ({ stores, actors = [] }: StoreGroup): number =>
     Math.max(1, stores.length, narrow ? 0 : Math.min(actors.length, 3) * ACTOR.columns);
   const taken =
-    2 * margin + gutter + sum(gaps) + NEAR * sum(groups, ({ stores }) => stores.slice(1).length);
+    2 * margin +
+    gutter +
+    sum(gaps) +
+    CARD_GAP * sum(groups, ({ stores }) => stores.slice(1).length);
   const column = clamp(
     NARROWEST_COLUMN,
     (size.width - taken) / sum(groups, shareOf),
@@ -70,9 +73,9 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
     for (const usual of widths.splice(0, count)) {
       const width = usual + spare / count;
       columns.push({ x, width });
-      x += width + NEAR;
+      x += width + CARD_GAP;
     }
-    const width = count === 0 ? spare : x - NEAR - left;
+    const width = count === 0 ? spare : x - CARD_GAP - left;
     x = left + width + (gaps[i] ?? 0);
     return { ...group, x: left, width };
   });
@@ -104,13 +107,13 @@ function actorsInside(zones: readonly Placed[], top: number, height: number): Ac
   const perLine = ({ actors = [], width }: Placed): number =>
     clamp(1, Math.floor(width / ACTOR.narrowest), actors.length);
   const lines = max(zones, (zone) => Math.ceil((zone.actors?.length ?? 0) / perLine(zone))) ?? 0;
-  const bottom = top + lines * (height + NEAR) - NEAR;
+  const bottom = top + lines * (height + CARD_GAP) - CARD_GAP;
   const boxes = zones.flatMap((zone) => {
     const count = perLine(zone);
-    const pitch = Math.min(ACTOR.widest, (zone.width + NEAR) / count);
+    const pitch = Math.min(ACTOR.widest, (zone.width + CARD_GAP) / count);
     return (zone.actors ?? []).map((node, i): [string, Box] => {
-      const y = bottom - height - Math.floor(i / count) * (height + NEAR);
-      return [node, { x: zone.x + (i % count) * pitch, y, width: pitch - NEAR, height }];
+      const y = bottom - height - Math.floor(i / count) * (height + CARD_GAP);
+      return [node, { x: zone.x + (i % count) * pitch, y, width: pitch - CARD_GAP, height }];
     });
   });
   return { boxes, bottom };

@@ -48,10 +48,10 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   // On a phone, do not make the transaction a separate button, because the card is too small for two touch targets.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
-  const invites = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;
+  const showsPrompt = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
-  const isIntroduced =
+  const showsTitle =
     isPlain && name === node && textWidth(`${title} ${doing}`, 15, true) <= box.width - 30;
   const fontSize = client.isLarge ? (box.height > 60 ? 28 : 22) : undefined;
   const chips = placeSteps(steps, box.width, fontSize).map(({ index, words, state, width }) => (
@@ -85,11 +85,11 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
         data-node={node || undefined}
       >
         <span className="actor-head ellipsis">
-          <strong>{isIntroduced ? title : name}</strong> {doing}
+          <strong>{showsTitle ? title : name}</strong> {doing}
         </span>
         {startTs === null && (
           <span className="actor-steps">
-            {invites ? <span className="step-chip">{t('Write or read')}</span> : chips}
+            {showsPrompt ? <span className="step-chip">{t('Write or read')}</span> : chips}
           </span>
         )}
       </button>

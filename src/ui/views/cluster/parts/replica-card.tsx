@@ -19,6 +19,7 @@ import { Timer } from './timer.tsx';
 
 /** The options shared by all cards. */
 export interface CardStyle {
+  /** Whether a locked key's tile names the transaction that holds the lock. */
   readonly namesOwners: boolean;
   readonly hasNumbers: boolean;
   readonly hasTimer: boolean;

@@ -26,7 +26,9 @@ interface Props extends DrawnCluster {
     RateRowName: ComponentType<RowNameProps>;
   } | null;
   readonly remarks: Readonly<Record<RegionId, Remark>>;
+  /** What would be disrupted by taking down each store. */
   readonly costs: Readonly<Record<NodeId, Remark>>;
+  /** The ids of the new cards, which are outlined if the user prefers reduced motion. */
   readonly outlined: readonly string[];
 }
 

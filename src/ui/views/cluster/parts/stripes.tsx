@@ -41,7 +41,7 @@ const FILLS: Readonly<Record<ReplicaStatus, string>> = {
   down: '--line',
 };
 
-const FLAGS: Readonly<Partial<Record<Tone, string>>> = {
+const REMARK_COLORS: Readonly<Partial<Record<Tone, string>>> = {
   replication: '--replication',
   election: '--election',
   fault: '--fault',
@@ -173,7 +173,7 @@ function paint(
     for (const { row, index, box } of closed) {
       const status = overview.stripes[store]?.[index];
       const remark = remarks[row.region];
-      const flag = FLAGS[remark?.tone ?? 'plain'];
+      const flag = REMARK_COLORS[remark?.tone ?? 'plain'];
       if (flag && store === stores[0]) add(flag, x - card.inset - 7, 5, box);
       if (!status) continue;
       const amount = overview.amounts?.[store]?.[index];

@@ -33,6 +33,7 @@ interface Trip {
   /** Where the tick stops, as a fraction of its path. */
   readonly end: number;
   readonly sentAt: Micros;
+  /** The trip's duration, in animation steps of `STEP_MS`. */
   readonly steps: number;
 }
 

@@ -15,6 +15,7 @@ import { useShown } from '../../../state/cluster/live.ts';
 
 interface Props {
   readonly card: CardModel;
+  /** Whether to show leases and all election timers, instead of only the timers of replicas that miss a leader. */
   readonly isAlways: boolean;
   /** The width available for the text. */
   readonly room: number;

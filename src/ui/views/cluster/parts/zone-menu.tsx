@@ -10,8 +10,10 @@ import { zonePair } from '../../../../projections/topics/cluster/zone-words.ts';
 import { challengeBan } from '../../../state/lesson/referee-store.ts';
 
 interface Ends {
+  /** A zone. If `b` is the same, the menu is for the links within it. A null `b` means the nodes without a zone. */
   readonly a: string;
   readonly b: string | null;
+  /** Whether to offer only cutting the link, without the actions that set its delay. */
   readonly onlyCuts: boolean;
 }
 

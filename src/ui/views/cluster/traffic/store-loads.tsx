@@ -40,18 +40,18 @@ export function StoreLoads({
           <p style={{ left: x, top: stores.y + 25 }}>{t('Busy')}</p>
         </div>
       )}
-      {Object.entries(traffic.stores).map(([store, own]) => (
+      {Object.entries(traffic.stores).map(([store, load]) => (
         <Fragment key={store}>
           <Queue
             store={store}
             hasMargin={plan.gutter > 0}
             isLaneTaken={faults.length > 0}
-            queued={own.waiting}
-            keyWaits={own.keyWaits}
-            isMarked={own.waiting >= Math.min(LONG, longest)}
+            queued={load.waiting}
+            keyWaits={load.keyWaits}
+            isMarked={load.waiting >= Math.min(LONG, longest)}
             box={boxIn(boxes, queueId(store))}
           />
-          <Bar store={store} traffic={own} box={boxIn(boxes, store)} />
+          <Bar store={store} traffic={load} box={boxIn(boxes, store)} />
         </Fragment>
       ))}
       <p className="traffic-costs" style={styleOf(note)}>
@@ -71,11 +71,11 @@ export const countBoxes = ({
 }: DrawnCluster): Box[] =>
   plan.stores.flatMap((store) => {
     const box = boxes.get(queueId(store));
-    const own = traffic?.stores[store];
-    if (box === undefined || own === undefined) return [];
-    const hasKeyCount = own.keyWaits.count >= COUNTED;
+    const load = traffic?.stores[store];
+    if (box === undefined || load === undefined) return [];
+    const hasKeyCount = load.keyWaits.count >= COUNTED;
     if (!isCountBeside(plan.gutter > 0, box))
-      return hasKeyCount || own.waiting >= COUNTED ? { ...box, y: box.y - LABEL_HEIGHT } : [];
+      return hasKeyCount || load.waiting >= COUNTED ? { ...box, y: box.y - LABEL_HEIGHT } : [];
     const y = box.y + box.height - PILE;
     return hasKeyCount ? { ...box, x: box.x + box.width / 4, y, height: PILE } : [];
   });

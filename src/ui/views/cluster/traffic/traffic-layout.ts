@@ -27,6 +27,7 @@ const ROW = { lowest: 26, usual: 35, withLane: 60 + PILL_LANE, highest: 120 + PI
 const TOUCH_TARGET = 44;
 /** The width that the picture's title and links take up in the first line. */
 const CORNER = 330;
+/** The height of the note on simulated costs, below the stores. */
 export const NOTE = 22;
 /** The maximum height of a queue's pile of dots, even if it then extends into the space for messages. */
 export const PILE = 52;

@@ -34,7 +34,7 @@ export function isOvertaken(wait: TimerWait, { rounds }: ElectionFacts): boolean
 function waitStyle(wait: TimerWait, { store }: ElectionStore, props: ElectionProps): BarStyle {
   const { facts, isMarked } = props;
   const time = duration(wait.length);
-  const own = `timer:${store}`;
+  const timerRef = `timer:${store}`;
   const plain = { hue: 'cloth', look: 'solid' } as const;
   if (facts.firsts.includes(wait)) {
     const refs = ['mark:first'];
@@ -46,12 +46,12 @@ function waitStyle(wait: TimerWait, { store }: ElectionStore, props: ElectionPro
   }
   if (wait.end === 'ran-out') return { ...plain, labels: [t('waits {time}', { time }), time] };
   if (isOvertaken(wait, facts))
-    return { ...plain, labels: [t('still waiting'), t('waits')], refs: [own] };
+    return { ...plain, labels: [t('still waiting'), t('waits')], refs: [timerRef] };
   if (wait.end !== 'running') return { ...plain, labels: [t('waits')] };
   // The bar shows only the elapsed time, so the timer's full length is written at its end instead.
   const labels = [t('waits')];
-  const isPointed = isMarked(own) || isMarked('mark:timers');
-  return { ...plain, labels, refs: [own, 'mark:timers'], isMarked: isPointed };
+  const isPointed = isMarked(timerRef) || isMarked('mark:timers');
+  return { ...plain, labels, refs: [timerRef, 'mark:timers'], isMarked: isPointed };
 }
 
 function barStyleOf(span: TimerSpan, elector: ElectionStore, props: ElectionProps): BarStyle {

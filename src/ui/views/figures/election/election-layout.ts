@@ -28,6 +28,7 @@ import {
 
 /** A draggable handle, with a function that maps each of its values to a time. */
 interface ElectionHandle {
+  /** The handle's current value, and the values that it can take. */
   readonly held: HandleRef;
   readonly store: NodeId;
   /** The timer whose expiry the handle sets, or null if the handle sets when a store comes back. */
@@ -53,6 +54,7 @@ export interface ElectionLayout {
   readonly termWidth: number;
   /** The instant that the axis counts from. */
   readonly zero: Micros;
+  /** The draggable handles, with their positions. */
   readonly grips: readonly (ElectionHandle & FigureHandle)[];
   /** The intervals in which a store was cut off. */
   readonly cuts: readonly Box[];
@@ -77,7 +79,7 @@ const AFTER_RETURN: Micros = 2_600_000;
  * client's write.
  */
 const AFTER_QUIET_RETURN: Micros = 700_000;
-const SHORTEST: Micros = 2_000_000;
+const MIN_SPAN: Micros = 2_000_000;
 
 function electionHandlesOf({ facts, handles }: ElectionProps): ElectionHandle[] {
   return handles.flatMap((held): ElectionHandle[] => {
@@ -128,7 +130,7 @@ function endOf(
   );
   const last = Math.max(
     facts.to,
-    facts.from + SHORTEST,
+    facts.from + MIN_SPAN,
     ...reach,
     ...deadlines.map(({ at }) => at),
   );

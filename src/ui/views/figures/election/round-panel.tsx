@@ -49,6 +49,7 @@ interface StackProps extends PanelProps {
   /** Granted votes stack upward from the top of this box. Other votes are listed downward from the top of `list`. */
   readonly foot: Box;
   readonly list: Box;
+  /** The vertical distance from one ballot to the next. */
   readonly slot: number;
   /** The height of the majority line, or 0 while it is hidden. */
   readonly line: number;

@@ -36,9 +36,9 @@ const GAP = 6;
 const BADGE_MARGIN = 10;
 
 const FreshnessDrawing = (props: Props): ReactNode =>
-  props.facts.showsTimes ? <Times {...props} /> : <Past {...props} />;
+  props.facts.showsTimes ? <ReadDurations {...props} /> : <RecentPast {...props} />;
 
-function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
+function ReadDurations({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
   const lanes = times.map(({ kind, client, store, took }): FigureLane => {
     const ref = `mark:${kind}-read`;
     const time = duration(took);
@@ -154,7 +154,7 @@ function besideLine(layout: LanesLayout, x: number): LanesLayout {
   return { ...layout, lanes: layout.lanes.map((it) => ({ ...it, bars: it.bars.map(narrowed) })) };
 }
 
-function Past(props: Props): ReactNode {
+function RecentPast(props: Props): ReactNode {
   const { facts, room, narrow, isMarked, isSecret, handles } = props;
   const { now, read } = facts;
   const { width } = room;

@@ -62,10 +62,10 @@ function Majority({
   const [first] = boxes;
   // Show the “a majority” label only if there is room above the outline, and not if every replica has the entry.
   const top = runs[0]?.[0] ?? 0;
-  const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
-  const hasTab = isFree && outcome.disks.length < facts.voters && !isSecret;
+  const hasRoomAbove = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
+  const hasLabel = hasRoomAbove && outcome.disks.length < facts.voters && !isSecret;
   // When a read is shown, omit an outline that has no label, because it would explain nothing.
-  if (facts.read !== null && !hasTab) return null;
+  if (facts.read !== null && !hasLabel) return null;
   const words = t('a majority');
   const size = minFontSize(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);
@@ -81,7 +81,7 @@ function Majority({
       {boxes.map((box) => (
         <Tile key={box.y} {...box} hue="ink" look="frame" radius={9} isMarked />
       ))}
-      {tab && hasTab && <LabeledTile box={tab} hue="ink" look="solid" size={size} text={words} />}
+      {tab && hasLabel && <LabeledTile box={tab} hue="ink" look="solid" size={size} text={words} />}
     </Markable>
   );
 }

@@ -15,6 +15,7 @@ import type { LogsContext } from './logs-context.ts';
 
 /** The column and row indexes for dragging a copy of the leader's newest entry. */
 export interface CopyHandlePlan {
+  /** The handle. Its values are the stores that the entry can be dropped on. */
   readonly held: HandleRef;
   readonly column: number;
   readonly source: number;

@@ -37,10 +37,13 @@ export interface LogsLayout extends Size {
   readonly title: number | null;
   /** The strip for the “Committed” label, above the column headings. */
   readonly tab: Band;
+  /** The y coordinate of the column headings' center. */
   readonly heading: number;
   readonly rows: readonly Band[];
+  /** The strip for the disk counts, below the logs. */
   readonly foot: Band;
   readonly client: Band;
+  /** The column of the stores' name cards. */
   readonly cards: Span;
   readonly columns: readonly Span[];
   readonly side: Span;

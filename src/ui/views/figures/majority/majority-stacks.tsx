@@ -23,14 +23,14 @@ export function Stacks(props: Props): ReactNode {
   const { facts, room, narrow, isMarked, handles } = props;
   const held = handles.find(({ place }) => place === 'replicas');
   const sizes = stackSizes({ ...facts, stores: Math.max(facts.stores, held?.values.length ?? 0) });
-  const names = narrow ? 76 : 190;
-  const column = Math.min(180, (room.width - names) / sizes.length);
+  const namesWidth = narrow ? 76 : 190;
+  const column = Math.min(180, (room.width - namesWidth) / sizes.length);
   const now = facts.count?.voters.length ?? 0;
   // An even number of replicas tolerates no more failures than the odd number below it.
   const even = now + (now % 2);
   const style = {
     height: stacksHeight(props),
-    gridTemplateColumns: `${names}px`,
+    gridTemplateColumns: `${namesWidth}px`,
     gridAutoColumns: column,
     fontSize: minFontSize(narrow) + (narrow ? 0 : 1),
   };

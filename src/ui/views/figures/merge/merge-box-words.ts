@@ -63,19 +63,19 @@ export function tallyOf(
 
 export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): string[] {
   const { subject, breach } = facts;
-  const heads = [
+  const headings = [
     ...(box.to === null ? [] : [t('Frozen for {time}', { time: duration(box.to - box.from) })]),
     t('Frozen'),
   ];
   const merge = subject?.kind === 'merge' && subject.source === box.region ? subject : null;
-  if (merge?.lease !== null || breach !== null) return heads;
+  if (merge?.lease !== null || breach !== null) return headings;
   const { target, epoch } = merge;
   const nobody = t('Nobody serves these keys.');
   const promise = t('They can go only to Region {target} at epoch {epoch}.', { target, epoch });
   const remarks = [...(isSecret || !hasEpochs(facts) ? [] : [[nobody, promise]]), [nobody], []];
   return remarks.flatMap((sentences) => {
     const lines = sentences.flatMap((sentence) => wrapped(sentence, 15, box.box.width - 24));
-    return heads.map((head) => [head, ...lines].join('\n'));
+    return headings.map((head) => [head, ...lines].join('\n'));
   });
 }
 

@@ -50,6 +50,7 @@ const MEASURES = {
  * like a bar.
  */
 const ROW = { least: 20, inside: 32, most: 72 };
+/** The limits on `MergeLayout.head`. */
 const HEAD = { least: 42, most: 104 };
 
 /** Returns the end of the time axis, which extends past the present far enough to fit the newest Region's name. */

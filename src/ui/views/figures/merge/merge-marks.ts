@@ -45,6 +45,7 @@ export interface OutcomeBadge extends Point {
 
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
+  /** A badge at the end of each finished operation. */
   readonly endings: readonly OutcomeBadge[];
   /** The arrow from the frozen source Region to the target, drawn when the source finds that the target has changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;

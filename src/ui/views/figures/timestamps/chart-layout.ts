@@ -21,6 +21,7 @@ export interface StampChartProps extends DrawingProps<TimestampsFacts> {
   readonly x: Scale;
   readonly top: number;
   readonly bottom: number;
+  /** The handle that sets the new leader's clock. */
   readonly held: HandleRef | undefined;
 }
 
@@ -57,6 +58,7 @@ export interface StampChart {
   readonly start: TakeoverMarks | null;
   /** The arrow from the level of the highest timestamp down to one that went backward. */
   readonly fall: (Segment & { readonly ledge: Segment }) | null;
+  /** The box of the clock's handle, and its position for each value. */
   readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
 }
 

@@ -33,8 +33,8 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const [left = 0, right = 0] = x.range();
   const now = x(facts.now);
   const isOverlapMarked = isMarked('mark:overlap');
-  const held = moment && x(instantOf(moment, moment.value));
-  const heldLane = layout.lanes.find(({ key }) => key === moment?.of);
+  const handleX = moment && x(instantOf(moment, moment.value));
+  const handleLane = layout.lanes.find(({ key }) => key === moment?.of);
   return (
     <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
       <Title width={room.width} narrow={narrow} about={aboutWords(facts, narrow)}>
@@ -48,8 +48,8 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
       {layout.lanes.map(({ key, y }) => (
         <Line key={key} from={{ x: left, y }} to={{ x: right, y }} kind="faint" />
       ))}
-      {held !== undefined && heldLane !== undefined && (
-        <Line from={{ x: held, y: heldLane.y }} to={{ x: held, y: rail }} kind="dashed" />
+      {handleX !== undefined && handleLane !== undefined && (
+        <Line from={{ x: handleX, y: handleLane.y }} to={{ x: handleX, y: rail }} kind="dashed" />
       )}
       {notes.map((note, i) => (
         <rect key={i} className="timestamps-clearing" {...grown(note, 4, 0)} />

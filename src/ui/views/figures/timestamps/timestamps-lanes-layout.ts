@@ -40,6 +40,7 @@ import type { Note, NoteRequest } from '../kit/notes.tsx';
 import type { TileStyle } from '../kit/primitives.tsx';
 
 export interface LanesProps extends DrawingProps<TimestampsFacts> {
+  /** The nodes that get a lane, from top to bottom. */
   readonly parties: readonly LaneNode[];
   readonly top: number;
   /** The height of a lane, including its gap. */
