@@ -36,9 +36,7 @@ const TXN_MUTATIONS = ALL_RULES.flatMap(({ id, mutation }) =>
   /^(txn|mvcc)\//.test(id) ? (mutation ?? []) : [],
 );
 
-/**
- * The storm profile that exercises each rule. The default is `elections`, for rules that matter when leaders change.
- */
+/** The storm profile that exercises each rule. The default is `elections`, for rules that matter when leaders change. */
 const PROFILE_FOR: Readonly<Record<string, StormProfile>> = {
   'mut:M03': 'members',
   'mut:M11': 'members',
@@ -96,10 +94,7 @@ const SHOWN_BY_SCRIPTS = [
   'txn/max-ts-synced',
 ];
 
-/**
- * Returns the rules that are worth testing with a storm. It leaves out harmless mutations (decoys), rules that
- * duplicate a mutation, and rules in `SHOWN_BY_SCRIPTS`.
- */
+/** The rules worth testing with a storm: all but decoys, rules that duplicate a mutation, and `SHOWN_BY_SCRIPTS`. */
 export const rulesToTry = (rules: readonly string[]): string[] =>
   rules.filter(
     (rule) =>
@@ -112,10 +107,7 @@ export const whyHarmless = (rule: string): string | null =>
     ? t('It is a decoy, which only looks dangerous.')
     : (HARMLESS_ALONE[rule]?.() ?? null);
 
-/**
- * The mix of faults and settings that tests each resolved-ts rule. Resolved-ts is off by default, so no other storm
- * would exercise these rules.
- */
+/** The faults and settings that test each resolved-ts rule. Resolved-ts is off by default, so other storms miss these. */
 export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => StormMix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),

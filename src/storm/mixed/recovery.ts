@@ -20,7 +20,7 @@ const AFTERMATH: Micros = 3_000_000;
 interface Attempt {
   readonly since: Micros;
   /** The predicted data loss. Null if an earlier attempt already rolled keys back, because the checker models only one loss. */
-  readonly promised: ForecastSnapshot | null;
+  readonly forecast: ForecastSnapshot | null;
 }
 
 /** Every command counts as a fault, except client requests and the recovery itself. */
@@ -38,10 +38,10 @@ export class MajorityLoss {
   #dueAt: Micros;
   /** When the storm last began or ended a fault. */
   #faultAt: Micros = 0;
-  /** The attempt that is under way. */
+  /** The attempt in progress. */
   #open: Attempt | null = null;
   /** The final recovery attempt, which no fault disturbed. */
-  #last: Attempt | null = null;
+  #final: Attempt | null = null;
   /** Whether the majority has been lost yet. */
   hasStruck = false;
 
@@ -71,7 +71,7 @@ export class MajorityLoss {
     if (this.#isPatient || isRecovering(world.recovery)) return;
     const stuck = await this.#conclude(storm);
     if (stuck !== null) storm.breaches.push(stuck);
-    if (this.#last === null) this.#open = await this.#attempt(storm);
+    if (this.#final === null) this.#open = await this.#attempt(storm);
   }
 
   async #strike({ conductor, world }: Storm): Promise<void> {
@@ -102,7 +102,7 @@ export class MajorityLoss {
     const forecast = this.hasRecovered ? null : takeForecast(storm, stores);
     const request = { type: 'remove-failed-stores', stores, timeout: 15_000_000 } as const;
     await conductor.give({ type: 'pd', request });
-    return { since, promised: forecast };
+    return { since, forecast };
   }
 
   #hasFault({ nodes, links, holds }: World): boolean {
@@ -123,14 +123,14 @@ export class MajorityLoss {
     this.#open = null;
     if (attempt === null || (world.recovery.run?.stages[0]?.at ?? -1) < attempt.since) return null;
     if (this.#faultAt > attempt.since - AFTERMATH || this.#hasFault(world)) return null;
-    this.#last = attempt;
+    this.#final = attempt;
     return recoveryProblem(storm, attempt.since);
   }
 
   /** Makes one recovery attempt after the faults have ended. Returns what is stuck, or null. */
   async recover(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
-    if (this.#last !== null) return null;
+    if (this.#final !== null) return null;
     const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
     // Wait a moment, because a newly started PD assumes that every store is connected.
     await storm.conductor.advance(storm.conductor.now + 500_000);
@@ -138,8 +138,8 @@ export class MajorityLoss {
       '',
       () => !isRecovering(world.recovery) && this.#failed(world).every(isSilent),
     );
-    this.#last = await this.#attempt(storm);
-    return recoveryProblem(storm, this.#last.since);
+    this.#final = await this.#attempt(storm);
+    return recoveryProblem(storm, this.#final.since);
   }
 
   /** Audits the disks once the cluster has settled. `hasTorn` means that a committed transaction is wholly or partly missing. */
@@ -148,7 +148,7 @@ export class MajorityLoss {
     const ledger = this.#ledger;
     const finalState = await resolvedFinalState(storm, []);
     if (typeof finalState === 'string') return { hasTorn: false, breaches: [finalState] };
-    const forecast = this.#last?.promised ?? null;
+    const forecast = this.#final?.forecast ?? null;
     const txns = [...ledger.txns.values()];
     return {
       hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, finalState)),

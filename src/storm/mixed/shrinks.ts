@@ -7,10 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/**
- * How far a change gets before the leader loses power. Between commit and apply, other peers may know more than the
- * leader has persisted.
- */
+/** How far a change gets before the leader is killed. Between commit and apply, peers may know more than it has persisted. */
 const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 
 /** The longest pause between two membership changes. It is short so that the changes outpace PD's repairs. */
@@ -26,7 +23,7 @@ interface KillTarget {
 
 export class RegionShrinker {
   readonly #rng: Rng;
-  #aim: KillTarget | null = null;
+  #target: KillTarget | null = null;
   #nextAt: Micros = 0;
 
   constructor(seed: number) {
@@ -35,8 +32,8 @@ export class RegionShrinker {
 
   /** Checks whether the leader has reached the stage at which it should lose power, so the simulation can pause there. */
   isDue(world: World): boolean {
-    if (this.#aim === null) return false;
-    const { node, region, stage, after } = this.#aim;
+    if (this.#target === null) return false;
+    const { node, region, stage, after } = this.#target;
     const replica = world.replicas[node]?.[region];
     if (replica === undefined) return false;
     return (stage === 'appended' ? replica.log.lastIndex : replica[stage]) > after;
@@ -45,19 +42,16 @@ export class RegionShrinker {
   /** Kills the leader if it is time, or else starts the next change. The test driver restarts the store later. */
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    if (this.#aim !== null && this.isDue(world)) {
-      await conductor.give({ type: 'kill', node: this.#aim.node });
-      this.#aim = null;
+    if (this.#target !== null && this.isDue(world)) {
+      await conductor.give({ type: 'kill', node: this.#target.node });
+      this.#target = null;
     } else if (conductor.now >= this.#nextAt) {
       this.#nextAt = conductor.now + between(this.#rng, PAUSE_MAX / 2, PAUSE_MAX);
-      this.#aim = await this.#shrink(storm);
+      this.#target = await this.#shrink(storm);
     }
   }
 
-  /**
-   * Removes or demotes a follower of the Region with the fewest followers. Returns when to kill the leader, or null to
-   * spare it.
-   */
+  /** Removes or demotes a follower of the Region with the fewest. Returns when to kill the leader, or null to spare it. */
   async #shrink({ conductor, world }: Storm): Promise<KillTarget | null> {
     const rng = this.#rng;
     const [smallest] = Object.values(world.regions)

@@ -69,11 +69,11 @@ export class StaleReadAvailability {
       } else if (event.type === 'client/routed')
         for (const server of read.servers)
           server.isKnown ||= server.region.id === event.regionId && isCached(world, read, server);
-      // A prewrite that arrives late can lie below a safe-ts, and only its primary's leader can settle it.
+      // Skip reads that hit a lock: a late prewrite can be below a safe-ts, and only its primary's leader can resolve it.
       else if (event.type === 'client/lock-met') this.#open.delete(event.op);
       else if (event.type === 'client/op-ended') {
         this.#open.delete(event.op);
-        this.#judge(read, event.outcome, `at record ${n}: operation ${event.op}`);
+        this.#check(read, event.outcome, `at record ${n}: operation ${event.op}`);
       }
     }
     for (const each of this.#open.values()) {
@@ -99,7 +99,7 @@ export class StaleReadAvailability {
     );
   }
 
-  #judge({ keys, servers, needsPd }: OpenRead, outcome: ClientOutcome, place: string): void {
+  #check({ keys, servers, needsPd }: OpenRead, outcome: ClientOutcome, place: string): void {
     if (outcome.status === 'failed' && outcome.why.type === 'aborted-by-gc') return;
     const usable = servers.filter((server) => server.isListed || (server.isKnown && !needsPd));
     if (!keys.every((key) => usable.some((server) => server.key === key))) return;
@@ -123,19 +123,19 @@ const replicasOf = ({ regions }: World, key: Bytes): CapableReplica[] =>
       region.peers.map((peer) => ({ key, region, peer, isKnown: false, isListed: true })),
     );
 
-const describes = (known: Region | null | undefined, { region, peer }: CapableReplica): boolean =>
+const hasReplica = (known: Region | null | undefined, { region, peer }: CapableReplica): boolean =>
   known?.epoch.version === region.epoch.version && peerById(known, peer.id) !== undefined;
 
 const isCached = ({ clients }: World, { client }: OpenRead, server: CapableReplica): boolean =>
-  describes(clients[client]?.cache[server.region.id]?.region, server);
+  hasReplica(clients[client]?.cache[server.region.id]?.region, server);
 
 function isListed(world: World, { client }: OpenRead, server: CapableReplica): boolean {
   const pd = pdLeader(world);
   return (
     pd !== null &&
-    describes(world.pd.regions[server.region.id]?.region, server) &&
-    isClear(world, client, pd, ['get-region', 'get-gc-state']) &&
-    isClear(world, pd, client, ['pd-response'])
+    hasReplica(world.pd.regions[server.region.id]?.region, server) &&
+    canDeliver(world, client, pd, ['get-region', 'get-gc-state']) &&
+    canDeliver(world, pd, client, ['pd-response'])
   );
 }
 
@@ -147,15 +147,15 @@ function canServe(world: World, { client, ts }: OpenRead, server: CapableReplica
     replica !== undefined &&
     replica.safeTs >= ts &&
     replica.forcedTerm !== replica.term &&
-    describes(replica.described, server) &&
-    describes(world.regions[server.region.id]?.region, server) &&
-    isClear(world, client, store, ['kv-batch-get']) &&
-    isClear(world, store, client, ['txn-response'])
+    hasReplica(replica.described, server) &&
+    hasReplica(world.regions[server.region.id]?.region, server) &&
+    canDeliver(world, client, store, ['kv-batch-get']) &&
+    canDeliver(world, store, client, ['txn-response'])
   );
 }
 
 /** Whether messages of these kinds are sure to arrive in time. */
-function isClear(
+function canDeliver(
   { nodes, links, holds, settings }: World,
   from: NodeId,
   to: NodeId,

@@ -29,7 +29,7 @@ interface PendingRead {
   readonly at: Ts | null;
   readonly began: number;
   /** How the read was served. If that differs between its keys, report a fallback first, then the leader, then a follower. */
-  way: keyof StaleReadOracle['counts'];
+  servedBy: keyof StaleReadOracle['counts'];
 }
 
 export class StaleReadOracle {
@@ -51,14 +51,14 @@ export class StaleReadOracle {
     switch (event.type) {
       case 'mvcc/write-written': {
         const { key, commitTs, shortValue: value, writeType: type } = event;
-        const place = `${key} ${commitTs}`;
-        if (isData({ type }) && !this.#commits.has(place))
-          this.#commits.set(place, { key, ts: tsOf(commitTs), value, n });
+        const versionKey = `${key} ${commitTs}`;
+        if (isData({ type }) && !this.#commits.has(versionKey))
+          this.#commits.set(versionKey, { key, ts: tsOf(commitTs), value, n });
         return;
       }
       case 'client/op-started':
         if (isStaleRead(event.request))
-          this.#open.set(event.op, { ...event.request, began: n, way: 'staleAtFollowers' });
+          this.#open.set(event.op, { ...event.request, began: n, servedBy: 'staleAtFollowers' });
         return;
       case 'client/routed':
         return void (this.#routed = this.#open.get(event.op));
@@ -68,17 +68,17 @@ export class StaleReadOracle {
         return;
       case 'raftstore/read-served': {
         const pending = this.#calls.get(`${event.client} ${event.request}`);
-        if (pending === undefined || pending.way === 'staleFellBack') return;
-        if (event.path !== 'stale') pending.way = 'staleFellBack';
+        if (pending === undefined || pending.servedBy === 'staleFellBack') return;
+        if (event.path !== 'stale') pending.servedBy = 'staleFellBack';
         else if (this.#past.peer(event.region, id.node)?.role === 'Leader')
-          pending.way = 'staleAtLeader';
+          pending.servedBy = 'staleAtLeader';
         return;
       }
       case 'client/op-ended': {
         const { op, outcome } = event;
         const open = this.#open.get(op);
         if (open === undefined || outcome.status !== 'ok' || outcome.result.type !== 'read') return;
-        this.counts[open.way] += 1;
+        this.counts[open.servedBy] += 1;
         const values = new Map(outcome.result.pairs);
         const ts = open.at ?? outcome.result.readTs ?? 0;
         for (const key of open.keys)
@@ -92,14 +92,11 @@ export class StaleReadOracle {
 
   #lose(loss: DataLoss): void {
     this.#losses.push(loss);
-    for (const [place, commit] of this.#commits)
-      if (isAfter(commit, loss)) this.#commits.delete(place);
+    for (const [versionKey, commit] of this.#commits)
+      if (isAfter(commit, loss)) this.#commits.delete(versionKey);
   }
 
-  /**
-   * Reports reads that disagree with the final data, except those that may have seen entries lost in a recovery. Call it
-   * once no locks are left.
-   */
+  /** Reports reads that disagree with the final data, unless a recovery may have lost what they saw. No locks may be left. */
   wrongReads(): StormViolation[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {

@@ -24,7 +24,7 @@ export class StaleReads {
   readonly #keys: readonly string[];
   readonly #oracle = new StaleReadOracle();
   readonly #availability = new StaleReadAvailability();
-  #issued: Ts = 0;
+  #latestTs: Ts = 0;
 
   constructor(seed: number, keys: readonly string[]) {
     this.#rng = newRng(seed, 'stale reads');
@@ -34,7 +34,7 @@ export class StaleReads {
   note(record: JournalRecord): void {
     this.#oracle.note(record);
     this.#availability.note(record);
-    if (record.event.type === 'pd/tso-given') this.#issued = record.event.timestamp;
+    if (record.event.type === 'pd/tso-given') this.#latestTs = record.event.timestamp;
   }
 
   async act({ conductor, world }: Storm): Promise<void> {
@@ -54,7 +54,7 @@ export class StaleReads {
     const edges = Object.values(world.replicas[storeNode(store)] ?? {}).map(
       ({ safeTs }) => safeTs + between(rng, 0, 1),
     );
-    const at = chance(rng, 250_000) ? Math.max(1, pick(rng, [this.#issued, ...edges])) : null;
+    const at = chance(rng, 250_000) ? Math.max(1, pick(rng, [this.#latestTs, ...edges])) : null;
     const read = {
       type: 'stale',
       store: chance(rng, 600_000) ? store : null,
@@ -64,20 +64,17 @@ export class StaleReads {
     return { type: 'read', keys, at, read };
   }
 
-  /**
-   * Checks that every safe-ts catches up, and reports wrong reads. Call it once no locks are left, since a lock holds
-   * safe-ts back.
-   */
+  /** Checks that every safe-ts catches up, and reports wrong reads. No locks may be left, since they hold safe-ts back. */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));
-    const target = this.#issued;
-    await requireProgress(storm, () => behind(storm.world, target));
+    const target = this.#latestTs;
+    await requireProgress(storm, () => laggingSafeTs(storm.world, target));
     return [...this.#oracle.wrongReads(), ...this.#availability.breaches];
   }
 }
 
-function behind({ regions, replicas, pd }: World, target: Ts): StormViolation[] {
+function laggingSafeTs({ regions, replicas, pd }: World, target: Ts): StormViolation[] {
   const names = Object.values(regions).flatMap(({ region: { id, peers } }) =>
     peers
       .filter(({ storeId }) => (replicas[storeNode(storeId)]?.[id]?.safeTs ?? 0) < target)

@@ -75,10 +75,10 @@ export function evennessProblems(
   serving: readonly StoreId[],
 ): StormViolation[] {
   const sizeOf = ({ size }: RegionWeight) => Math.max(SIZE_MIN, size);
-  const sum = (some: readonly RegionWeight[]) =>
-    some.reduce((bytes, each) => bytes + sizeOf(each), 0);
+  const sum = (subset: readonly RegionWeight[]) =>
+    subset.reduce((bytes, each) => bytes + sizeOf(each), 0);
   const average = Math.floor(sum(regions) / regions.length);
-  const leads = (store: StoreId) => regions.filter(({ leader }) => leader === store).length;
+  const leaderCount = (store: StoreId) => regions.filter(({ leader }) => leader === store).length;
   const bytesOn = (store: StoreId) => sum(regions.filter(({ stores }) => stores.includes(store)));
   const problems: StormViolation[] = [];
   for (const region of regions) {
@@ -86,7 +86,7 @@ export function evennessProblems(
     const tolerance = Math.max(average, sizeOf(region));
     const lightest = Math.min(...serving.filter((id) => !stores.includes(id)).map(bytesOn));
     for (const store of stores) {
-      const more = leads(leader) - leads(store);
+      const more = leaderCount(leader) - leaderCount(store);
       if (more > LEADER_TOLERANCE)
         problems.push(`s${leader} leads ${more} Regions more than s${store}`);
       const over = bytesOn(store) - lightest;

@@ -6,7 +6,6 @@ import { below, between, chance, pick, type Rng } from '../../base/rng.ts';
 import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { StormViolation } from '../run/storm-run.ts';
 
-/** The initial balance of every account. */
 export const OPENING_BALANCE = 100;
 
 /** A key that is not an account. */
@@ -55,7 +54,6 @@ export interface BankContext {
   readonly rng: Rng;
   /** Returns a past timestamp at which the accounts already existed. */
   readonly past: () => number;
-  /** Reports a violation. */
   readonly tell: (breach: StormViolation) => void;
 }
 
@@ -73,20 +71,20 @@ export function* bankClientScript(bank: BankContext): BankClientScript {
   const { rng, accounts } = bank;
   const { collects, adds, looksBack, modes = MODES } = bank.habits;
   for (;;) {
-    let drawn = below(rng, 100);
-    if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
-    else if ((drawn -= adds) < 0) yield* sumAccounts(bank, drawLevel(bank));
-    else if ((drawn -= looksBack) < 0) {
+    let roll = below(rng, 100);
+    if ((roll -= collects) < 0) yield { type: 'gc', safePoint: null };
+    else if ((roll -= adds) < 0) yield* sumAccounts(bank, drawLevel(bank));
+    else if ((roll -= looksBack) < 0) {
       const at = bank.past();
       if (chance(rng, 500_000)) yield* sumAccounts(bank, { at });
       else {
         const outcome = yield { type: 'read', keys: accounts, at };
-        if (outcome.status === 'ok') report(bank, outcome);
+        if (outcome.status === 'ok') checkTotal(bank, outcome);
       }
     } else if (chance(rng, bank.habits.byHand ? 850_000 : 500_000))
       yield* pay(bank, pick(rng, modes));
     else {
-      const [from, to] = twoOf(bank);
+      const [from, to] = pickTwo(bank);
       yield { type: 'move', amount: between(rng, 1, 20), from, to, ...pick(rng, modes) };
     }
   }
@@ -99,16 +97,16 @@ const drawLevel = ({ rng, habits }: BankContext): TxnMode =>
 function* sumAccounts(bank: BankContext, mode: TxnMode): Script<void> {
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
   const outcome = yield* read(bank, { ...SCAN, type: 'scan' });
-  if (outcome.status === 'ok') report(bank, outcome);
+  if (outcome.status === 'ok') checkTotal(bank, outcome);
   yield* think(bank);
   const again = yield SCAN;
-  if (again.status === 'ok') report(bank, again);
+  if (again.status === 'ok') checkTotal(bank, again);
   yield ROLLBACK;
 }
 
-function report({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
-  const wrong = totalProblem(accounts, outcome);
-  if (wrong !== null) tell(wrong);
+function checkTotal({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
+  const problem = totalProblem(accounts, outcome);
+  if (problem !== null) tell(problem);
 }
 
 /** Checks that a read of all accounts adds up to the initial total. Returns the problem, or null. */
@@ -130,20 +128,20 @@ function* pay(bank: BankContext, mode: TxnMode): Script<void> {
   const { rng } = bank;
   const level = mode.pessimistic ? drawLevel(bank) : {};
   if ((yield { ...mode, ...level, type: 'begin', name: null }).status !== 'ok') return;
-  const keys = twoOf(bank);
-  let held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
+  const keys = pickTwo(bank);
+  let balances = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
   // Reread the locked keys under read committed, which must return their latest values or the total would change.
-  if (held !== null && level.readCommitted) held = yield* readAll(bank, keys);
-  if (held === null) {
+  if (balances !== null && level.readCommitted) balances = yield* readAll(bank, keys);
+  if (balances === null) {
     yield ROLLBACK;
     return;
   }
   const [from, to] = keys;
-  const [has, gets] = held;
-  const paid = Math.min(has, between(rng, 1, 20));
+  const [fromBalance, toBalance] = balances;
+  const paid = Math.min(fromBalance, between(rng, 1, 20));
   yield* think(bank);
-  yield { type: 'txn-put', key: from, value: String(has - paid) };
-  yield { type: 'txn-put', key: to, value: String(gets + paid) };
+  yield { type: 'txn-put', key: from, value: String(fromBalance - paid) };
+  yield { type: 'txn-put', key: to, value: String(toBalance + paid) };
   if (bank.habits.notes === true && mode.pessimistic === true)
     yield { type: 'txn-put', key: NOTE, value: from };
   yield bank.habits.byHand ? { type: 'commit', name: null, stepwise: true } : COMMIT;
@@ -162,7 +160,7 @@ function* read({ rng, habits: { replicas } }: BankContext, request: Read): Scrip
 
 type Two<T> = readonly [T, T];
 
-function twoOf({ accounts, rng, habits }: BankContext): Two<string> {
+function pickTwo({ accounts, rng, habits }: BankContext): Two<string> {
   const last = accounts.length - 1;
   if (below(rng, 100) < habits.shops)
     return [accounts[below(rng, last)] ?? '', accounts[last] ?? ''];
@@ -177,23 +175,23 @@ function* think({ rng, habits }: BankContext): Script<void> {
 }
 
 function* readAll(bank: BankContext, keys: Two<string>): Script<Two<number> | null> {
-  const held: number[] = [];
+  const balances: number[] = [];
   for (const key of keys) {
     const outcome = yield* read(bank, { type: 'get', key });
     if (outcome.status !== 'ok' || outcome.result.type !== 'get') return null;
-    held.push(Number(outcome.result.value));
+    balances.push(Number(outcome.result.value));
   }
-  return held as unknown as Two<number>;
+  return balances as unknown as Two<number>;
 }
 
 /** Locks both keys in one statement or in two. With two, payments in opposite directions may deadlock. */
 function* lockAll(rng: Rng, keys: Two<string>): Script<Two<number> | null> {
-  const held = new Map<string, number>();
+  const balances = new Map<string, number>();
   const wait = pick(rng, [null, null, 300]);
-  for (const own of chance(rng, 500_000) ? [keys] : keys.map((key) => [key])) {
-    const outcome = yield { type: 'lock', keys: own, wait };
+  for (const batch of chance(rng, 500_000) ? [keys] : keys.map((key) => [key])) {
+    const outcome = yield { type: 'lock', keys: batch, wait };
     if (outcome.status !== 'ok' || outcome.result.type !== 'lock') return null;
-    for (const [key, value] of outcome.result.values) held.set(key, Number(value));
+    for (const [key, value] of outcome.result.values) balances.set(key, Number(value));
   }
-  return [held.get(keys[0]) ?? 0, held.get(keys[1]) ?? 0];
+  return [balances.get(keys[0]) ?? 0, balances.get(keys[1]) ?? 0];
 }

@@ -70,69 +70,74 @@ interface Plan {
 
 export class BankStorm implements StormKind {
   readonly cluster: ClusterConfig;
-  readonly #of: Plan;
+  readonly #plan: Plan;
   readonly #nemesis: Nemesis;
   readonly #rng: Rng;
-  readonly #tellers: BankWorkload;
+  readonly #workload: BankWorkload;
   readonly #held: HeldCommits;
-  readonly #strikes = new FaultScheduler();
+  readonly #faults = new FaultScheduler();
 
   /** Whether to skip the replay check. It runs only for every fourth seed. */
   readonly isRunOnce: boolean;
 
-  constructor(of: Plan, cluster: ClusterConfig) {
-    this.#of = of;
-    this.isRunOnce = of.seed % 4 !== 0;
-    this.#nemesis = newNemesis(of.seed, of.profile);
-    this.#rng = newRng(of.seed, `${of.profile} storm`);
-    this.#held = new HeldCommits(of.seed);
+  constructor(plan: Plan, cluster: ClusterConfig) {
+    this.#plan = plan;
+    this.isRunOnce = plan.seed % 4 !== 0;
+    this.#nemesis = newNemesis(plan.seed, plan.profile);
+    this.#rng = newRng(plan.seed, `${plan.profile} storm`);
+    this.#held = new HeldCommits(plan.seed);
     const accounts = this.#nemesis.keys;
     this.cluster = { ...cluster, accounts };
-    const habits = must(profileConfigOf(of.profile).habits, 'what clients do');
-    this.#tellers = new BankWorkload({ seed: of.seed, accounts, habits, clients: cluster.clients });
+    const options = must(profileConfigOf(plan.profile).habits, 'what clients do');
+    this.#workload = new BankWorkload({
+      seed: plan.seed,
+      accounts,
+      habits: options,
+      clients: cluster.clients,
+    });
   }
 
   readonly watch = (records: readonly JournalRecord[]): void => {
     for (const record of records) {
-      this.#strikes.note(record);
-      this.#tellers.note(record);
+      this.#faults.note(record);
+      this.#workload.note(record);
       this.#held.note(record);
     }
   };
 
   isOver({ conductor }: Storm): boolean {
-    return conductor.now >= this.#of.seconds * 1_000_000;
+    return conductor.now >= this.#plan.seconds * 1_000_000;
   }
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
     const rng = this.#rng;
-    const tellers = this.#tellers;
-    const faults = this.#strikes;
-    if (tellers.clients.length === 0) await tellers.open(storm);
-    await tellers.work(storm);
+    const workload = this.#workload;
+    const faults = this.#faults;
+    if (workload.clients.length === 0) await workload.open(storm);
+    await workload.work(storm);
     await this.#held.continueDue(storm, false);
     const reached = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // Pick a new target step often, because some steps do not occur for a long time.
     if (chance(rng, 60_000))
-      faults.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
-    if (below(rng, 100) < profileConfigOf(this.#of.profile).faults)
+      faults.wanted = [pick(rng, this.#plan.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
+    if (below(rng, 100) < profileConfigOf(this.#plan.profile).faults)
       await conductor.give(fault(this.#nemesis, world));
     for (const { id, status } of Object.values(world.nodes))
       if (status === 'down' && !faults.isStruck(id))
-        this.#relieve(conductor.now, id, { type: 'restart', node: id });
+        this.#endLater(conductor.now, id, { type: 'restart', node: id });
     await faults.endDue(conductor);
-    storm.breaches.push(...tellers.wrong.splice(0));
+    storm.breaches.push(...workload.wrong.splice(0));
   }
 
   readonly finish = async (storm: Storm): Promise<void> => {
-    await this.#tellers.finish(storm);
+    await this.#workload.finish(storm);
     await this.#held.continueDue(storm, true);
   };
 
   afterwards(storm: Storm): Promise<readonly StormViolation[]> {
-    return this.#tellers.afterwards(storm);
+    return this.#workload.afterwards(storm);
   }
 
   /**
@@ -143,16 +148,16 @@ export class BankStorm implements StormKind {
     const rng = this.#rng;
     const stores = storesOf(world);
     const node = chance(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
-    const still = stores.filter((id) => world.nodes[id]?.status !== 'up');
-    if (stores.includes(node) && (still.length + 1) * 2 > stores.length) return;
-    const [begin, end] = pick(rng, this.#waysToStrike(node, stores));
-    if (begin.type === 'kill-at') this.#tellers.trapped.add(begin.node);
-    if ((await conductor.give(begin)).ok && end !== null) this.#relieve(conductor.now, node, end);
+    const unavailable = stores.filter((id) => world.nodes[id]?.status !== 'up');
+    if (stores.includes(node) && (unavailable.length + 1) * 2 > stores.length) return;
+    const [begin, end] = pick(rng, this.#faultOptions(node, stores));
+    if (begin.type === 'kill-at') this.#workload.trapped.add(begin.node);
+    if ((await conductor.give(begin)).ok && end !== null) this.#endLater(conductor.now, node, end);
   }
 
-  #waysToStrike(node: NodeId, stores: readonly NodeId[]): readonly FaultPair[] {
+  #faultOptions(node: NodeId, stores: readonly NodeId[]): readonly FaultPair[] {
     const rng = this.#rng;
-    const isLate = this.#of.profile === 'late';
+    const isLate = this.#plan.profile === 'late';
     const kind = pick(rng, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
     const to = pick(rng, stores);
     const hold = (from: NodeId | null, only: NodeId | null): FaultPair => [
@@ -161,7 +166,7 @@ export class BankStorm implements StormKind {
     ];
     // Hold calls to only one store, so that the others see the transaction continue.
     if (isLate) return [hold(null, to)];
-    const anyone: readonly FaultPair[] = [
+    const anyNodeFaults: readonly FaultPair[] = [
       [{ type: 'kill', node }, null],
       [
         { type: 'pause', node },
@@ -173,14 +178,14 @@ export class BankStorm implements StormKind {
       { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
       null,
     ];
-    if (this.#of.profile === 'garbage') return [trap(pick(rng, this.#tellers.clients))];
-    if (!isClient(node)) return anyone;
-    return [...anyone, hold(node, chance(rng, 500_000) ? null : to), trap(node)];
+    if (this.#plan.profile === 'garbage') return [trap(pick(rng, this.#workload.clients))];
+    if (!isClient(node)) return anyNodeFaults;
+    return [...anyNodeFaults, hold(node, chance(rng, 500_000) ? null : to), trap(node)];
   }
 
-  #relieve(now: Micros, node: NodeId, command: Command): void {
+  #endLater(now: Micros, node: NodeId, command: Command): void {
     const at = now + between(this.#rng, 1, isClient(node) ? 120 : 40) * 100_000;
-    this.#strikes.endAt(at, node, command);
+    this.#faults.endAt(at, node, command);
   }
 }
 

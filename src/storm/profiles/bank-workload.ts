@@ -29,7 +29,7 @@ import type { StormViolation, Storm } from '../run/storm-run.ts';
 const IDLE_OUTCOME: ClientOutcome = { status: 'ok', result: { type: 'buffered' } };
 
 /** How long an expired lock may remain after a client has run into it, once the faults have ended. */
-const GONE_WITHIN: Micros = 2_000_000;
+const LOCK_GRACE: Micros = 2_000_000;
 
 interface Plan {
   readonly seed: number;
@@ -40,11 +40,10 @@ interface Plan {
 }
 
 export class BankWorkload {
-  readonly #of: Plan;
-  /** The script that generates each client's requests. */
-  readonly #counters = new Map<NodeId, BankClientScript>();
+  readonly #plan: Plan;
+  readonly #scripts = new Map<NodeId, BankClientScript>();
   /** Each client's next request and when it is due. A client with no entry is waiting for a response. */
-  readonly #asks = new Map<NodeId, { readonly request: ClientRequest; readonly from: Micros }>();
+  readonly #next = new Map<NodeId, { readonly request: ClientRequest; readonly from: Micros }>();
   /** The number of the operation that each client is waiting for. */
   readonly #waiting = new Map<NodeId, number>();
   /** Each client's latest outcome. It is stored because a buffered write completes before `work` learns its operation number. */
@@ -63,13 +62,13 @@ export class BankWorkload {
   #newestMs = 0;
   #isExcused = false;
 
-  constructor(of: Plan) {
-    this.#of = of;
+  constructor(plan: Plan) {
+    this.#plan = plan;
   }
 
   /** The participating clients. Empty until the accounts are funded. */
   get clients(): readonly NodeId[] {
-    return [...this.#counters.keys()];
+    return [...this.#scripts.keys()];
   }
 
   /** Makes the audit check only locks. Call it when the disks show that an unsafe recovery has lost a payment. */
@@ -85,21 +84,18 @@ export class BankWorkload {
       await conductor.give({ type: 'kill-at', node, step: null });
     }
     this.trapped.clear();
-    for (const client of this.#asks.keys())
+    for (const client of this.#next.keys())
       await conductor.give({ type: 'request', client, request: ROLLBACK });
-    this.#asks.clear();
+    this.#next.clear();
   };
 
-  /**
-   * Runs the final audit once every lock has expired. Reads must resolve ordinary locks, and a writer must resolve
-   * pessimistic ones.
-   */
+  /** Runs the final audit once every lock has expired. Reads must resolve ordinary locks, and a writer pessimistic ones. */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const { conductor, world } = storm;
-    const accounts = this.#of.accounts;
+    const accounts = this.#plan.accounts;
     await conductor.advance(Math.max(conductor.now, ...locksIn(world).map(({ until }) => until)));
     for (const key of accounts) await storm.ask('c1', [BEGIN, { type: 'txn-get', key }, ROLLBACK]);
-    const read = await remainingLocks(
+    const afterReads = await remainingLocks(
       storm,
       ({ key, isPessimistic }) => accounts.includes(key) && !isPessimistic,
     );
@@ -108,11 +104,11 @@ export class BankWorkload {
     const locked = await storm.ask('c1', [locking, all]);
     const total = totalProblem(accounts, await storm.ask('c1', [ROLLBACK, BEGIN, SCAN]));
     await storm.ask('c1', [ROLLBACK]);
-    const written = await remainingLocks(storm, ({ key }) => accounts.includes(key));
+    const afterWriter = await remainingLocks(storm, ({ key }) => accounts.includes(key));
     const locks = [
       ...(locked?.status === 'ok' ? [] : [`no lock in calm weather: ${JSON.stringify(locked)}`]),
-      ...read.map(({ key }) => `the lock on ${key} has outlived its time and a read`),
-      ...written.map(({ key }) => `the lock on ${key} has outlived its time and a writer`),
+      ...afterReads.map(({ key }) => `the lock on ${key} has outlived its time and a read`),
+      ...afterWriter.map(({ key }) => `the lock on ${key} has outlived its time and a writer`),
     ];
     if (this.#isExcused) return locks;
     return [
@@ -121,8 +117,8 @@ export class BankWorkload {
       ...locks,
       ...this.#everyTotal(),
       ...[...this.#acknowledged]
-        .filter(([place]) => !this.#written.has(place))
-        .map(([place, name]) => `${name} was acknowledged, and there is no record of ${place}`),
+        .filter(([write]) => !this.#written.has(write))
+        .map(([write, name]) => `${name} was acknowledged, and there is no record of ${write}`),
     ];
   }
 
@@ -130,12 +126,13 @@ export class BankWorkload {
   #everyTotal(): readonly StormViolation[] {
     const amounts = new Map<string, number>();
     const writes = [...this.#written.values()]
-      .filter(({ key }) => this.#of.accounts.includes(key))
+      .filter(({ key }) => this.#plan.accounts.includes(key))
       .toSorted((a, b) => a.commitTs - b.commitTs);
-    const total = this.#of.accounts.length * OPENING_BALANCE;
+    const total = this.#plan.accounts.length * OPENING_BALANCE;
     for (const [i, { key, commitTs, amount }] of writes.entries()) {
       amounts.set(key, amount);
-      if (amounts.size < this.#of.accounts.length || writes[i + 1]?.commitTs === commitTs) continue;
+      if (amounts.size < this.#plan.accounts.length || writes[i + 1]?.commitTs === commitTs)
+        continue;
       const sum = [...amounts.values()].reduce((all, each) => all + each, 0);
       if (sum !== total) return [`the total at ${commitTs} is ${sum}: ${total} was paid in`];
     }
@@ -144,10 +141,10 @@ export class BankWorkload {
 
   /** Funds every account before the faults begin, and starts the clients. */
   async open(storm: Storm): Promise<void> {
-    const paid = this.#of.accounts.map(
+    const puts = this.#plan.accounts.map(
       (key) => ({ type: 'txn-put', key, value: `${OPENING_BALANCE}` }) as const,
     );
-    const fund = (): ReturnType<Storm['ask']> => storm.ask('c1', [BEGIN, ...paid, COMMIT]);
+    const fund = (): ReturnType<Storm['ask']> => storm.ask('c1', [BEGIN, ...puts, COMMIT]);
     let outcome = await fund();
     // Retry once, because after a split vote, a client with a short backoff gives up before a leader is elected.
     if (outcome?.status === 'failed' && outcome.why.type === 'gave-up') {
@@ -157,27 +154,27 @@ export class BankWorkload {
     if (outcome?.status !== 'ok' || outcome.result.type !== 'commit')
       this.wrong.push('the accounts cannot be opened');
     else this.#openedMs = this.#newestMs = physicalOf(outcome.result.commitTs ?? 0) + 1;
-    for (let i = 1; i <= this.#of.clients; i++) this.#begin(`c${i}`, 0);
+    for (let i = 1; i <= this.#plan.clients; i++) this.#begin(`c${i}`, 0);
   }
 
   #begin(client: NodeId, at: Micros): void {
-    const rng = newRng(this.#of.seed, `counter ${client} ${at}`);
-    const work = bankClientScript({
-      habits: this.#of.habits,
-      accounts: this.#of.accounts,
+    const rng = newRng(this.#plan.seed, `counter ${client} ${at}`);
+    const script = bankClientScript({
+      habits: this.#plan.habits,
+      accounts: this.#plan.accounts,
       rng,
       past: () => composeTs(between(rng, this.#openedMs, this.#newestMs), 0),
       tell: (violation) => void this.wrong.push(`${client}: ${violation}`),
     });
-    this.#counters.set(client, work);
+    this.#scripts.set(client, script);
     this.#waiting.delete(client);
-    this.#plan(client, work.next().value, at);
+    this.#schedule(client, script.next().value, at);
   }
 
   note({ event, id, at }: JournalRecord): void {
     switch (event.type) {
       case 'node/killed':
-        if (this.#counters.has(event.node)) this.#begin(event.node, at);
+        if (this.#scripts.has(event.node)) this.#begin(event.node, at);
         return;
       case 'client/txn-begun':
         this.#newestMs = Math.max(this.#newestMs, physicalOf(event.startTs));
@@ -201,35 +198,36 @@ export class BankWorkload {
         return;
       case 'client/op-ended':
         this.#ended.set(id.node, event);
-        return this.#goOn(id.node, at);
+        return this.#resume(id.node, at);
       default:
     }
   }
 
-  #goOn(client: NodeId, at: Micros): void {
-    const work = this.#counters.get(client);
+  #resume(client: NodeId, at: Micros): void {
+    const script = this.#scripts.get(client);
     const ended = this.#ended.get(client);
-    if (work === undefined || ended === undefined || ended.op !== this.#waiting.get(client)) return;
+    if (script === undefined || ended === undefined || ended.op !== this.#waiting.get(client))
+      return;
     this.#waiting.delete(client);
-    this.#plan(client, work.next(ended.outcome).value, at);
+    this.#schedule(client, script.next(ended.outcome).value, at);
   }
 
-  #plan(client: NodeId, ask: BankClientAction, at: Micros): void {
-    const work = this.#counters.get(client);
-    if (ask.type !== 'think') this.#asks.set(client, { request: ask, from: at });
-    else if (work !== undefined)
-      this.#plan(client, work.next(IDLE_OUTCOME).value, at + ask.ms * 1000);
+  #schedule(client: NodeId, action: BankClientAction, at: Micros): void {
+    const script = this.#scripts.get(client);
+    if (action.type !== 'think') this.#next.set(client, { request: action, from: at });
+    else if (script !== undefined)
+      this.#schedule(client, script.next(IDLE_OUTCOME).value, at + action.ms * 1000);
   }
 
   /** Sends each idle client's next request. */
   async work({ conductor, world }: Storm): Promise<void> {
-    for (const [client, { request, from }] of this.#asks) {
+    for (const [client, { request, from }] of this.#next) {
       if (from > conductor.now || world.nodes[client]?.status !== 'up') continue;
       const result = await conductor.give({ type: 'request', client, request });
       if (!result.ok || result.op === null) continue;
-      this.#asks.delete(client);
+      this.#next.delete(client);
       this.#waiting.set(client, result.op);
-      this.#goOn(client, conductor.now);
+      this.#resume(client, conductor.now);
     }
   }
 }
@@ -250,11 +248,11 @@ interface RemainingLock {
 /** Returns the locks that remain after the grace period. */
 async function remainingLocks(
   { conductor, world }: Storm,
-  isMeant: (lock: RemainingLock) => boolean,
+  matches: (lock: RemainingLock) => boolean,
 ): Promise<readonly RemainingLock[]> {
-  const until = conductor.now + GONE_WITHIN;
+  const until = conductor.now + LOCK_GRACE;
   for (;;) {
-    const left = locksIn(world).filter(isMeant);
+    const left = locksIn(world).filter(matches);
     if (left.length === 0 || conductor.now >= until) return left;
     await conductor.advance(conductor.now + 100_000);
   }
@@ -262,15 +260,13 @@ async function remainingLocks(
 
 /** The locks on all stores that are still part of the cluster. */
 function locksIn(world: World): RemainingLock[] {
-  const held = Object.entries(world.transactions.versions).filter(
-    ([store]) => !isTombstone(world, store),
-  );
-  return held.flatMap(([, versions]) =>
-    versions.flatMap(({ key, lock }) => {
+  return Object.entries(world.transactions.versions)
+    .filter(([store]) => !isTombstone(world, store))
+    .flatMap(([, versions]) => versions)
+    .flatMap(({ key, lock }) => {
       if (lock === null) return [];
       const expiresMs = physicalOf(Number(lock.startTs)) + Number(lock.ttl) + 1;
       const until = instantOn(world, pdNode(world), expiresMs * 1000);
       return [{ key, until, isPessimistic: lock.lockType === 'Pessimistic' }];
-    }),
-  );
+    });
 }

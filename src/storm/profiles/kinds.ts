@@ -54,11 +54,9 @@ export function stormKindOf(plan: StormPlan): StormKind {
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);
   if (profile === 'readers') return readerStorm(plan.seed, plan.seconds, plan.broken);
-  if (!isBank(profile)) return nemesis(plan, profile);
-  return new BankStorm(
-    { ...plan, profile },
-    clusterOf(plan, profileConfigOf(profile).settings ?? {}),
-  );
+  if (!isBank(profile)) return profileStorm(plan, profile);
+  const { settings = {} } = profileConfigOf(profile);
+  return new BankStorm({ ...plan, profile }, clusterOf(plan, settings));
 }
 
 const clusterOf = (
@@ -69,8 +67,8 @@ const clusterOf = (
 const isPast = ({ seconds }: StormPlan, { conductor }: Storm): boolean =>
   conductor.now >= seconds * 1_000_000;
 
-function nemesis(plan: StormPlan, profile: StormProfile): StormKind {
-  const drawn = newNemesis(plan.seed, profile);
+function profileStorm(plan: StormPlan, profile: StormProfile): StormKind {
+  const nemesis = newNemesis(plan.seed, profile);
   const settings = {
     ...profileConfigOf(profile).settings,
     // Without check-quorum, a leader keeps sending to silent peers, so snapshots reach a store whose disk is busy.
@@ -80,11 +78,11 @@ function nemesis(plan: StormPlan, profile: StormProfile): StormKind {
     cluster: clusterOf(plan, settings),
     isOver: (storm) => isPast(plan, storm),
     async act({ conductor, world }) {
-      await conductor.advance(conductor.now + pauseBetween(drawn));
-      const command = nextAction(drawn, world);
+      await conductor.advance(conductor.now + pauseBetween(nemesis));
+      const command = nextAction(nemesis, world);
       if (command !== null) await conductor.give(command);
     },
-    afterwards: (storm) => unreadable(storm, drawn.keys),
+    afterwards: (storm) => unreadable(storm, nemesis.keys),
   };
 }
 
@@ -151,7 +149,7 @@ const SPLITS = 50;
  * seed enables lease reads. `plan.seconds` is only an upper limit.
  */
 function splits(plan: StormPlan): StormKind {
-  const drawn = newNemesis(plan.seed, 'splits');
+  const nemesis = newNemesis(plan.seed, 'splits');
   const settings = {
     'replication.max-replicas': 3,
     'coprocessor.region-split-keys': 4,
@@ -162,11 +160,11 @@ function splits(plan: StormPlan): StormKind {
     'raftstore.hibernate-regions': plan.seed % 2 === 1,
     'client.lease-reads': plan.seed % 3 === 0,
   };
-  const writing = writerStorm(plan, settings, (world) => [fault(drawn, world)]);
+  const base = writerStorm(plan, settings, (world) => [fault(nemesis, world)]);
   // Checks whether enough splits have happened. Regions are never removed, so all but the first come from a split.
   const isSplit = ({ world }: Storm) => Object.keys(world.regions).length > SPLITS;
   return {
-    ...writing,
+    ...base,
     isOver: (storm) => isSplit(storm) || isPast(plan, storm),
     async afterwards(storm) {
       const { world, conductor } = storm;
@@ -186,7 +184,7 @@ function splits(plan: StormPlan): StormKind {
           regionWeights(world),
           Object.values(world.pd.stores).map(({ id }) => id),
         ),
-        ...(await writing.afterwards(storm)),
+        ...(await base.afterwards(storm)),
       ];
     },
   };
@@ -206,7 +204,7 @@ function generic(plan: StormPlan): StormKind {
   const { seed } = plan;
   const isOn = (bit: number) => ((seed >> bit) & 1) === 1;
   const on = SWITCHES.filter((_, bit) => isOn(bit)).flat();
-  const drawn = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
+  const nemesis = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
   const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
@@ -222,12 +220,12 @@ function generic(plan: StormPlan): StormKind {
     if (on.includes('kill') && chance(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {
-      const command = fault(pick(rng, drawn), world);
-      const ofClient = 'node' in command && command.node?.startsWith('c');
+      const command = fault(pick(rng, nemesis), world);
+      const targetsClient = 'node' in command && command.node?.startsWith('c');
       const kind = command.type === 'admin' ? command.request.type : command.type;
-      if (on.includes(kind) && !ofClient) return [command];
+      if (on.includes(kind) && !targetsClient) return [command];
     }
   };
-  const writing = writerStorm(plan, settings, faults, isOn(0));
-  return { ...writing, isOver: (storm) => isPast(plan, storm) };
+  const base = writerStorm(plan, settings, faults, isOn(0));
+  return { ...base, isOver: (storm) => isPast(plan, storm) };
 }

@@ -4,7 +4,7 @@
 
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
-import type { ReadPath } from '../../tikv/client/request.ts';
+import type { ReadPath, ClientRequest } from '../../tikv/client/request.ts';
 import { PD_NODE, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf, openOperations, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
@@ -60,47 +60,40 @@ export function request(
   const { rng, keys } = nemesis;
   const client = pick(rng, clients);
   const key = pick(rng, keys);
+  const send = (body: ClientRequest): Command => ({ type: 'request', client, request: body });
   // Send mostly reads. They renew the lease without growing the log, so another store can still win an election.
-  if (nemesis.profile === 'leases' && chance(rng, 950_000))
-    return { type: 'request', client, request: { type: 'get', key } };
+  if (nemesis.profile === 'leases' && chance(rng, 950_000)) return send({ type: 'get', key });
   nemesis.writes += 1;
   const value = `v${nemesis.writes}`;
   switch (below(rng, 8)) {
     case 0:
     case 1:
     case 2:
-      return { type: 'request', client, request: { type: 'put', key, value } };
+      return send({ type: 'put', key, value });
     case 3:
-      return { type: 'request', client, request: { type: 'delete', key } };
+      return send({ type: 'delete', key });
     case 4: {
       const previous = chance(rng, 300_000)
         ? null
         : `v${between(rng, Math.max(1, nemesis.writes - 20), nemesis.writes)}`;
-      return { type: 'request', client, request: { type: 'cas', key, previous, value } };
+      return send({ type: 'cas', key, previous, value });
     }
     case 5:
-      return { type: 'request', client, request: { type: 'scan', from: 'a', to: '', limit: 10 } };
+      return send({ type: 'scan', from: 'a', to: '', limit: 10 });
     default:
-      return {
-        type: 'request',
-        client,
-        request: { type: 'get', key, ...readPath(nemesis, world) },
-      };
+      return send({ type: 'get', key, ...readPath(nemesis, world) });
   }
 }
 
-/**
- * Reads each key after the faults have ended, and reports failures. The reads join the checked history, so they must also
- * see all acknowledged writes.
- */
+/** Reads each key after the faults end, and reports failures. The reads are also checked for linearizability. */
 export async function unreadable(storm: Storm, keys: readonly string[]): Promise<StormViolation[]> {
-  const wrong: StormViolation[] = [];
+  const violations: StormViolation[] = [];
   for (const key of keys) {
     const outcome = await storm.ask('c1', [{ type: 'get', key }]);
     if (outcome?.status !== 'ok')
-      wrong.push(`a read in calm weather ends with ${JSON.stringify(outcome)}`);
+      violations.push(`a read in calm weather ends with ${JSON.stringify(outcome)}`);
   }
-  return wrong;
+  return violations;
 }
 
 /** In the `elections` profile, half of the reads go to a replica. */
@@ -113,10 +106,8 @@ function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: Re
 export function fault(nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
   const weights = Object.entries(profileConfigOf(profile).kinds) as [StormFaultKind, number][];
-  let left = below(
-    rng,
-    weights.reduce((sum, [, weight]) => sum + weight, 0),
-  );
+  const total = weights.reduce((sum, [, weight]) => sum + weight, 0);
+  let left = below(rng, total);
   const kind = weights.find(([, weight]) => (left -= weight) < 0)?.[0] ?? 'power';
   return faultOfKind(kind, nemesis, world);
 }
@@ -147,21 +138,18 @@ export function faultOfKind(kind: StormFaultKind, nemesis: Nemesis, world: World
     case 'message':
       return message(nemesis, world);
     case 'campaign':
-      return { type: 'campaign', node: store, region: someRegion(nemesis, world) };
-    case 'clock':
-      return {
-        type: 'skew',
-        node: store,
-        offset: between(rng, 0, 20) * 10_000,
-        ppm: between(rng, -50, 50),
-      };
+      return { type: 'campaign', node: store, region: pickRegion(nemesis, world) };
+    case 'clock': {
+      const offset = between(rng, 0, 20) * 10_000;
+      return { type: 'skew', node: store, offset, ppm: between(rng, -50, 50) };
+    }
     case 'drift':
       return { type: 'skew', node: store, offset: 0, ppm: between(rng, -50, 50) };
     case 'admin':
       return admin(nemesis, world);
     case 'timer': {
       const timeout = between(rng, 10, profile === 'leases' ? 10 : 20) * 100_000;
-      return { type: 'set-timer', region: someRegion(nemesis, world), timers: [[store, timeout]] };
+      return { type: 'set-timer', region: pickRegion(nemesis, world), timers: [[store, timeout]] };
     }
     case 'destroy':
       return destroy(nemesis, stores.length, store);
@@ -230,7 +218,7 @@ function cut(nemesis: Nemesis, world: World): Command {
 function cutFromStores(nemesis: Nemesis, world: World): Command {
   const { rng } = nemesis;
   const stores = storesOf(world);
-  const leader = leaderOf(world, someRegion(nemesis, world))?.store ?? pick(rng, stores);
+  const leader = leaderOf(world, pickRegion(nemesis, world))?.store ?? pick(rng, stores);
   const others = stores.filter((id) => id !== leader);
   return { type: 'partition', groups: [[leader], others], oneWay: false };
 }
@@ -277,11 +265,8 @@ function link({ rng, profile }: Nemesis, world: World): Command {
 function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
   const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;
-  return {
-    type: 'disk',
-    node,
-    fault: pick(rng, [{ type: 'none' } as const, slow, slow, { type: 'stuck' } as const]),
-  };
+  const stuck = { type: 'stuck' } as const;
+  return { type: 'disk', node, fault: pick(rng, [{ type: 'none' } as const, slow, slow, stuck]) };
 }
 
 /** Slows one store's disk by up to four seconds, and occasionally makes that store campaign or partitions it away. */
@@ -327,7 +312,7 @@ function message({ rng }: Nemesis, world: World): Command {
 }
 
 /** Picks a random Region in profiles that split, and Region 1 otherwise. */
-function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
+function pickRegion({ rng, profile }: Nemesis, world: World): RegionId {
   const known = Object.values(world.regions);
   return isSplitting(profile) && known.length > 0 ? pick(rng, known).region.id : 1;
 }
@@ -336,19 +321,18 @@ function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
 export function admin(
   nemesis: Nemesis,
   world: World,
-  region = someRegion(nemesis, world),
+  region = pickRegion(nemesis, world),
 ): Command {
   const { rng, profile, keys } = nemesis;
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
-  const some = () => pick(rng, stores).number;
+  const pickStore = () => pick(rng, stores).number;
   const node = leaderOf(world, region)?.store ?? pick(rng, stores).id;
   const ask = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
   const members = world.regions[region]?.region.peers ?? [];
-  const role = (store: number) => members.find(({ storeId }) => storeId === store)?.role;
-  const joint = members.some(({ role: is }) => is === 'IncomingVoter' || is === 'DemotingVoter');
+  const joint = members.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
   if (joint && chance(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
-  const voters = members.filter(({ role: is }) => is === 'Voter').length;
-  const store = some();
+  const voters = members.filter(({ role }) => role === 'Voter').length;
+  const store = pickStore();
   if (isSplitting(profile) && chance(rng, 200_000)) {
     const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(rng, keys))];
     return ask(
@@ -364,11 +348,11 @@ export function admin(
     case 2:
       return ask({ type: 'transfer-leader', to: store });
     case 3: {
-      const asking = { type: 'request-snapshot' } as const;
-      return { type: 'admin', node: pick(rng, stores).id, region, request: asking };
+      const snapshot = { type: 'request-snapshot' } as const;
+      return { type: 'admin', node: pick(rng, stores).id, region, request: snapshot };
     }
     case 4: {
-      const other = some();
+      const other = pickStore();
       return ask({
         type: 'change-peer',
         changes: [
@@ -378,11 +362,11 @@ export function admin(
       });
     }
     default: {
-      const is = role(store);
+      const currentRole = members.find(({ storeId }) => storeId === store)?.role;
       const kinds: RequestedChange['do'][] =
-        is === undefined
+        currentRole === undefined
           ? ['add-learner', 'add-learner', 'add-peer']
-          : is === 'Learner'
+          : currentRole === 'Learner'
             ? ['promote', 'remove-peer']
             : voters > 2
               ? ['remove-peer', 'demote']

@@ -42,11 +42,11 @@ export const SHORT_LOGS = {
 } as const;
 
 /** Leaves spare stores for membership changes, and serves reads from leases. */
-const MEMBERS_MOVE = { 'replication.max-replicas': 3, 'client.lease-reads': true } as const;
+const SPARE_STORES = { 'replication.max-replicas': 3, 'client.lease-reads': true } as const;
 
 /** Makes Regions so small that a few keys trigger a split. */
-const REGIONS_SPLIT = {
-  ...MEMBERS_MOVE,
+const TINY_REGIONS = {
+  ...SPARE_STORES,
   'coprocessor.region-split-keys': 4,
   'coprocessor.region-max-keys': 6,
 } as const;
@@ -87,10 +87,9 @@ const PROFILE_CONFIGS = {
   raft: {
     faults: 35,
     kinds: { power: 6, pause: 2, cut: 3, link: 2, heal: 5, disk: 2, message: 2, ...RAFT },
-    settings: { ...QUIET_PD, ...MEMBERS_MOVE },
+    settings: { ...QUIET_PD, ...SPARE_STORES },
   },
-  // Disks are so slow that the membership changes again, and the log is compacted, before a store has applied the last
-  // change.
+  // Disks are so slow that the membership changes again and the log is compacted before a store applies a change.
   members: {
     faults: 50,
     kinds: { power: 1, cut: 1, heal: 2, behind: 16, campaign: 1, drift: 1, admin: 24 },
@@ -122,7 +121,7 @@ const PROFILE_CONFIGS = {
       message: 2,
       ...RAFT,
     },
-    settings: { ...REGIONS_SPLIT, ...SHORT_LOGS },
+    settings: { ...TINY_REGIONS, ...SHORT_LOGS },
     keys: LETTERS,
   },
   // Cuts off leaders and restarts voters before a lease expires. It never forces an election, because leases rely on
@@ -130,14 +129,14 @@ const PROFILE_CONFIGS = {
   leases: {
     faults: 30,
     kinds: { power: 2, cut: 3, heal: 1, timer: 3 },
-    settings: { ...QUIET_PD, ...MEMBERS_MOVE },
+    settings: { ...QUIET_PD, ...SPARE_STORES },
     keys: 'ab',
   },
   // Leaders are cut off from other stores but not from PD, Regions split meanwhile, and reports reach PD late.
   routes: {
     faults: 35,
     kinds: { power: 1, cut: 4, link: 5, heal: 5, admin: 12 },
-    settings: REGIONS_SPLIT,
+    settings: TINY_REGIONS,
     keys: LETTERS,
   },
   calm: { faults: 0, kinds: {} },

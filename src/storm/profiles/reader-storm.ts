@@ -42,10 +42,7 @@ export function readerStorm(
   let startTs: number | null = null;
   let reads = 0;
 
-  /**
-   * Rolls back the open transaction and begins another, often at the old start_ts + 1, while PD still considers the old
-   * one open.
-   */
+  /** Rolls back the open transaction and begins another, often at the old start_ts + 1, before PD learns of the rollback. */
   async function begin(storm: Storm): Promise<void> {
     const at = startTs !== null && chance(rng, 600_000) && { at: startTs + 1 };
     const ending: ClientRequest[] = startTs === null ? [] : [{ type: 'rollback', name: null }];
@@ -67,15 +64,15 @@ export function readerStorm(
     isOver: ({ conductor }) => conductor.now >= seconds * SECOND,
     async act(storm) {
       const { conductor, world } = storm;
-      const pass = (micros: Micros) => conductor.advance(conductor.now + micros);
+      const wait = (micros: Micros) => conductor.advance(conductor.now + micros);
       if (startTs === null || chance(rng, 600_000)) await begin(storm);
-      await pass(between(rng, 100_000, 6 * SECOND));
+      await wait(between(rng, 100_000, 6 * SECOND));
       if (chance(rng, 500_000)) {
         const [fault, grace] = outageOf(rng, world.pd.group.leader ?? PD_NODE);
         await conductor.give(fault);
-        if (fault.type !== 'skew') await pass(between(rng, 1, 40) * SECOND);
+        if (fault.type !== 'skew') await wait(between(rng, 1, 40) * SECOND);
         await storm.mend();
-        await pass(grace + pick(rng, [0, between(rng, 0, 25) * SECOND]));
+        await wait(grace + pick(rng, [0, between(rng, 0, 25) * SECOND]));
       }
       storm.breaches.push(...(await collect(storm)));
     },

@@ -125,12 +125,12 @@ export class RecoveryLedger {
   #apply(name: string, applied: number, within?: Region): void {
     const entry = this.#entries.get(name);
     if (entry === undefined) return;
-    const isMeant = ([key]: RawWrite) => !within || regionHolds(within, boundOf('raw', key));
-    for (const [key, value] of entry.writes.filter(isMeant)) {
+    const isInRange = ([key]: RawWrite) => !within || regionHolds(within, boundOf('raw', key));
+    for (const [key, value] of entry.writes.filter(isInRange)) {
       const write = { value, logged: entry.logged, applied };
       this.applied.set(key, [...(this.applied.get(key) ?? []), write]);
     }
-    entry.writes = entry.writes.filter((write) => !isMeant(write));
+    entry.writes = entry.writes.filter((write) => !isInRange(write));
   }
 
   #noteTxn({ event, id, n }: Pick<JournalRecord, 'event' | 'id' | 'n'>): void {

@@ -56,7 +56,7 @@ export const forecastProblems = (evidence: RecoveryEvidence): StormViolation[] =
     ...rangeProblems(evidence),
     ...[...rawKeysOf(evidence)].flatMap((key) => rawProblem(evidence, key) ?? []),
     ...txnProblems(evidence),
-  ].map((text) => `recovery:forecast: ${text}`);
+  ].map((problem) => `recovery:forecast: ${problem}`);
 
 // ---- Regions -------------------------------------------------------------------------------------------------
 
@@ -88,7 +88,7 @@ function rangeProblems({
   return [...problems];
 }
 
-const restartOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Bytes) =>
+const restoredRangeOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Bytes) =>
   restarts.find(({ region }) => regionHolds(region, boundOf(space, key)));
 
 // ---- raw keys ------------------------------------------------------------------------------------------------
@@ -101,7 +101,7 @@ function rawKeysOf({ ledger, promised, remains: finalState }: RecoveryEvidence):
   return new Set([...ledger.applied.keys(), ...finalState.raw.keys(), ...named]);
 }
 
-const text = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
+const json = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
 
 function rawProblem(
   { ledger, promised, remains: finalState }: RecoveryEvidence,
@@ -122,8 +122,8 @@ function rawProblem(
   const appeared = after
     .filter(({ logged }) => logged < place && isAffected)
     .map(({ value }) => value);
-  if (text(appeared) !== text(appearing))
-    return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;
+  if (json(appeared) !== json(appearing))
+    return `${key} got ${json(appeared)} from a survivor's log, and the forecast named ${json(appearing)}`;
   const newest = after.at(-1);
   // If the key was written after the forecast, check only that write, because it hides which earlier writes survived.
   if (newest !== undefined)
@@ -161,13 +161,12 @@ function rawProblem(
       .map(({ value }) => value),
     reverts: gone.length === 0 ? [] : [now],
   });
-  const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
-    `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
-  const named = wordsOf(predicted);
-  // Values are unique, but a missing key may have reverted to any of its deletes or to before its first write, so try
-  // each.
+  const describe = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
+    `lost ${json(lost.map(String).toSorted())}, unconfirmed ${json(unconfirmed)}, back to ${json(reverts)}`;
+  const named = describe(predicted);
+  // Values are unique, but a missing key may have reverted to any delete or to before its first write, so try each.
   const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
-    value === now ? [wordsOf(costOf(before.slice(kept)))] : [],
+    value === now ? [describe(costOf(before.slice(kept)))] : [],
   );
   if (found.includes(named)) return null;
   return `${key} has ${found.at(-1) ?? `the value ${now}, which nobody wrote`}; the forecast named ${named}`;
@@ -226,21 +225,21 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
   const { forecast, disks } = promised;
   const applied = new Map([...disks].map(([node, disk]) => [node, tracesOn(disk)]));
   const anywhere = [...applied.values(), ...[...disks.values()].map(tracesInLogs)].flat();
-  const held = { applied, anywhere };
+  const surviving = { applied, anywhere };
   return [...ledger.txns.values()].flatMap((txn) => {
     const named = forecast.transactions.find(({ startTs }) => startTs === txn.startTs);
     const { stays, missing } = effectOf(txn, ledger, finalState);
     const problem =
       listsProblem(promised, txn, named) ??
-      lockProblem(evidence, held, txn, named) ??
+      lockProblem(evidence, surviving, txn, named) ??
       (named === undefined
         ? isDamaged(txn, ledger, finalState) && 'is not named'
         : (named.kept.some((key) => missing.includes(key)) && 'lacks a key that was to stay') ||
           (named.lost.some((key) => stays.includes(key)) && 'has a key that was to be lost') ||
-          undecidedProblem(evidence, held, txn, named));
+          undecidedProblem(evidence, surviving, txn, named));
     if (problem === false || problem === null) return [];
-    const said = named === undefined ? '' : `; the forecast was ${JSON.stringify(named)}`;
-    return `transaction ${txn.name} ${problem}: it is on ${text(stays)}, and not on ${text(missing)}${said}`;
+    const suffix = named === undefined ? '' : `; the forecast was ${JSON.stringify(named)}`;
+    return `transaction ${txn.name} ${problem}: it is on ${json(stays)}, and not on ${json(missing)}${suffix}`;
   });
 }
 
@@ -254,16 +253,16 @@ function listsProblem(
   const whileOpen = txn.prewriting < place ? 'committing' : 'open';
   const status = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
   if (named !== undefined && named.standing !== status) return `was ${status}`;
-  const covered = text([...kept, ...lost, ...undecided].toSorted());
+  const covered = json([...kept, ...lost, ...undecided].toSorted());
   if (named !== undefined && txn.prewriting < place)
-    if (covered !== text([...txn.written].toSorted())) return 'has keys without a forecast';
+    if (covered !== json([...txn.written].toSorted())) return 'has keys without a forecast';
   const isOwn = (each: { readonly txn: string | null; readonly client: NodeId }) =>
     each.txn === txn.name && each.client === txn.client;
   const listed = [...forecast.regions.flatMap((region) => region.lost), ...forecast.lostElsewhere]
     .filter(isOwn)
     .map(({ key }) => key);
-  if (text(listed.toSorted()) !== text(status === 'confirmed' ? lost.toSorted() : []))
-    return `has ${text(listed)} among the lost writes`;
+  if (json(listed.toSorted()) !== json(status === 'confirmed' ? lost.toSorted() : []))
+    return `has ${json(listed)} among the lost writes`;
   const isListedTorn = forecast.torn.some(({ name }) => name === txn.name);
   return isListedTorn === (kept.length > 0 && lost.length > 0) ? null : 'is wrong in `torn`';
 }
@@ -274,7 +273,7 @@ function listsProblem(
  */
 function lockProblem(
   { ledger, promised: { place } }: RecoveryEvidence,
-  held: SurvivorTraces,
+  surviving: SurvivorTraces,
   txn: LedgerTxn,
   named: TxnForecast | undefined,
 ): string | null {
@@ -286,7 +285,7 @@ function lockProblem(
     // log later releases.
     const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
     return has(
-      appliedOnSurvivor(ledger, held, key).filter(
+      appliedOnSurvivor(ledger, surviving, key).filter(
         ({ forUpdateTs }) => !isSecond || forUpdateTs === lock.forUpdateTs,
       ),
       lock,
@@ -298,52 +297,47 @@ function lockProblem(
   const unnamed = locks.find(
     (lock) =>
       (txn.unlocked.get(lock.key) ?? Infinity) >= place &&
-      restartOf(ledger, 'txn', lock.key) !== undefined &&
-      !has(held.anywhere, lock) &&
+      restoredRangeOf(ledger, 'txn', lock.key) !== undefined &&
+      !has(surviving.anywhere, lock) &&
       named?.lostLocks.includes(lock.key) !== true,
   );
   return unnamed === undefined ? null : `lost its lock on ${unnamed.key} without being named`;
 }
 
-/**
- * Returns the locks and records applied by the store that the key was recovered from, or by any survivor if it needed no
- * recovery.
- */
+/** The locks and records applied on the store that the key was recovered from (on any survivor, if it needed no recovery). */
 function appliedOnSurvivor(
   ledger: RecoveryLedger,
-  held: SurvivorTraces,
+  surviving: SurvivorTraces,
   key: Bytes,
 ): readonly MvccTrace[] {
-  const restart = restartOf(ledger, 'txn', key);
-  if (restart === undefined) return [...held.applied.values()].flat();
-  return held.applied.get(restart.from ?? '') ?? [];
+  const restart = restoredRangeOf(ledger, 'txn', key);
+  if (restart === undefined) return [...surviving.applied.values()].flat();
+  return surviving.applied.get(restart.from ?? '') ?? [];
 }
 
-/**
- * Checks that the forecast calls a key undecided only if the transaction lost something and the disks do not settle the
- * outcome.
- */
+/** Checks that a key is forecast as undecided only if the transaction lost something and the disks leave the outcome open. */
 function undecidedProblem(
   { ledger, promised: { place } }: RecoveryEvidence,
-  held: SurvivorTraces,
+  surviving: SurvivorTraces,
   { startTs, primary, traces, ended, isSeenCommitted }: LedgerTxn,
   { undecided }: TxnForecast,
 ): string | null {
   const isApplied = (wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
-    has(appliedOnSurvivor(ledger, held, wanted.key), wanted);
+    has(appliedOnSurvivor(ledger, surviving, wanted.key), wanted);
   const before = traces.filter(({ applied }) => applied < place);
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
   const isCommitted = primary !== null && isApplied({ key: primary, startTs, kind: 'commit' });
-  // A reader may finish an async commit while its client is still prewriting, and that client may then rewrite a lost
-  // lock.
+  // A reader may finish an async commit while its client is still prewriting. The client may then rewrite a lost lock.
   const mayBeRelocked = (key: Bytes): boolean =>
-    isSeenCommitted && ended >= place && !has(held.anywhere, { key, startTs, kind: 'prewrite' });
+    isSeenCommitted &&
+    ended >= place &&
+    !has(surviving.anywhere, { key, startTs, kind: 'prewrite' });
   const isDecided = (key: Bytes): boolean =>
     (isCommitted && !mayBeRelocked(key)) ||
     isApplied({ key, startTs, kind: 'commit' }) ||
     isApplied({ key, startTs, kind: 'rollback' }) ||
-    (ended < place && !has(held.anywhere, { key, startTs, kind: 'prewrite' }));
+    (ended < place && !has(surviving.anywhere, { key, startTs, kind: 'prewrite' }));
   const decided = undecided.find(isDecided);
   return decided === undefined ? null : `was already decided on ${decided}`;
 }

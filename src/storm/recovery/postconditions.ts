@@ -21,7 +21,7 @@ import { replicasOn } from './store-data.ts';
 import { tilingProblem, type StormViolation, type Storm } from '../run/storm-run.ts';
 
 /** The maximum time an unsynced write takes to reach the disk. */
-const FLUSHED: Micros = 600_000;
+const FLUSH_TIME: Micros = 600_000;
 /** How long to wait for locks to clear. They expire within seconds, unless a committing client keeps extending the TTL. */
 const LOCKS_GONE_WITHIN: Micros = 30_000_000;
 
@@ -92,7 +92,7 @@ export async function recoveryProblem(storm: Storm, since: Micros): Promise<Stor
 /** The Regions as their leaders see them. */
 export function ledRegions({ replicas, nodes }: World): { store: NodeId; region: Region }[] {
   return Object.values(replicas)
-    .flatMap((held) => Object.values(held))
+    .flatMap((byRegion) => Object.values(byRegion))
     .flatMap(({ store, role, described: region }) =>
       role === 'leader' && region !== null && nodes[store]?.status === 'up'
         ? [{ store, region }]
@@ -112,7 +112,7 @@ export async function resolvedFinalState(
     const request = { type: 'read', keys: [...keys, 'nothing'], at: null } as const;
     const read = keys.length === 0 ? null : await unserved(storm, request);
     if (read !== null) return read;
-    await conductor.advance(conductor.now + FLUSHED);
+    await conductor.advance(conductor.now + FLUSH_TIME);
     const tiling = () => tilingProblem(ledRegions(world).map(({ region }) => region));
     if ((await storm.settle('', () => tiling() === null)) !== null)
       return `progress:leaders: ${tiling()}`;
@@ -164,18 +164,18 @@ export function placementProblems(
   const gap = tilingProblem(led);
   if (gap !== null) return [`progress:leaders: among the Regions that have a leader, ${gap}`];
   const stores = servingStores(world);
-  const votersDue = Math.min(voters, stores.length);
-  const learnersDue = Math.min(learners, stores.length - votersDue);
+  const wantedVoters = Math.min(voters, stores.length);
+  const wantedLearners = Math.min(learners, stores.length - wantedVoters);
   const misplaced = led.flatMap(({ id, peers }) => {
-    const having = (wanted: string) => peers.filter(({ role }) => role === wanted).length;
+    const countOf = (wanted: string) => peers.filter(({ role }) => role === wanted).length;
     const hasData = peers.every(({ storeId, id: peer }) => {
       const replica = world.replicas[storeNode(storeId)]?.[id];
       return stores.includes(storeId) && replica?.peer === peer && replica.initialized;
     });
-    const isDue = having('Voter') === votersDue && having('Learner') === learnersDue;
-    if (hasData && isDue && peers.length === votersDue + learnersDue) return [];
-    const has = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
-    return `progress:replicas: Region ${id} (${has}) should have ${votersDue} voters and ${learnersDue} learners with data, among S${stores.join(', S')}`;
+    const countsMatch = countOf('Voter') === wantedVoters && countOf('Learner') === wantedLearners;
+    if (hasData && countsMatch && peers.length === wantedVoters + wantedLearners) return [];
+    const peerList = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
+    return `progress:replicas: Region ${id} (${peerList}) should have ${wantedVoters} voters and ${wantedLearners} learners with data, among S${stores.join(', S')}`;
   });
   const replicas = stores.flatMap((store) =>
     Object.values(world.replicas[storeNode(store)] ?? {}).map((replica) => ({ ...replica, store })),
@@ -206,10 +206,7 @@ export function leftoversOnDisks(storm: Storm): StormViolation[] {
   );
 }
 
-/**
- * Checks that the Regions and raw keys derived from the journal match what the leaders have, because the UI and later
- * data-loss forecasts rely on them.
- */
+/** Checks that the Regions and raw keys derived from the journal, which the UI and forecasts use, match the leaders'. */
 export function projectionProblems(world: World, { raw }: FinalDiskState): StormViolation[] {
   const projected = Object.values(world.regions);
   const rangesOf = (regions: readonly { readonly region: Region }[]): string[] =>

@@ -17,7 +17,7 @@ import {
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
 /** How long a PD operator's step may take. Without faults, it takes about a second, even with a snapshot. */
-const STEP_WITHIN: Micros = 12_000_000;
+const STEP_TIMEOUT: Micros = 12_000_000;
 
 export const operationsLeft = (world: World): string[] =>
   openOperations(world).map(
@@ -94,11 +94,11 @@ export const stalledOperators = (world: World, faultsEndedAt: Micros): string[] 
   Object.values(world.pd.operators)
     .filter(
       ({ createdAt, stepsAt }) =>
-        world.at - Math.max(faultsEndedAt, createdAt, ...stepsAt) > STEP_WITHIN,
+        world.at - Math.max(faultsEndedAt, createdAt, ...stepsAt) > STEP_TIMEOUT,
     )
     .map(
       (each) =>
-        `progress:operators: ${operatorText(each)} has not moved for ${STEP_WITHIN / 1e6} s of calm`,
+        `progress:operators: ${operatorText(each)} has not moved for ${STEP_TIMEOUT / 1e6} s of calm`,
     );
 
 function operatorText({ plan, step, rejected }: OperatorState): string {
@@ -108,30 +108,31 @@ function operatorText({ plan, step, rejected }: OperatorState): string {
 
 function regionProblem(world: World, region: Region): string | null {
   const { id, peers } = region;
-  const has = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
-  if (leaderOf(world, id) === null) return `progress:leaders: Region ${id} (${has}) has no leader`;
-  const wrong = (text: string) => `progress:replicas: Region ${id} (${has}) ${text}`;
-  if (isJoint(region)) return wrong('is still joint');
+  const roles = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
+  if (leaderOf(world, id) === null)
+    return `progress:leaders: Region ${id} (${roles}) has no leader`;
+  const flaw = (text: string) => `progress:replicas: Region ${id} (${roles}) ${text}`;
+  if (isJoint(region)) return flaw('is still joint');
   const serving = servingStores(world);
   for (const { storeId, id: peer } of peers) {
     if (!serving.includes(storeId))
-      return wrong(`still counts on S${storeId}, which is gone or deleted`);
+      return flaw(`still counts on S${storeId}, which is gone or deleted`);
     const replica = world.replicas[storeNode(storeId)]?.[id];
-    if (replica?.peer !== peer || !replica.initialized) return wrong(`has no data on S${storeId}`);
+    if (replica?.peer !== peer || !replica.initialized) return flaw(`has no data on S${storeId}`);
   }
-  const seats = seatsIn(world, region);
-  if (seats.length === 0) return wrong('is not split at the bounds of its placement rules');
+  const slots = slotsIn(world, region);
+  if (slots.length === 0) return flaw('is not split at the bounds of its placement rules');
   const isLearner = (store: StoreId) =>
     peers.some(({ storeId, role }) => storeId === store && role === 'Learner');
   const fits = (rule: PlacementRule, store: StoreId) =>
     isLearner(store) === (rule.role === 'learner') && allows(world, rule, store);
   const stores = peers.map(({ storeId }) => storeId);
-  return seats.length === peers.length && canSeat(seats, stores, fits)
+  return slots.length === peers.length && canFill(slots, stores, fits)
     ? null
-    : wrong(`should have: ${seats.map(seatName).join(', ')}`);
+    : flaw(`should have: ${slots.map(slotName).join(', ')}`);
 }
 
-const seatName = ({ role, constraints }: PlacementRule): string =>
+const slotName = ({ role, constraints }: PlacementRule): string =>
   [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
 
 /** Checks whether PD has marked the store as a tombstone. Such a store cannot start again, so its disk never changes. */
@@ -147,10 +148,10 @@ export const servingStores = ({ nodes, pd }: World): StoreId[] =>
 
 /** Whether there are enough serving stores to satisfy every placement rule for this range. */
 export const canPlace = (world: World, range: KeyRange): boolean =>
-  canSeat(seatsIn(world, range), servingStores(world), (rule, store) => allows(world, rule, store));
+  canFill(slotsIn(world, range), servingStores(world), (rule, store) => allows(world, rule, store));
 
-/** One entry for each replica that the rules ask for. */
-const seatsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
+/** One slot for each replica that the placement rules require. */
+const slotsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
   rulesOf(pd.rules, range, pd.maxReplicas ?? 0).flatMap((rule) =>
     Array.from({ length: rule.count }, () => rule),
   );
@@ -159,13 +160,13 @@ const allows = ({ pd }: World, { constraints }: PlacementRule, store: StoreId): 
   meetsLabels(pd.stores[store]?.labels ?? [], constraints);
 
 /** Whether each required replica can get its own store. It does not use PD's fit algorithm, since that is under test. */
-function canSeat(
-  [seat, ...others]: readonly PlacementRule[],
+function canFill(
+  [slot, ...others]: readonly PlacementRule[],
   stores: readonly StoreId[],
-  fits: (seat: PlacementRule, store: StoreId) => boolean,
+  fits: (slot: PlacementRule, store: StoreId) => boolean,
 ): boolean {
-  if (seat === undefined) return true;
+  if (slot === undefined) return true;
   if (others.length >= stores.length) return false;
   const without = (store: StoreId) => stores.filter((each) => each !== store);
-  return stores.some((store) => fits(seat, store) && canSeat(others, without(store), fits));
+  return stores.some((store) => fits(slot, store) && canFill(others, without(store), fits));
 }

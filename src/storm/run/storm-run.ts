@@ -90,26 +90,17 @@ export class StormCounts {
   undetermined = 0;
   lateTimeoutNow = 0;
   missingLock = 0;
-  /**
-   * Stale reads, by how they were served: by a follower or learner, by the leader's local data, or by falling back to a
-   * lease read or a quorum read.
-   */
+  /** Stale reads served by a follower or learner, by the leader's local data, or by falling back to a lease or quorum read. */
   staleAtFollowers = 0;
   staleAtLeader = 0;
   staleFellBack = 0;
-  /**
-   * How many stale reads were required to succeed, because each of their keys had a replica that could serve it for the
-   * whole duration of the read.
-   */
+  /** Stale reads that had to succeed, because each of their keys had a replica that could serve it throughout. */
   staleOwed = 0;
 }
 
 /** How long the cluster may take to recover after the faults have ended. */
 const RECOVERY_LIMIT = 120_000_000;
-/**
- * One batch in this many is used to check the optimized hashing and packing of records against the generic code. Checking
- * every batch would make a storm about a third slower.
- */
+/** One batch in this many goes to `fastPathProblem`. Checking every batch would make a storm about a third slower. */
 const BATCHES_PER_SAMPLE = 11;
 
 /** Runs a randomized fault test to its end, lets the cluster recover, and checks the result. */
@@ -139,16 +130,16 @@ export class Storm {
   readonly counts = new StormCounts();
   /** The invariant violations found so far, and other signs of a bug in Loom, such as a panic. */
   readonly breaches: StormViolation[] = [];
-  readonly #bench = new InvariantMonitor();
+  readonly #monitor = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   /**
    * Replicas that the storm told to request a snapshot, and that are still waiting for it. Such a replica acknowledges
    * no entries. If a restarted leader needs it for a majority, that leader can never produce the snapshot. Only
    * restarting the replica breaks this deadlock, so `mend` does that.
    */
-  #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
+  #requesters: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
   /** The latest command's record id if it told a replica to request a snapshot, or else null. */
-  #order: RecordId | null = null;
+  #snapshotCommand: RecordId | null = null;
 
   recordsMax = Infinity;
   knownCause: (violation: Violation) => KnownCause | null = () => null;
@@ -165,17 +156,11 @@ export class Storm {
     edition: number = NEWEST_EDITION,
   ): Promise<Storm> {
     const storm = new Storm();
-    const take = (records: readonly JournalRecord[]): void => {
+    const onRecords = (records: readonly JournalRecord[]): void => {
       storm.#take(records);
       watch(records);
     };
-    storm.#lab = await startInMemory({
-      seed,
-      cluster,
-      edition,
-      onRecords: take,
-      hosts: storm.#hosts,
-    });
+    storm.#lab = await startInMemory({ seed, cluster, edition, onRecords, hosts: storm.#hosts });
     return storm;
   }
 
@@ -192,10 +177,7 @@ export class Storm {
     return new Map(this.#hosts.images());
   }
 
-  /**
-   * Whether the rest of the run would prove nothing: a guarantee has been violated, or a late MsgTimeoutNow has made it
-   * possible to read outdated values.
-   */
+  /** Whether continuing would prove nothing: a guarantee was violated, or a late MsgTimeoutNow allows outdated reads. */
   get isSpoiled(): boolean {
     return this.breaches.length > 0 || this.counts.lateTimeoutNow > 0;
   }
@@ -206,18 +188,18 @@ export class Storm {
 
   #take(records: readonly JournalRecord[]): void {
     this.#operationHistory.observe(records);
-    for (const violation of this.#bench.observe(records)) {
+    for (const violation of this.#monitor.observe(records)) {
       const { judge, record, text } = violation;
       const cause = this.knownCause(violation);
       if (cause === null) this.breaches.push(`${judge} at record ${record}: ${text}`);
       else this.counts[cause] += 1;
     }
-    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? fastPathProblem(records) : null;
-    if (lost !== null) this.breaches.push(lost);
+    const mismatch = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? fastPathProblem(records) : null;
+    if (mismatch !== null) this.breaches.push(mismatch);
     const { counts } = this;
     for (const record of records) {
       const { n, event } = record;
-      this.#noteAsking(record);
+      this.#trackSnapshots(record);
       if (event.type === 'node/panicked')
         this.breaches.push(`record ${n}: ${event.node} stopped with a bug: ${event.message}`);
       else if (event.type === 'node/killed') counts.kills += 1;
@@ -230,18 +212,18 @@ export class Storm {
     }
   }
 
-  #noteAsking({ event, id, cause }: JournalRecord): void {
+  #trackSnapshots({ event, id, cause }: JournalRecord): void {
     if (event.type === 'command/given') {
       const { command } = event;
       const asks = command.type === 'admin' && command.request.type === 'request-snapshot';
-      this.#order = asks ? id : null;
+      this.#snapshotCommand = asks ? id : null;
     } else if (event.type === 'raft/snapshot-requested') {
-      if (cause !== null && this.#order !== null && sameId(cause, this.#order))
-        this.#asking = [...this.#asking, { node: id.node, region: event.region }];
+      if (cause !== null && this.#snapshotCommand !== null && sameId(cause, this.#snapshotCommand))
+        this.#requesters = [...this.#requesters, { node: id.node, region: event.region }];
     } else if (event.type === 'node/booted')
-      this.#asking = this.#asking.filter(({ node }) => node !== event.node);
+      this.#requesters = this.#requesters.filter(({ node }) => node !== event.node);
     else if (event.type === 'raft/snapshot-restored' || event.type === 'raftstore/peer-destroyed')
-      this.#asking = this.#asking.filter(
+      this.#requesters = this.#requesters.filter(
         ({ node, region }) => node !== id.node || region !== event.region,
       );
   }
@@ -256,7 +238,7 @@ export class Storm {
   /** Undoes every fault and stops every load. The nodes in `leftDown` are not restarted. */
   async mend(leftDown: readonly NodeId[] = []): Promise<void> {
     const { conductor, world } = this;
-    for (const { node } of this.#asking) await conductor.give({ type: 'kill', node });
+    for (const { node } of this.#requesters) await conductor.give({ type: 'kill', node });
     for (const { id, status } of Object.values(world.nodes)) {
       await conductor.give({ type: 'disk', node: id, fault: { type: 'none' } });
       if (status === 'paused') await conductor.give({ type: 'resume', node: id });
@@ -273,7 +255,7 @@ export class Storm {
 
   /** Advances time until the condition holds. Returns null, or a violation if that takes longer than `RECOVERY_LIMIT`. */
   async settle(
-    wrong: string,
+    message: string,
     condition: () => boolean,
     meanwhile?: () => Promise<void>,
   ): Promise<StormViolation | null> {
@@ -282,8 +264,8 @@ export class Storm {
     for (;;) {
       await meanwhile?.();
       if (condition()) return null;
-      if (this.isCutOff) return `${wrong} when the storm was cut off`;
-      if (conductor.now >= limit) return `${wrong} after ${RECOVERY_LIMIT / 1_000_000} s of calm`;
+      if (this.isCutOff) return `${message} when the storm was cut off`;
+      if (conductor.now >= limit) return `${message} after ${RECOVERY_LIMIT / 1_000_000} s of calm`;
       await conductor.advance(conductor.now + 100_000);
     }
   }
@@ -301,21 +283,16 @@ export class Storm {
     return last;
   }
 
-  /**
-   * Waits until all replicas have caught up and the Regions cover the key space without gaps or overlaps. Returns what
-   * went wrong, or null.
-   */
+  /** Waits until all replicas have caught up and the Regions cover the key space exactly once. Returns a problem, or null. */
   async level(): Promise<StormViolation | null> {
     const { world } = this;
     const regions = () => Object.values(world.regions).map(({ region }) => region.id);
-    const isLevel = () => regions().every((region) => isRegionCaughtUp(world, region));
+    const isCaughtUp = () => regions().every((region) => isRegionCaughtUp(world, region));
     const led = () => regions().flatMap((region) => leaderOf(world, region)?.described ?? []);
-    return (
-      (await this.settle('the replicas are not equal', isLevel)) ??
-      ((await this.settle('', () => tilingProblem(led()) === null)) === null
-        ? null
-        : tilingProblem(led()))
-    );
+    const lagging = await this.settle('the replicas are not equal', isCaughtUp);
+    if (lagging !== null) return lagging;
+    const timeout = await this.settle('', () => tilingProblem(led()) === null);
+    return timeout === null ? null : tilingProblem(led());
   }
 
   /** The violations so far, including an operation history that is not linearizable. */
@@ -325,6 +302,7 @@ export class Storm {
     return order.verdict === 'violated' ? [...this.breaches, order.text] : this.breaches;
   }
 
+  /** Builds the storm's result, adding the violations in `found`. Also checks the replay, unless `isRunOnce` is set. */
   async judged(found: readonly (StormViolation | null)[], isRunOnce = false): Promise<StormResult> {
     const { conductor, counts } = this;
     const verdict = this.verdict();
@@ -336,9 +314,9 @@ export class Storm {
       records: conductor.records,
       time: conductor.now,
     });
-    const again = isRunOnce ? null : await replayProblem(recording, hash);
+    const replayError = isRunOnce ? null : await replayProblem(recording, hash);
     const cutOff = this.isCutOff ? `the storm was cut off at ${this.recordsMax} records` : null;
-    const all = [...verdict, ...found, cutOff, again];
+    const all = [...verdict, ...found, cutOff, replayError];
     return { breaches: all.filter((problem) => problem !== null), recording, hash, counts };
   }
 }

@@ -100,14 +100,14 @@ export function simplerCommands(command: Command): Command[] {
     return [{ type: 'request', client: command.client, request: ONE_WRITE }];
   if (command.type !== 'request') return [];
   const { request } = command;
-  const asking = (other: typeof request): Command[] => [{ ...command, request: other }];
+  const withRequest = (other: typeof request): Command[] => [{ ...command, request: other }];
   if (request.type === 'cas')
-    return asking({ type: 'put', key: request.key, value: request.value });
-  if (request.type === 'get' && request.read) return asking({ type: 'get', key: request.key });
+    return withRequest({ type: 'put', key: request.key, value: request.value });
+  if (request.type === 'get' && request.read) return withRequest({ type: 'get', key: request.key });
   if (request.type !== 'begin' && request.type !== 'move') return [];
   return (['pessimistic', 'asyncCommit', 'onePc'] as const).flatMap((mode) => {
     const { [mode]: isOn, ...rest } = request;
-    return isOn ? asking(rest) : [];
+    return isOn ? withRequest(rest) : [];
   });
 }
 
@@ -120,7 +120,7 @@ function withoutNode(command: Command, node: NodeId): Command {
 }
 
 /** Reassigns one client's command to another client. */
-function handedOver(command: Command, from: NodeId, to: NodeId): Command {
+function reassigned(command: Command, from: NodeId, to: NodeId): Command {
   if ('client' in command && command.client === from) return { ...command, client: to };
   if ('node' in command && command.node === from) return { ...command, node: to };
   return withoutNode(command, from);
@@ -130,7 +130,7 @@ function handedOver(command: Command, from: NodeId, to: NodeId): Command {
 export function smallerClusters(recording: Recording): Recording[] {
   const { cluster, base } = recording;
   const { stores, clients, settings, broken = [] } = cluster;
-  const on = (changed: ClusterConfig, change = (command: Command) => command): Recording => ({
+  const variant = (changed: ClusterConfig, change = (command: Command) => command): Recording => ({
     ...recording,
     cluster: changed,
     commands: recording.commands.map((timed) => ({ ...timed, command: change(timed.command) })),
@@ -141,26 +141,28 @@ export function smallerClusters(recording: Recording): Recording[] {
     // Keep at least three stores. Fewer cannot tolerate any fault, so the run would fail for a different reason.
     for (let count = 3; count < stores; count++) {
       const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
-      found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));
+      found.push(
+        variant({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)),
+      );
     }
     for (let successor = 1; successor < clients; successor++)
       found.push(
-        on({ ...cluster, clients: clients - 1 }, (command) =>
-          handedOver(command, `c${clients}`, `c${successor}`),
+        variant({ ...cluster, clients: clients - 1 }, (command) =>
+          reassigned(command, `c${clients}`, `c${successor}`),
         ),
       );
   }
   const entries = Object.entries(settings);
-  if (entries.length > 1) found.push(on({ ...cluster, settings: {} }));
+  if (entries.length > 1) found.push(variant({ ...cluster, settings: {} }));
   for (const entry of entries) {
     const others = entries.filter((other) => other !== entry);
-    found.push(on({ ...cluster, settings: Object.fromEntries(others) }));
+    found.push(variant({ ...cluster, settings: Object.fromEntries(others) }));
   }
   const { broken: _broken, ...withoutBroken } = cluster;
   for (const rule of broken) {
     const others = broken.filter((other) => other !== rule);
-    found.push(on(others.length === 0 ? withoutBroken : { ...withoutBroken, broken: others }));
+    found.push(variant(others.length === 0 ? withoutBroken : { ...withoutBroken, broken: others }));
   }
   const { accounts, ...unwatched } = cluster;
-  return accounts === undefined ? found : [...found, on(unwatched)];
+  return accounts === undefined ? found : [...found, variant(unwatched)];
 }

@@ -1,6 +1,5 @@
 // Finds a short run that shows what goes wrong when one protocol rule is disabled. It runs storms (randomized fault
-// tests) until one fails, then shrinks it. If the result is still long, it tries other storms until its budget is used
-// up.
+// tests) until one fails, then shrinks it. If the result is still long, it tries more storms, within a budget.
 
 import { firstHarm, type Reproduction } from './harm.ts';
 import { SHORT_LENGTH, shrink } from './shrink.ts';
@@ -38,10 +37,7 @@ const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The total number of records that storms and shrinker runs may produce after the first failure. */
 const RECORDS_BUDGET = 5_000_000;
-/**
- * How many journal records may be spent looking for a run that fails early. It pays off, because shrinking repeats that
- * run hundreds of times.
- */
+/** The records to spend looking for a run that fails early. This pays off, since shrinking repeats it hundreds of times. */
 const SEARCH_BUDGET = 200_000;
 const SHRINK_BUDGET = 2_500_000;
 
@@ -69,10 +65,7 @@ export async function findFailure(
 const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
   recording.commands.length;
 
-/**
- * Searches for a short run that fails without the rule. `onProgress` may be async, and may return `stop` to accept the
- * best result so far.
- */
+/** Searches for a short run that fails without the rule. `onProgress` may return `stop` to accept the best so far. */
 export async function findReproduction(
   rule: string,
   search: ReproductionSearch,

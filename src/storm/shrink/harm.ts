@@ -1,5 +1,4 @@
-// Detects the harm (the failure) that a reproduction must preserve while it shrinks, and runs a recording until it
-// appears.
+// Detects the harm (the failure) that a shrinking reproduction must preserve, and runs a recording until it appears.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
 import { ClusterLab } from '../../lab/lab.ts';
@@ -63,17 +62,11 @@ export const violationDetector =
             knownCause: knownCauseOf(each),
           });
         for (const { event } of records)
-          if (event.type === 'node/panicked')
-            offer(
-              harmOf(
-                'bug',
-                'no-bug',
-                t('{node} stopped with a bug: {message}', {
-                  node: event.node,
-                  message: event.message,
-                }),
-              ),
-            );
+          if (event.type === 'node/panicked') {
+            const { node, message } = event;
+            const text = t('{node} stopped with a bug: {message}', { node, message });
+            offer(harmOf('bug', 'no-bug', text));
+          }
       },
       look: () => found,
     };
@@ -154,13 +147,13 @@ export interface ShrinkAttempt {
 /** Issues the recording's commands at their times, until the failure appears or the journal has `recordsMax` records. */
 export async function tryRecording(
   recording: Recording,
-  target: HarmDetector,
+  detector: HarmDetector,
   recordsMax = Infinity,
 ): Promise<ShrinkAttempt> {
-  const watch = target(recording);
+  const watcher = detector(recording);
   let trial: ShrinkAttempt = { reproduction: null, records: 0 };
   const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
-    const harm = watch.look(conductor, isEnd);
+    const harm = watcher.look(conductor, isEnd);
     const { records } = conductor;
     if (harm === null && !isEnd && records < recordsMax) return false;
     const reproduction = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };
@@ -169,7 +162,7 @@ export async function tryRecording(
   };
   try {
     const { conductor } = await rebase(recording, null, {
-      onRecords: (records) => watch.take(records),
+      onRecords: (records) => watcher.take(records),
       betweenWindows(running) {
         if (isOver(running, false)) throw new Stopped();
         return null;
@@ -182,14 +175,11 @@ export async function tryRecording(
   return trial;
 }
 
-/**
- * Returns the recording up to its first failure, or null. Violations with an unknown cause take priority over known TiKV
- * flaws.
- */
+/** Returns the recording up to its first failure, or null. Violations of unknown cause come before known TiKV flaws. */
 export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
   const unknown = violationDetector(({ knownCause }) => knownCause === null);
-  for (const target of [unknown, violationDetector(() => true), notLinearizable]) {
-    const { reproduction } = await tryRecording(recording, target);
+  for (const detector of [unknown, violationDetector(() => true), notLinearizable]) {
+    const { reproduction } = await tryRecording(recording, detector);
     if (reproduction !== null) return reproduction;
   }
   return null;

@@ -57,10 +57,7 @@ export interface ReproductionStep {
   /** The journal's length after this step. */
   readonly records: number;
   readonly words: string;
-  /**
-   * The console line. Null for an election, which is not a command but is listed because most reproductions make no sense
-   * without it.
-   */
+  /** The console line. Null for an election, which is listed because most reproductions make no sense without it. */
   readonly line: string | null;
   readonly command: Command['type'] | null;
 }
@@ -78,10 +75,7 @@ function stepWords(command: Command, world: World): string {
   );
 }
 
-/**
- * Describes each step by running the reproduction, because a command's description depends on the cluster's state at the
- * time.
- */
+/** Describes each step by running the reproduction, because the wording depends on the cluster's state at the time. */
 export async function reproductionSteps({
   recording,
 }: Pick<Reproduction, 'recording'>): Promise<ReproductionStep[]> {

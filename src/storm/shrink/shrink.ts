@@ -57,7 +57,7 @@ const PAIRS_MAX = 16;
 const SHAKES = 200;
 const NUDGE: Micros = 300_000;
 /** The units to which command times are rounded. The coarsest one that preserves the failure is used. */
-const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
+const TIME_UNITS: readonly Micros[] = [100_000, 10_000, 1000];
 /** Pauses longer than this are shortened first, because few failures depend on them. */
 const LONG_PAUSE: Micros = 30_000_000;
 const IDLE_MIN: Micros = 200_000;
@@ -89,12 +89,12 @@ class Shrinker {
     this.#onProgress = onProgress;
   }
 
-  get #now(): Recording {
+  get #current(): Recording {
     return this.#best.recording;
   }
 
   get #size(): number {
-    return this.#now.commands.length;
+    return this.#current.commands.length;
   }
 
   get #isSpent(): boolean {
@@ -104,10 +104,10 @@ class Shrinker {
   }
 
   async run(): Promise<ShrinkResult> {
-    const { cluster, commands } = this.#now;
+    const { cluster, commands } = this.#current;
     const hasRuleOff = cluster.broken?.length || commands.some((c) => changesRule(c.command));
     if (hasRuleOff && this.#best.harm.id !== 'condition')
-      this.#blamesRule = await this.#needsRuleOff(this.#now);
+      this.#blamesRule = await this.#needsRuleOff(this.#current);
     await this.#cutLongPauses();
     for (let before = null; before !== this.#best && !this.#isSpent;) {
       before = this.#best;
@@ -153,37 +153,34 @@ class Shrinker {
 
   /** Shortens very long pauses. This pass comes first, so that later runs need not simulate them. */
   async #cutLongPauses(): Promise<void> {
-    let shortened = this.#now;
+    let shortened = this.#current;
     for (let index = 0; index < this.#size; index++) {
       const pause = timeOf(shortened, index) - timeOf(shortened, index - 1);
       if (pause > LONG_PAUSE) shortened = shiftedEarlier(shortened, index, pause - LONG_PAUSE / 3);
     }
-    if (shortened !== this.#now) await this.#try(shortened);
+    if (shortened !== this.#current) await this.#try(shortened);
   }
 
   /** Tries removing all commands of one kind, node or key at once, starting with the largest group. */
   async #dropGroups(): Promise<void> {
     const sizes = new Map<string, number>();
-    for (const { command } of this.#now.commands)
+    for (const { command } of this.#current.commands)
       for (const group of groupsOf(command)) sizes.set(group, (sizes.get(group) ?? 0) + 1);
     for (const [group] of [...sizes].toSorted(([, a], [, b]) => b - a)) {
       if (this.#isSpent) return;
-      const rest = without(this.#now, ({ command }) => groupsOf(command).includes(group));
+      const rest = without(this.#current, ({ command }) => groupsOf(command).includes(group));
       if (rest.commands.length < this.#size - 1) await this.#try(rest);
     }
   }
 
-  /**
-   * Tries removing halves, then quarters, down to single commands. For a long chunk, it first tries cutting out the
-   * chunk's time as well.
-   */
+  /** Tries removing halves, then quarters, down to single commands. For a long chunk, it first tries removing its time too. */
   async #dropChunks(): Promise<void> {
     for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
       // Work backward, so that each removal leaves the earlier part of the run unchanged.
       for (let to = this.#size; to > 0 && !this.#isSpent; to = Math.min(to - size, this.#size)) {
         const from = Math.max(0, to - size);
-        const rest = without(this.#now, (_, index) => index >= from && index < to);
-        const took = timeOf(this.#now, to) - timeOf(this.#now, from);
+        const rest = without(this.#current, (_, index) => index >= from && index < to);
+        const took = timeOf(this.#current, to) - timeOf(this.#current, from);
         const isLong = size > 1 && took >= 1_000_000;
         if (!isLong || !(await this.#try(shiftedEarlier(rest, from, took)))) await this.#try(rest);
       }
@@ -194,7 +191,8 @@ class Shrinker {
     if (this.#size > PAIRS_MAX) return;
     for (let gap = 1; gap < this.#size; gap++)
       for (let first = 0; first + gap < this.#size; first++)
-        if (await this.#try(without(this.#now, (_, i) => i === first || i === first + gap))) return;
+        if (await this.#try(without(this.#current, (_, i) => i === first || i === first + gap)))
+          return;
   }
 
   /** Removes a random command and shifts others in time, because many commands matter only for their effect on timing. */
@@ -205,7 +203,7 @@ class Shrinker {
       const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
       const by = between(rng, 0, 2 * NUDGE) - NUDGE;
       const last = chance(rng, 500_000) ? moved : Infinity;
-      const rest = without(this.#now, (_, index) => index === gone);
+      const rest = without(this.#current, (_, index) => index === gone);
       const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
       if (await this.#try(shaken)) left = SHAKES;
     }
@@ -213,7 +211,7 @@ class Shrinker {
 
   async #simplifyCluster(): Promise<void> {
     for (let tried = 0; !this.#isSpent;) {
-      const candidate = smallerClusters(this.#now)[tried];
+      const candidate = smallerClusters(this.#current)[tried];
       if (candidate === undefined) return;
       if (clusterProblem(candidate.cluster) !== null || !(await this.#try(candidate))) tried += 1;
     }
@@ -221,31 +219,26 @@ class Shrinker {
 
   async #simplifyCommands(): Promise<void> {
     for (let index = 0, tried = 0; !this.#isSpent;) {
-      const timed = this.#now.commands[index];
+      const timed = this.#current.commands[index];
       if (timed === undefined) return;
       const command = simplerCommands(timed.command)[tried];
       if (command === undefined) {
-        index = index + 1;
+        index += 1;
         tried = 0;
-      } else if (!(await this.#try(replaced(this.#now, index, command)))) tried += 1;
+      } else if (!(await this.#try(replaced(this.#current, index, command)))) tried += 1;
     }
   }
 
   /** Shortens the pause before each command, trying the largest cut first. */
   async #shortenIdleTime(): Promise<void> {
     for (let index = 0; index < this.#size && !this.#isSpent; index++) {
-      const pause = timeOf(this.#now, index) - timeOf(this.#now, index - 1);
+      const pause = timeOf(this.#current, index) - timeOf(this.#current, index - 1);
       const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
       for (const left of kept.toSorted((a, b) => a - b)) {
-        const sooner = shiftedEarlier(this.#now, index, Math.floor(pause - left));
+        const sooner = shiftedEarlier(this.#current, index, Math.floor(pause - left));
         // Require the whole reproduction to get shorter, or shrinking would never terminate.
-        if (
-          await this.#try(
-            sooner,
-            Math.min(recordingEnd(sooner) + SLACK, recordingEnd(this.#now) - 1),
-          )
-        )
-          break;
+        const until = Math.min(recordingEnd(sooner) + SLACK, recordingEnd(this.#current) - 1);
+        if (await this.#try(sooner, until)) break;
       }
     }
   }
@@ -253,12 +246,12 @@ class Shrinker {
   /** Rounds the command times where possible, because `2.500` is easier to read and type than `2.473`. */
   async #roundTimes(): Promise<void> {
     for (let index = 0; index < this.#size && !this.#isSpent; index++) {
-      const at = timeOf(this.#now, index);
-      for (const grain of GRAINS) {
-        const round = Math.round(at / grain) * grain;
+      const at = timeOf(this.#current, index);
+      for (const unit of TIME_UNITS) {
+        const round = Math.round(at / unit) * unit;
         if (round === at) break;
-        if (round < timeOf(this.#now, index - 1)) continue;
-        if (await this.#try(retimed(this.#now, (own, i) => (i === index ? round : own)))) break;
+        if (round < timeOf(this.#current, index - 1)) continue;
+        if (await this.#try(retimed(this.#current, (own, i) => (i === index ? round : own)))) break;
       }
     }
   }

@@ -26,18 +26,17 @@ export function actingInPast(session: Session, source: WorldSource): Session {
   /** Applies the action at the past moment being viewed. Does nothing and returns null if the user is viewing the present. */
   const inPast = (act: Act): Promise<RunAnswer | null> => {
     queuedCount += 1;
-    const acting = queue.then(async () => {
+    const result = queue.then(async () => {
       const cut = cutOf(source);
       if (cut === null) return null;
-      // Skip the new-branch notice when branching off a playground cluster, because leaving the playground shows its own
-      // notice.
+      // Skip the new-branch notice when branching off a playground, because leaving the playground shows its own.
       const isCopy = isFollowing(session.state());
       const { answer, switched } = await session.histories.actAt(cut, act);
       if (switched !== null && !isCopy) noteSwitch(session, 'begun', switched);
       return answer;
     });
-    queue = acting.catch(() => undefined).finally(() => (queuedCount -= 1));
-    return acting;
+    queue = result.catch(() => undefined).finally(() => (queuedCount -= 1));
+    return result;
   };
   const isPresent = (): boolean => source.looking === null && queuedCount === 0;
   return {
@@ -59,7 +58,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
 }
 
 /** How long the playhead must stay still before the simulation is replayed up to it in the background. */
-const REST_MS = 120;
+const DEBOUNCE_MS = 120;
 
 /** Replays up to the past moment being viewed before the user acts, so that an action there feels immediate. */
 function prepareWhileViewing(session: Session, source: WorldSource): void {
@@ -69,7 +68,7 @@ function prepareWhileViewing(session: Session, source: WorldSource): void {
   const prepare = (): void => {
     const cut = cutOf(source);
     if (cut === null) return;
-    if (isBusy) return void (cancel = wallClock.after(REST_MS, prepare));
+    if (isBusy) return void (cancel = wallClock.after(DEBOUNCE_MS, prepare));
     isBusy = true;
     // Ignore errors here, because the session's phase already reports them on the page.
     session.histories
@@ -81,7 +80,7 @@ function prepareWhileViewing(session: Session, source: WorldSource): void {
     if (source.looking === seen) return;
     seen = source.looking;
     cancel?.();
-    if (seen?.replaying === false) cancel = wallClock.after(REST_MS, prepare);
+    if (seen?.replaying === false) cancel = wallClock.after(DEBOUNCE_MS, prepare);
   });
 }
 

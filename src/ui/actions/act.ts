@@ -47,9 +47,9 @@ export async function actAll(
   const refusal =
     all.length > 1 && challengeRefusal(all, useScene.getState().live?.source.looking?.records);
   if (refusal) return showStatus('', refusal, true);
-  for (const [place, command] of all.entries()) {
-    const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
-    const result = await (place < setup.length
+  for (const [index, command] of all.entries()) {
+    const mark: Mark | undefined = index > 0 ? { continues: true } : undefined;
+    const result = await (index < setup.length
       ? session.give(command, { ...mark, role: 'setup' })
       : issueLogged(session, command, mark));
     if (!result.ok) return showStatus(lineOf(command), result.reason, true);

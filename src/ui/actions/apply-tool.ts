@@ -33,12 +33,10 @@ export function applyTool(live: Live, target: Entity, keepsTool = false): boolea
   const { tool, toolEnd, toolKept } = useViewer.getState();
   if (tool === null) return false;
   if (target.type === 'node' && needsLinkEnd(tool, toolEnd)) {
-    if (toolEnd !== null && toolEnd !== target.node)
-      return applyTool(
-        live,
-        { type: 'link', from: toolEnd, to: target.node, both: true },
-        keepsTool,
-      );
+    if (toolEnd !== null && toolEnd !== target.node) {
+      const link: Entity = { type: 'link', from: toolEnd, to: target.node, both: true };
+      return applyTool(live, link, keepsTool);
+    }
     setViewer({ toolEnd: target.node });
     return true;
   }
@@ -90,10 +88,7 @@ export function openForm(
   useFormRequest.setState({ isWanted: true, verb, pair });
 }
 
-/**
- * Handles Esc by doing the first of these that applies: deactivate the tool, clear the selection, or return the side
- * panel to “Now”.
- */
+/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to “Now”. */
 export function cancel(): void {
   const { tool, selection } = useViewer.getState();
   if (tool === 'drop') closeSide('messages');
@@ -102,7 +97,6 @@ export function cancel(): void {
   else closeSide(usePanels.getState().side);
 }
 
-/** Issues the commands in order. */
 export function issueAll({ session }: Live, commands: readonly Command[]): void {
   void actAll(session, commands);
 }

@@ -13,11 +13,11 @@ export async function saveRecording(session: Session): Promise<void> {
 
 /** Restarts the cluster from its seed. With `filled`, it gets a leader and the sample keys. */
 export async function startOver(session: Session, filled?: true): Promise<void> {
-  const done = await session.clusters.startOver(filled);
+  const result = await session.clusters.startOver(filled);
   const text = t('The cluster started over with the same seed.');
   // Untranslated: this is shown as a console line.
-  reportResult('start over', done, text);
-  if (!done.ok || session.state().cluster?.canUndo !== true) return;
+  reportResult('start over', result, text);
+  if (!result.ok || session.state().cluster?.canUndo !== true) return;
   const undo = { label: t('Undo start over'), run: () => void undoStartOver(session) };
   showNotice({ text, icon: 'restart', undo });
 }

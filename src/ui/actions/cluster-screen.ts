@@ -63,7 +63,7 @@ export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
 }
 
 export function followClusterScreen(): void {
-  const note = (): void => {
+  const remember = (): void => {
     const route = routeNow();
     if (route.screen === 'bench') lastScreen = { screen: 'bench', view: route.view };
     else if (route.screen === 'first' || route.screen === 'bank')
@@ -73,21 +73,21 @@ export function followClusterScreen(): void {
     if (by === 'address' && route.screen === 'first' && lastScreen.screen !== 'first')
       replaceRoute({ ...route, screen: 'bench' });
   });
-  useNavigation.subscribe(note);
-  note();
+  useNavigation.subscribe(remember);
+  remember();
 }
 
 /** Keeps the selected view and the URL in sync. Waits until the cluster is running, because opening a cluster resets the view. */
 export function followViews(session: Session): void {
-  const toStage = (): void => {
+  const applyRoute = (): void => {
     const route = routeNow();
     if (route.screen !== 'bench' && route.screen !== 'bank') return;
     const name = route.screen === 'bench' ? route.view : undefined;
     if (name !== addressOfView(useViewer.getState().view)) setViewer({ view: viewAt(name) });
   };
   whenRunning(session, () => {
-    toStage();
-    useNavigation.subscribe(toStage);
+    applyRoute();
+    useNavigation.subscribe(applyRoute);
     useViewer.subscribe(({ view }, before) => {
       const route = routeNow();
       const name = addressOfView(view);

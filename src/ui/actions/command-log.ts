@@ -42,9 +42,9 @@ export function historyOf(session: Session): object {
 
 let lastId = 0;
 
-export function updateEntry(id: number, more: Partial<CommandLogEntry>): void {
+export function updateEntry(id: number, changes: Partial<CommandLogEntry>): void {
   useCommandLog.setState(({ entries }) => ({
-    entries: entries.map((entry) => (entry.id === id ? { ...entry, ...more } : entry)),
+    entries: entries.map((entry) => (entry.id === id ? { ...entry, ...changes } : entry)),
   }));
 }
 
@@ -70,17 +70,16 @@ export function logLine(
 
 /** Logs a command that a control has just issued, as if its line had been typed. */
 export function logIssued(session: Session, line: string, result: IssueResult): void {
-  // The newest command record must be this command's, because its records arrive before its response, and the next
-  // command's arrive later.
+  // The newest command record is this command's: its records arrive before its response, and the next command's after.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
-  const answered = logLine(session, line);
-  if (!result.ok) return answered(lineRefused(result, at), result.reason);
+  const complete = logLine(session, line);
+  if (!result.ok) return complete(lineRefused(result, at), result.reason);
   if (record?.event.type !== 'command/given')
-    return answered({ ok: true, kind: 'nothing', at }, '');
+    return complete({ ok: true, kind: 'nothing', at }, '');
   const { command } = record.event;
   const { op } = result;
-  return answered({ ok: true, kind: 'command', line, command, record: record.n, op, at }, '');
+  return complete({ ok: true, kind: 'command', line, command, record: record.n, op, at }, '');
 }
 
 export function clearCommandLog(session: Session): void {

@@ -4,29 +4,29 @@ import { isSameEntity } from '../state/selection/entities.ts';
 import type { Entity } from '../state/selection/viewer-store.ts';
 import { targetOf } from './entity-element.ts';
 
-const having = (name: string, value: string | number): string =>
+const byData = (name: string, value: string | number): string =>
   `[data-${name}="${CSS.escape(String(value))}"]`;
 
 /** Returns CSS selectors for the entity's elements, best match first. */
 function selectorsOf(entity: Entity): string[] {
   switch (entity.type) {
     case 'node':
-      return [having('node', entity.node), having('menu-of', entity.node)];
+      return [byData('node', entity.node), byData('menu-of', entity.node)];
     case 'link': {
       const { from, to, both } = entity;
-      const whole = [having('link', `${from}-${to}`), having('link', `${to}-${from}`)];
-      const oneWay = having('way', `${from}>${to}`);
-      return both ? [...whole, oneWay] : [oneWay, ...whole];
+      const twoWay = [byData('link', `${from}-${to}`), byData('link', `${to}-${from}`)];
+      const oneWay = byData('way', `${from}>${to}`);
+      return both ? [...twoWay, oneWay] : [oneWay, ...twoWay];
     }
     case 'message':
-      return [having('message', entity.id)];
+      return [byData('message', entity.id)];
     // A CSS selector cannot contain a zero byte, so `elementOf` compares the keys.
     case 'key':
       return ['[data-key]'];
     case 'transaction':
-      return [having('txn', entity.startTs)];
+      return [byData('txn', entity.startTs)];
     case 'region':
-      return [`button${having('region', entity.region)}`, having('region', entity.region)];
+      return [`button${byData('region', entity.region)}`, byData('region', entity.region)];
   }
 }
 

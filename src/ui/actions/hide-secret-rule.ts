@@ -18,10 +18,7 @@ const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')}
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
 
-/**
- * Removes the lines that cite a rule's source or how to switch it off, because they would give the rule away just as its
- * name would.
- */
+/** Removes the lines that cite a rule's source or how to switch it off, since they would also give the rule away. */
 function withoutCitations(text: string): string {
   const citations = ALL_RULES.flatMap((rule) =>
     [rule.id, ...switchesOf(rule)].flatMap((name) =>

@@ -13,8 +13,7 @@ import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 type SwitchKind = 'begun' | 'opened' | 'undone';
 
 function undoneWords({ left, dropped, undoneStep }: Switched): string {
-  // Omit the undone command while the broken rule is secret. Only its text is stored, so we cannot tell if it names the
-  // rule.
+  // Omit the undone command while the broken rule is secret. Only its text is stored, and that may name the rule.
   if (isCaseOpen(useScene.getState())) return t('Undone. It never happened.');
   return paragraph([
     t('Undone: {line}. It never happened.', { line: undoneStep ?? left.undone ?? '' }),
@@ -22,18 +21,15 @@ function undoneWords({ left, dropped, undoneStep }: Switched): string {
       ? null
       : t(
           '{count, plural, one {# later command} other {# later commands}} no longer applied: {first}',
-          {
-            count: dropped.length,
-            first: dropped[0],
-          },
+          { count: dropped.length, first: dropped[0] },
         ),
   ]);
 }
 
-function switchWords(how: SwitchKind, switched: Switched): string {
+function switchWords(kind: SwitchKind, switched: Switched): string {
   const history = historyName(switched.history);
-  if (how === 'undone') return undoneWords(switched);
-  if (how === 'opened') return t('You are in {history}.', { history });
+  if (kind === 'undone') return undoneWords(switched);
+  if (kind === 'opened') return t('You are in {history}.', { history });
   return t('{history} begins at {time}\u00a0s. {left} is kept.', {
     history,
     time: shortClock(switched.history.from ?? 0),
@@ -41,25 +37,25 @@ function switchWords(how: SwitchKind, switched: Switched): string {
   });
 }
 
-export function noteSwitch(session: Session, how: SwitchKind, switched: Switched): void {
+export function noteSwitch(session: Session, kind: SwitchKind, switched: Switched): void {
   const { history, left } = switched;
   const label =
-    how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
-  const goBack = async () => noteDone(session, 'opened', await session.histories.open(left.number));
+    kind === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
+  const goBack = () => openHistory(session, left.number);
   const undo = async () => noteDone(session, 'undone', await session.histories.undo());
   const more =
-    how === 'undone' ? [{ label: t('The one before, too'), run: () => void undo() }] : [];
+    kind === 'undone' ? [{ label: t('The one before, too'), run: () => void undo() }] : [];
   showNotice({
-    text: switchWords(how, switched),
-    icon: how === 'undone' ? 'undo' : 'branch',
+    text: switchWords(kind, switched),
+    icon: kind === 'undone' ? 'undo' : 'branch',
     isAboutCluster: true,
     buttons: history === left ? [] : [{ label, run: () => void goBack() }, ...more],
   });
 }
 
 /** Reports the result of a history switch, including a refusal. */
-export function noteDone(session: Session, how: SwitchKind, done: Read<Switched>): void {
-  if (done.ok) noteSwitch(session, how, done);
+export function noteDone(session: Session, kind: SwitchKind, done: Read<Switched>): void {
+  if (done.ok) noteSwitch(session, kind, done);
   else showNotice({ text: done.reason, ...REFUSED });
 }
 

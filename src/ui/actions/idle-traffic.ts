@@ -27,20 +27,20 @@ function hasOnlyEndlessTraffic({ clients }: World): boolean {
 }
 
 export function stopIdleTraffic({ session, source }: Live): void {
-  let touchedAt = wallClock.now();
+  let activeAt = wallClock.now();
   let labCalls = session.timesDriven();
-  const touch = (): void => void (touchedAt = wallClock.now());
-  for (const type of INPUT_EVENTS) addEventListener(type, touch, { capture: true, passive: true });
+  const wake = (): void => void (activeAt = wallClock.now());
+  for (const type of INPUT_EVENTS) addEventListener(type, wake, { capture: true, passive: true });
   session.subscribe(() => session.state().playing && closeNotice(TOPIC));
   session.onRecords({
     reset() {
-      touch();
+      wake();
       closeNotice(TOPIC);
     },
     records() {
-      if (labCalls !== session.timesDriven()) touch();
+      if (labCalls !== session.timesDriven()) wake();
       labCalls = session.timesDriven();
-      if (wallClock.now() - touchedAt < IDLE_MS || !session.runsByItself()) return;
+      if (wallClock.now() - activeAt < IDLE_MS || !session.runsByItself()) return;
       if (session.state().playground !== null || !hasOnlyEndlessTraffic(source.live)) return;
       session.stop();
       showNotice({

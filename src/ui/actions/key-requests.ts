@@ -28,10 +28,7 @@ export function ifNoFreeClient(world: World): string | undefined {
     : undefined;
 }
 
-/**
- * Returns the sorted keys that can serve as accounts. Raw sample keys count, because a transfer first makes them
- * transactional.
- */
+/** The sorted keys that can serve as accounts. Raw sample keys count, since a transfer first makes them transactional. */
 export const accountNames = (world: World): Bytes[] =>
   keysAfterConversion(world)
     .flatMap(({ space, key, value }) => (space === 'txn' && isBalance(value) ? key : []))

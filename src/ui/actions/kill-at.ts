@@ -19,10 +19,7 @@ import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
-/**
- * Returns the accounts for the transfer during which the client will be killed. If there are none, it is killed in its
- * next commit.
- */
+/** The accounts for the transfer in which the client will be killed. With none, it is killed in its next commit. */
 export function accountsFor(
   world: World,
   client: NodeId,
@@ -48,12 +45,10 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   setViewer({ selection: null, panelOpen: false });
   if (isChallengeOpen(useScene.getState())) {
     // Do not clean up automatically in a challenge, where every command counts against the student's budget.
-    if (!isAlive(world, client))
-      return showStatus(
-        line,
-        paragraph([t('{client} is dead.', { client }), advice('restart', t('Restart it first.'))]),
-        true,
-      );
+    if (!isAlive(world, client)) {
+      const dead = t('{client} is dead.', { client });
+      return showStatus(line, paragraph([dead, advice('restart', t('Restart it first.'))]), true);
+    }
   } else if (transfers.some((txn) => txn.client === client)) {
     const problem = await cleanUp(live, client, keys);
     if (problem !== null) return showStatus(line, problem, true);
@@ -80,11 +75,11 @@ async function cleanUp(
     if (problem !== null) return problem;
   }
   const first = await run(quiet);
-  const isHeld = () =>
+  const isLocked = () =>
     bankOf(source.live, source.liveAt(), accounts).accounts.some(
       ({ state }) => state === 'locked' || state === 'expired',
     );
-  if (first !== null || !isHeld()) return first;
+  if (first !== null || !isLocked()) return first;
   const keys = accounts.map(wordOf).join(' ');
   // Untranslated: this is a console line.
   return (await run('wait 4s')) ?? (await run(`read ${keys}`)) ?? run(quiet);

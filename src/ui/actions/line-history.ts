@@ -28,7 +28,7 @@ export function addLine(cluster: string, line: string): void {
   else unstored.set(cluster, lines);
   const byAge = itemsOf(KIND)
     .map(({ key }) => ({ key, at: Number(readLocal('localStorage', key)?.['at']) || 0 }))
-    .toSorted((one, other) => other.at - one.at);
+    .toSorted((a, b) => b.at - a.at);
   for (const { key } of byAge.slice(CLUSTERS_MAX)) removeLocal(key);
 }
 

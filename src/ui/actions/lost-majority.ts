@@ -16,10 +16,8 @@ export function recoveryWithout(world: World, statuses: readonly string[]): Reco
   const stores: StoreId[] = Object.values(world.nodes)
     .filter(({ kind, status }) => kind === 'store' && statuses.includes(status))
     .map(({ number }) => number);
-  if (
-    stores.length === 0 ||
-    Object.values(world.regions).every(({ region }) => canElect(region, stores))
-  )
-    return null;
+  const canAllElect = () =>
+    Object.values(world.regions).every(({ region }) => canElect(region, stores));
+  if (stores.length === 0 || canAllElect()) return null;
   return { type: 'remove-failed-stores', stores, timeout: RECOVERY_TIMEOUT };
 }

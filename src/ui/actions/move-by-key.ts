@@ -15,7 +15,7 @@ export function moveByKey(
   if (key === 'Home') lookBack.to(lookBack.begins());
   else if (key === 'End') lookBack.backToNow();
   else if (by === undefined) return false;
-  // After now there is nothing to look at.
+  // The playhead cannot move forward from the present.
   else if (by < 0 || lookBack.looking !== null) lookBack.by(isLargeStep ? by * 10 : by);
   return true;
 }

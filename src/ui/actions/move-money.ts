@@ -33,7 +33,7 @@ interface TellerButton {
   readonly busy: boolean;
 }
 
-/** Returns the clients that get a transfer button. */
+/** Returns the tellers: the clients that get a transfer button. */
 export function tellersOf(world: World, keys: readonly Bytes[]): TellerButton[] {
   const bank = bankOf(world, world.at, keys);
   return bank.tellers.map(({ client, deadSince, op }) => ({
@@ -55,12 +55,10 @@ export async function startTransfer(
   keys = pinsNow(),
 ): Promise<void> {
   const direction = directionOf(bankOf(source.world, source.shownAt(), keys));
-  if (direction !== null)
-    // Untranslated: it is a console line.
-    await runLine(
-      session,
-      `${clientPrefix(client)}move ${AMOUNT} ${wordOf(direction.from)} ${wordOf(direction.to)}`,
-    );
+  if (direction === null) return;
+  const { from, to } = direction;
+  // Untranslated: it is a console line.
+  await runLine(session, `${clientPrefix(client)}move ${AMOUNT} ${wordOf(from)} ${wordOf(to)}`);
 }
 
 /** Reads all accounts at a single timestamp. */

@@ -68,8 +68,8 @@ async function open({ session, source }: Live): Promise<void> {
   const { phase } = session.state();
   if (isLockedOut(phase) || !canHostBank(source.live)) {
     const { warning, buttons } = await returnOffer(session);
-    const made = await session.clusters.create({ name: t('The bank'), ...PLAN });
-    if (!made.ok) return showStatus('', made.reason, true);
+    const created = await session.clusters.create({ name: t('The bank'), ...PLAN });
+    if (!created.ok) return showStatus('', created.reason, true);
     showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
   // Wait for a response first, because until then `source.live` still describes the previous cluster.
@@ -90,12 +90,12 @@ async function fill(live: Live): Promise<string | null> {
   const world = (): World => live.source.live;
   const run = (...lines: string[]) => runSetup(live, lines, { isOpening: true });
   const clients = Object.keys(world().clients).length < 2 ? ['join c2'] : [];
-  const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
+  const funding = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';
   const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
   const settled = 'wait until {quiet() && operators().length == 0}';
   const problem =
-    (await run(...clients, ...opened, quiet, ...split, settled)) ??
+    (await run(...clients, ...funding, quiet, ...split, settled)) ??
     (await run(...spreadLeaders(world()), settled, ...readsOf(world()), settled));
   // Spread the leaders again, because PD acts on slightly stale counts and may have put both on one store.
   return problem ?? run(...spreadLeaders(world()), settled);
@@ -103,12 +103,12 @@ async function fill(live: Live): Promise<string | null> {
 
 /** Puts the two leaders on different stores, to make it obvious that no store can do the transfer alone. */
 function spreadLeaders(world: World): string[] {
-  const [one, other] = ACCOUNTS.map((key) => leaderOfKey(world, key));
+  const [first, second] = ACCOUNTS.map((key) => leaderOfKey(world, key));
   const region = regionOfKey(world, ACCOUNTS[1]);
-  const free = storesOf(world).find((store) => store !== one);
-  return one !== other || other === null || region === null || free === undefined
+  const free = storesOf(world).find((store) => store !== first);
+  return first !== second || second === null || region === null || free === undefined
     ? []
-    : [`transfer-leader r${region} ${free} at ${other}`];
+    : [`transfer-leader r${region} ${free} at ${second}`];
 }
 
 /** Returns one read per client, to warm up the clients' Region caches. */

@@ -25,7 +25,7 @@ export async function openRecording(
     : await recordScript(name, text);
   if (!read.ok) return read;
   const done = await withReturnOffer(session, () =>
-    isPlaygroundRun(text) ? openedAtItsEnd(session, text) : session.importRecording(read.recording),
+    isPlaygroundRun(text) ? openPaused(session, text) : session.importRecording(read.recording),
   );
   if (!done.ok) return done;
   if (routeKindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
@@ -38,11 +38,8 @@ export async function openRecording(
   return done;
 }
 
-/**
- * Opens a playground run and keeps it paused. Its client program is not in the file, so if time continued, the program
- * would seem to die mid-call.
- */
-async function openedAtItsEnd(session: Live['session'], text: string): Promise<Done> {
+/** Opens a playground run paused. Its client program is not in the file, and would seem to die mid-call if time ran. */
+async function openPaused(session: Live['session'], text: string): Promise<Done> {
   const { playing } = session.state();
   session.stop();
   const done = await session.importRecording(text);

@@ -31,8 +31,8 @@ export async function openAsSchedule(live: Live, rest?: { readonly crashes: true
   const { visit } = useNavigation.getState();
   const { scheduleFromTable } = await import('../../schedules/from-table.ts');
   if (!isCurrent(visit)) return;
-  const taken = scheduleFromTable(live.source.world, rest);
-  if (!taken.ok) showStatus('', taken.reason, true);
-  else if (await leaveForSchedule(taken, rest && { crashes: taken.died ?? true }))
-    showAnswer(taken.note, false);
+  const result = scheduleFromTable(live.source.world, rest);
+  if (!result.ok) showStatus('', result.reason, true);
+  else if (await leaveForSchedule(result, rest && { crashes: result.died ?? true }))
+    showAnswer(result.note, false);
 }

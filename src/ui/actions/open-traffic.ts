@@ -47,31 +47,31 @@ function needsTraffic({ route, by }: Navigation): boolean | null {
   return isOwn ? false : null;
 }
 
-function switchTo(live: Live, toTraffic: boolean, isDue = (): boolean => true): void {
+function switchTo(live: Live, toTraffic: boolean, isWanted = (): boolean => true): void {
   const { session } = live;
   const work = async (): Promise<void> => {
-    if (!isDue() || toTraffic === hasTraffic(session) || session.state().playground !== null)
+    if (!isWanted() || toTraffic === hasTraffic(session) || session.state().playground !== null)
       return;
     if (toTraffic) wasPlaying = session.state().playing;
-    // A cluster that was left stopped must not run for a few frames.
+    // Stop before switching, or a cluster that the user left paused would run for a few frames.
     else if (!wasPlaying) session.stop();
     setViewer({ selection: null, tool: null, region: null });
     closeSheet();
     const done = await session.switchCluster(toTraffic ? trafficOptions() : null);
     if (!done.ok) return showNotOpened(toTraffic ? t('Traffic') : t('your cluster'), done.reason);
     if (toTraffic || wasPlaying) session.play();
-    if (toTraffic) offerStart(live);
+    if (toTraffic) offerStartOver(live);
   };
   const thisSwitch = asWork('traffic', Promise.resolve(switching).then(work))
     .catch(reportFailure)
     .then(() => {
       if (switching === thisSwitch) switching = null;
-      showInAddress(session);
+      syncAddress(session);
     });
   switching = thisSwitch;
 }
 
-function offerStart({ session, source }: Live): void {
+function offerStartOver({ session, source }: Live): void {
   // Skip the notice for a fresh cluster, whose only command is the one that started the traffic.
   if (source.live.deeds.list.length === 1) return;
   showNotice({
@@ -82,7 +82,7 @@ function offerStart({ session, source }: Live): void {
   });
 }
 
-function showInAddress(session: Session): void {
+function syncAddress(session: Session): void {
   const { cluster } = session.state();
   const route = routeNow();
   if (switching !== null || cluster === null) return;
@@ -93,14 +93,14 @@ export function followTraffic(live: Live): void {
   const { session } = live;
   const opening = useNavigation.getState();
   if (opening.by === 'address' && isInTraffic(opening.route))
-    whenRunning(session, () => hasTraffic(session) && offerStart(live));
+    whenRunning(session, () => hasTraffic(session) && offerStartOver(live));
   onVisit((navigation) => {
     const toTraffic = needsTraffic(navigation);
     // Skip the switch during page load, because the session then opens the URL's cluster by itself.
     if (toTraffic === null || session.state().cluster === null) return;
     switchTo(live, toTraffic, () => isCurrent(navigation.visit));
   });
-  useNavigation.subscribe(() => showInAddress(session));
+  useNavigation.subscribe(() => syncAddress(session));
   let shown: string | undefined;
   const followCluster = (): void => {
     const { cluster } = session.state();
@@ -109,7 +109,7 @@ export function followTraffic(live: Live): void {
     if (cluster.isTraffic) noteTraffic(cluster.id);
     if (cluster.isTraffic && switching === null && routeKindOf(routeNow()) === 'cluster')
       replaceRoute({ ...routeNow(), screen: 'bench' });
-    showInAddress(session);
+    syncAddress(session);
   };
   session.subscribe(followCluster);
   followCluster();

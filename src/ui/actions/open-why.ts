@@ -121,10 +121,10 @@ function moveTo({ source }: Live, summary: WhySummary, index: number | null): vo
   chosen = index;
   const step = index === null ? undefined : summary.steps[index];
   if (step !== undefined) source.lookBack.to(step.at);
-  mark(summary, index);
+  highlight(summary, index);
 }
 
-function mark({ steps, trace }: WhySummary, current: number | null): void {
+function highlight({ steps, trace }: WhySummary, current: number | null): void {
   const marks = { steps: steps.map(({ at }) => at), current, op: trace?.op ?? null };
   useWhyMarks.setState({ marks: { ...marks, show: showWhyStep } });
   const step = current === null ? undefined : steps[current];
@@ -147,7 +147,9 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
       if (source.looking === null && !source.lookBack.isLive) return undefined;
       const isThere = chosen !== null && summary.steps[chosen]?.at === source.shownAt();
       const current = isThere ? chosen : null;
-      return current === useWhyMarks.getState().marks?.current ? undefined : mark(summary, current);
+      return current === useWhyMarks.getState().marks?.current
+        ? undefined
+        : highlight(summary, current);
     }),
     useNavigation.subscribe((now) => {
       const hasLeft = now.visit !== visit || isOnBench(now.route) !== isBench;
@@ -188,8 +190,7 @@ export function closeWhy(): void {
   live.source.lookBack.backToNow();
   closeSide('why');
   if (useViewer.getState().selection === null) setViewer({ panelOpen: false });
-  // Remove the question from the URL only if the user is still on the same screen. After navigation, the URL belongs to
-  // the new screen and may contain a different question.
+  // Remove the question from the URL only on the same screen. A new screen's URL may contain a different question.
   if (isCurrent(visit)) closeLayer('why');
   const isShown = isCurrent(visit) || routeKindOf(routeNow()) === 'cluster';
   if (wasPlaying && isShown) live.session.play();

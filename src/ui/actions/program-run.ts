@@ -20,16 +20,13 @@ export function isPlaygroundRun(text: string): boolean {
 /** The end time of the most recently opened playground run. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/**
- * Switches to the workbench to show a playground run's calls or a Traffic run's charts, without changing the user's saved
- * screen preference.
- */
+/** Shows a playground run's calls or a Traffic run's charts on the workbench, without changing the saved preference. */
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
-  const needsTools =
+  const needsWorkbench =
     isRun || (source.live.settings['cpu.request-time'] > 0 && routeNow().screen === 'first');
-  if (!needsTools || routeKindOf(routeNow()) !== 'cluster') return;
+  if (!needsWorkbench || routeKindOf(routeNow()) !== 'cluster') return;
   replaceRoute({ screen: 'bench' });
   setViewer({ view: null });
 }

@@ -52,9 +52,9 @@ export const openPuzzle = (puzzle: Puzzle): void =>
   navigate({ screen: 'puzzle', source: sourceOf(puzzle) });
 
 export function openPuzzleText(text: string): Done {
-  const kept = storePuzzle(text);
-  if (kept.ok) openPuzzle(kept.puzzle);
-  return kept;
+  const stored = storePuzzle(text);
+  if (stored.ok) openPuzzle(stored.puzzle);
+  return stored;
 }
 
 /** Downloads the puzzle as YAML. If `typed` is given, that text is saved verbatim to preserve the author's comments. */

@@ -15,11 +15,8 @@ export function reportResult(line: string, done: Done, words: string): void {
 
 export async function undoStartOver(session: Session): Promise<void> {
   const done = await session.clusters.undoStartOver();
-  reportResult(
-    'undo',
-    done,
-    t('Your earlier run is back. It goes on from its disks, as after a power cut.'),
-  );
+  const text = t('Your earlier run is back. It goes on from its disks, as after a power cut.');
+  reportResult('undo', done, text);
 }
 
 /** Saves one of a cluster's stored histories as a file. */
@@ -30,7 +27,6 @@ export async function saveHistory(session: Session, cluster: string, key: string
   return showStatus('save the history', read.reason, true);
 }
 
-/** Downloads text or bytes as a file. */
 export function download(
   text: string | Uint8Array<ArrayBuffer>,
   name: string,

@@ -16,10 +16,7 @@ export interface ReturnOffer {
   readonly recording?: string | null;
 }
 
-/**
- * Builds the button that returns to the current cluster. Call it before switching, because a switch discards an in-memory
- * cluster unless its recording was saved.
- */
+/** Builds the button that returns to the current cluster. Call it before a switch, which discards an in-memory cluster. */
 export async function returnOffer(session: Session): Promise<ReturnOffer> {
   const { phase, cluster, storage } = session.state();
   if (cluster === null || isLockedOut(phase)) return { buttons: [], warning: null };

@@ -59,17 +59,15 @@ const isSelected = (kinds: readonly EventCategory[], kind: EventCategory | null)
 export async function runToNext({ session, source }: Live): Promise<void> {
   const { kinds, running } = useRunUntil.getState();
   if (running !== null) return;
-  if (kinds.length === 0)
-    return showStatus(
-      '',
-      t('No event is notable. Choose some under “Step by” in the speed menu.'),
-      true,
-    );
+  if (kinds.length === 0) {
+    const text = t('No event is notable. Choose some under “Step by” in the speed menu.');
+    return showStatus('', text, true);
+  }
   const { looking } = source;
-  const kept = session.kept();
+  const records = session.kept();
   if (looking !== null) {
-    const found = kept
-      .slice(Math.max(0, looking.records - (kept[0]?.n ?? 0)))
+    const found = records
+      .slice(Math.max(0, looking.records - (records[0]?.n ?? 0)))
       .find(({ event }) => isSelected(kinds, categoryOf(event)));
     if (found !== undefined) return source.lookBack.toRecord(found.n);
     source.lookBack.backToNow();
@@ -81,20 +79,15 @@ export async function runToNext({ session, source }: Live): Promise<void> {
 /** Moves the playhead back to the previous notable event. */
 export function lookAtPrevious({ session, source }: Live): void {
   const { kinds } = useRunUntil.getState();
-  const kept = session.kept();
+  const records = session.kept();
   const shown = source.looking?.records ?? source.live.records;
-  const before = shown - 1 - (kept[0]?.n ?? 0);
+  const before = shown - 1 - (records[0]?.n ?? 0);
   // Skip events at the current instant, because they are already on screen.
-  const found = kept
+  const found = records
     .slice(0, Math.max(0, before))
     .findLast(({ at, event }) => at < source.shownAt() && isSelected(kinds, categoryOf(event)));
-  if (found === undefined)
-    return showStatus(
-      '',
-      t('There is no {kind} before this moment.', { kind: kindWords(kinds) }),
-      true,
-    );
-  return source.lookBack.toRecord(found.n);
+  if (found !== undefined) return source.lookBack.toRecord(found.n);
+  showStatus('', t('There is no {kind} before this moment.', { kind: kindWords(kinds) }), true);
 }
 
 /** Delays the progress notice, so that it does not flash up during short runs. */
@@ -131,8 +124,6 @@ export async function runUntil(
 
 function noEventWords(kind: string, { why, timedOutAfter }: UntilAnswer & { met: false }): string {
   if (timedOutAfter === undefined) return why;
-  return t('No {kind} happened in the next {time}.', {
-    kind,
-    time: duration(timedOutAfter * 1000),
-  });
+  const time = duration(timedOutAfter * 1000);
+  return t('No {kind} happened in the next {time}.', { kind, time });
 }

@@ -25,7 +25,7 @@ export async function runTyped(
   options?: LineOptions,
 ): Promise<RunAnswer> {
   const recovery = mayAdvise('unsafe') ? recoveryIn(line, source.world) : null;
-  // Untranslated: This is a console line.
+  // Untranslated: this is a console line.
   const lineToRun =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
   const otherKind = otherKindNote(source.world, readLine(line, namesOf(source.world)));
@@ -42,10 +42,7 @@ export async function runTyped(
   return answer;
 }
 
-/**
- * Shows a warning until the user runs another line or changes screens. It has its own topic, so that the command's notice
- * does not replace it.
- */
+/** Shows a warning until the next line or screen. It has its own topic, so the command's notice does not replace it. */
 function warn(text: string): void {
   showNotice({ topic: WARNING, text });
   const stop = useNavigation.subscribe(({ visit }, before) => {
@@ -55,10 +52,7 @@ function warn(text: string): void {
   });
 }
 
-/**
- * Returns the unsafe recovery that a typed line requests, if any, so that the page can show the data loss and ask for
- * confirmation.
- */
+/** The unsafe recovery that a typed line requests, if any. The page shows the data loss and asks for confirmation. */
 function recoveryIn(line: string, world: World): ViewerState['recovery'] {
   const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;

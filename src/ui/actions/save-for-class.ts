@@ -7,17 +7,15 @@ import { readOwnFile } from '../platform/own-files.ts';
 import { download } from './report-and-save.ts';
 
 export const packingFailure = (error: unknown): string =>
-  t('Loom could not pack the page: {reason}. Check the network.', {
-    reason: errorText(error),
-  });
+  t('Loom could not pack the page: {reason}. Check the network.', { reason: errorText(error) });
 
 /** Resolves with a sentence that reports the result. `stem` is the file name without its extension. */
 export async function saveForClass(content: ClassContent, stem: string): Promise<string> {
   try {
-    const made = await classFile(content, readOwnFile);
-    if (!made.ok) return made.reason;
+    const file = await classFile(content, readOwnFile);
+    if (!file.ok) return file.reason;
     const name = `${stem}.html`;
-    download(made.html as Uint8Array<ArrayBuffer>, name, 'text/html');
+    download(file.html as Uint8Array<ArrayBuffer>, name, 'text/html');
     return t('Saved {name}. Mail it or post it. It opens with a double-click, also offline.', {
       name,
     });

@@ -27,18 +27,18 @@ export type ScheduleRoute = RouteTo<'schedule'>;
 export const BLANK = 'new';
 
 function pageEdition(): number {
-  const named = Number(new URLSearchParams(pageSearch()).get('edition'));
-  return Number.isInteger(named) && named >= FIRST_EDITION && named < NEWEST_EDITION
-    ? named
+  const requested = Number(new URLSearchParams(pageSearch()).get('edition'));
+  return Number.isInteger(requested) && requested >= FIRST_EDITION && requested < NEWEST_EDITION
+    ? requested
     : NEWEST_EDITION;
 }
 
 /** Reads the schedule's unvalidated text and mode from the route. An empty source means the first example. */
-export function writtenAt({ source, mode: named }: ScheduleRoute): Read<WrittenPlan> {
-  const mode = MODES.find((each) => each === named);
-  if (named !== undefined && mode === undefined)
+export function writtenAt({ source, mode: requested }: ScheduleRoute): Read<WrittenPlan> {
+  const mode = MODES.find((each) => each === requested);
+  if (requested !== undefined && mode === undefined)
     return refuse(
-      t('`{word}` is not a mode. Use {modes}.', { word: named, modes: listed(MODES, 'or') }),
+      t('`{word}` is not a mode. Use {modes}.', { word: requested, modes: listed(MODES, 'or') }),
     );
   if (source.startsWith(SCHEDULE_MARK)) {
     const read = readScheduleLink(source);

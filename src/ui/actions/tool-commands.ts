@@ -18,7 +18,6 @@ import type { Entity, Tool } from '../state/selection/viewer-store.ts';
 type ToolTarget = 'store' | 'link' | 'message';
 
 interface ToolKind {
-  /** The tool's label. */
   readonly word: string;
   readonly icon: IconName;
   /** The keyboard shortcut, as displayed. */
@@ -187,8 +186,8 @@ function onNode(
     case 'disk-stuck':
     case 'disk-lying': {
       const fault = DISK_FAULTS[tool];
-      const has = world.nodes[node]?.diskFault.type === fault.type;
-      return [{ type: 'disk', node, fault: has ? { type: 'none' } : fault }];
+      const hasFault = world.nodes[node]?.diskFault.type === fault.type;
+      return [{ type: 'disk', node, fault: hasFault ? { type: 'none' } : fault }];
     }
     case 'skew': {
       const clock = world.nodes[node]?.clock;
@@ -222,16 +221,14 @@ type LinkTarget = Extract<Entity, { type: 'link' }>;
 
 function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[] | null {
   const { from, to, both } = target;
-  const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
   const usual = newLink(world, from, to);
+  const link = world.links[linkKey(from, to)] ?? usual;
   switch (tool) {
     case 'cut':
       return cutCommands(world, target);
     case 'slow': {
-      const isSlow = link.latency >= slowed(usual.latency);
-      const timing = isSlow
-        ? { latency: usual.latency, jitter: usual.jitter }
-        : { latency: slowed(usual.latency), jitter: usual.jitter };
+      const slow = slowed(usual.latency);
+      const timing = { latency: link.latency >= slow ? usual.latency : slow, jitter: usual.jitter };
       return [
         both ? { type: 'latency', a: from, b: to, ...timing } : linkCommand({ ...link, ...timing }),
       ];

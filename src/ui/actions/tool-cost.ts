@@ -1,5 +1,4 @@
-// Describes what using a fault tool would cost the cluster. It is separate because the first screen needs the tools, but
-// not this text.
+// Describes what a fault tool would cost the cluster. It is separate so that the first screen need not load this text.
 
 import type { StableWorld } from '../../projections/state/world.ts';
 import { costWords, type LossCost } from '../../projections/topics/status/cost-words.ts';

@@ -36,10 +36,10 @@ export async function runLine(
   { keepsSelection = false, showsAnswer = false }: LineOptions = {},
 ): Promise<{ readonly said: ConsoleResult; readonly answer: RunAnswer }> {
   const closeSelection = selectionCloser();
-  const answered = logLine(session, line);
+  const complete = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
-  const said = answerLineOf(line, answer);
-  answered(answer, said.answer);
+  const said = consoleResultOf(line, answer);
+  complete(answer, said.answer);
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) illustrate(answer.look);
   setViewer({ said });
@@ -48,7 +48,7 @@ export async function runLine(
 }
 
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */
-const LONGEST_ANSWER = 200;
+const NOTICE_LENGTH_MAX = 200;
 
 function needsNotice(answer: RunAnswer, said: ConsoleResult): boolean {
   if (!answer.ok) return true;
@@ -57,7 +57,7 @@ function needsNotice(answer: RunAnswer, said: ConsoleResult): boolean {
     return false;
   return (
     (answer.kind === 'text' || answer.kind === 'link') &&
-    lengthInLetters(said.answer) <= LONGEST_ANSWER &&
+    lengthInLetters(said.answer) <= NOTICE_LENGTH_MAX &&
     !said.answer.includes('\n')
   );
 }
@@ -80,7 +80,7 @@ function illustrate(look: QueryResult): void {
   if (look.type === 'comparison') showComparison(look.comparison);
 }
 
-const answerLineOf = (line: string, answer: RunAnswer): ConsoleResult => ({
+const consoleResultOf = (line: string, answer: RunAnswer): ConsoleResult => ({
   line: answer.ok && answer.kind === 'command' ? answer.line : line,
   answer: answerWords(answer),
   refused: !answer.ok,

@@ -16,15 +16,11 @@ export interface WhatIfSubject {
   readonly question?: string;
 }
 
-/**
- * Returns the index of the chosen command, or else of the last fault up to that time. Returns −1 if there are only
- * automatic setup commands.
- */
+/** The index of the chosen command, or else of the last fault up to that time. It is −1 if there is only setup. */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
   const matchers: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),
-    // Match a kill to its `kill-at` command, because the timeline marks when the client died, not when the kill was
-    // scheduled.
+    // Match a kill to its `kill-at` command, because the timeline marks when the client died, not when that was set up.
     ({ command: each }) =>
       command?.type === 'kill' && each.type === 'kill-at' && each.node === command.node,
     // Fall back to ignoring the time, because an incident case study names the command but not when it was issued.

@@ -51,10 +51,7 @@ export function queryAt({ session }: Live, world: World, now: Micros): Query {
   return { world, records, now, violations, firstEdition: session.state().edition };
 }
 
-/**
- * Explains a selection. For an event or an operation, the answer uses the whole history up to the present. For anything
- * else, it describes the moment on the screen.
- */
+/** Explains a selection: an event or operation using the whole history, and anything else as of the moment shown. */
 export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   const { source } = live;
   const usesFullHistory =
@@ -64,17 +61,17 @@ export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   const query = queryAt(live, world, now);
   const subject = subjectOf(selection, world, regionNow(live));
   const answer = why(query, subject);
-  if (subject.type === 'region') return joined(answer, why(query, { ...subject, type: 'route' }));
+  if (subject.type === 'region') return merged(answer, why(query, { ...subject, type: 'route' }));
   if (subject.type !== 'store' || !world.settings['resolved-ts.enable']) return answer;
   const safeTs = why(query, { ...subject, type: 'safe-ts' });
   const lag = safeTs.claims.find((claim) => claim.type === 'safe-ts');
   if (lag === undefined) return answer;
   // A lagging safe-ts matters more than the replica's role, so its explanation comes first.
-  return lag.isLate ? joined(safeTs, answer) : joined(answer, safeTs);
+  return lag.isLate ? merged(safeTs, answer) : merged(answer, safeTs);
 }
 
 /** Merges two explanations by appending the second one's reasons and steps to the first. */
-function joined(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
+function merged(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
   const more = chain.filter((step) => !first.chain.some(({ n }) => n === step.n));
   return { ...first, reasons: [...first.reasons, ...reasons], chain: [...first.chain, ...more] };
 }

@@ -17,20 +17,20 @@ async function loadLanguage(): Promise<void> {
 }
 
 /** Opens the session early. Resolves to null unless the page starts on the static placeholder screen. */
-async function headStart(language: Promise<void>): Promise<OpenedSession | null> {
+async function openEarly(language: Promise<void>): Promise<OpenedSession | null> {
   const { openSession } = await atStartup(() => import('../../browser/page/session.ts'));
   await language;
   return hasEarlyScreen() ? openSession(openingQuery(), '', { filled: true }) : null;
 }
 
 /** The longest wait for the font, so that a stalled download cannot block the page. */
-const FONT_WITHIN_MS = 1500;
+const FONT_TIMEOUT_MS = 1500;
 
 const fontLoaded = (): Promise<unknown> =>
   new Promise((resolve) => {
     // Untranslated: it names a font.
     document.fonts.load('1em "Inter Variable"').then(resolve, resolve);
-    wallClock.after(FONT_WITHIN_MS, () => resolve(null));
+    wallClock.after(FONT_TIMEOUT_MS, () => resolve(null));
   });
 
 async function boot(): Promise<void> {
@@ -41,7 +41,7 @@ async function boot(): Promise<void> {
     await language;
     return startEmbed();
   }
-  const opening = headStart(language);
+  const opening = openEarly(language);
   // Download the font and the engine first, so that the text stops shifting sooner and the engine loads before the views.
   if (document.querySelector('.early') !== null) await fontLoaded();
   const { startPage } = await atStartup(() => import('./main.tsx'));

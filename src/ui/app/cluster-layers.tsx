@@ -38,8 +38,7 @@ export function ClusterLayers(): ReactNode {
   const opened = useViewer((viewer) => viewer.opened?.what);
   const { why, whatIf } = useRoute((route) => route);
   const hasTrace = useRoute(tracedIn) !== undefined;
-  // Keep the “What if” dialog closed while a lesson is fast-forwarding to a step, because some of its commands have not
-  // run yet.
+  // Keep “What if” closed while a lesson is fast-forwarding to a step, because some of its commands have not run yet.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);

@@ -9,10 +9,7 @@ const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */
 const VISITS_MAX = 50;
 
-/**
- * Saves and restores scroll positions. Render it after the page and inside the same `Loading`, so that the page exists
- * when its effect runs.
- */
+/** Saves and restores scroll positions. Render it after the page, in the same `Loading`, so its effect finds the page. */
 export function KeepScroll({ visit }: { readonly visit: string }): null {
   useLayoutEffect(() => {
     const stored = readLocal('sessionStorage', KEY)?.[visit];
@@ -29,12 +26,12 @@ export function KeepScroll({ visit }: { readonly visit: string }): null {
       const all = Object.entries({ ...readLocal('sessionStorage', KEY), [visit]: tops });
       writeLocal('sessionStorage', KEY, Object.fromEntries(all.slice(-VISITS_MAX)));
     };
-    const stop = new AbortController();
-    const { signal } = stop;
+    const controller = new AbortController();
+    const { signal } = controller;
     addEventListener('scroll', onScroll, { capture: true, passive: true, signal });
     addEventListener('pagehide', save, { signal });
     return () => {
-      stop.abort();
+      controller.abort();
       save();
     };
   }, [visit]);

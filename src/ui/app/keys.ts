@@ -16,7 +16,7 @@ const MOVES_BY_ARROWS =
   '[role="slider"], [role="tree"], [role="grid"], [role="tablist"], [role="radiogroup"], [role="toolbar"], [role="feed"], .event-rows';
 
 /** Checks whether the focused element handles this key itself. */
-function isTaken(target: EventTarget | null, key: string): boolean {
+function handlesKey(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement) && !(target instanceof SVGElement)) return false;
   if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]:not(svg)') !== null)
     return true;
@@ -62,7 +62,7 @@ export function listenToClusterKeys(live: Live): () => void {
     const shortcut = shortcutOf(event);
     if (shortcut === null) return null;
     // Alt plus a number switches the view even while a field has focus.
-    const isFree = event.altKey || !(event.defaultPrevented || isTaken(event.target, event.key));
+    const isFree = event.altKey || !(event.defaultPrevented || handlesKey(event.target, event.key));
     return isFree ? handlerOf(live, shortcut) : null;
   });
   return () => {

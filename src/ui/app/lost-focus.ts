@@ -24,25 +24,20 @@ const WAIT_MS = 150;
  * The last focused element, followed by its ancestors. It is null until the user navigates with Tab or Enter, or presses
  * Enter in a dialog. A click resets it. It outlives the listeners, which can be restarted.
  */
-let trail: readonly HTMLElement[] | null = null;
-/**
- * The control that last received Enter, and its ancestors. This covers palette and screen reader users, who may never
- * press Tab.
- */
-let entered: readonly HTMLElement[] | null = null;
+let focusPath: readonly HTMLElement[] | null = null;
+/** The control that last received Enter, and its ancestors. Palette and screen reader users may never press Tab. */
+let enterPath: readonly HTMLElement[] | null = null;
 
-const trailOf = (event: Event): HTMLElement[] =>
+const pathOf = (event: Event): HTMLElement[] =>
   event.composedPath().filter((each) => each instanceof HTMLElement);
 
 const isLost = (): boolean => document.activeElement === document.body;
 
-/**
- * Restores lost focus, usually to the nearest heading. A heading tells the user where they are, and pressing Enter on it
- * again does nothing.
- */
+/** Restores lost focus, usually to the nearest heading, which tells users where they are and ignores a second Enter. */
 function restore(): void {
-  if (trail === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS)) return;
-  const [last, ...ancestors] = trail;
+  if (focusPath === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS))
+    return;
+  const [last, ...ancestors] = focusPath;
   // A control that is only hidden or disabled for a while gets the focus back afterward.
   if (last?.isConnected) return last.focus({ preventScroll: true });
   const headings = ancestors
@@ -58,27 +53,27 @@ function restore(): void {
 export function restoreLostFocus(): Cancel {
   const restoring = throttled(restore);
   const checkFocus = (): void => {
-    if (trail?.length && isLost()) restoring.request(WAIT_MS);
+    if (focusPath?.length && isLost()) restoring.request(WAIT_MS);
   };
   const observer = new MutationObserver(checkFocus);
   const observe = (): void => observer.observe(document.body, CHANGES);
   const onScreenChange = (): void => {
-    trail ??= entered;
-    if (trail !== null) observe();
+    focusPath ??= enterPath;
+    if (focusPath !== null) observe();
     checkFocus();
   };
   onScreenChange();
-  const stopArriving = useNavigation.subscribe(({ visit }, before) => {
+  const unsubscribe = useNavigation.subscribe(({ visit }, before) => {
     if (visit !== before.visit) onScreenChange();
   });
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
-    if (key === 'Enter' && !isLost()) entered = trailOf(event);
+    if (key === 'Enter' && !isLost()) enterPath = pathOf(event);
     // Treat Enter in a dialog like a navigation, because a dialog such as “New cluster” can change the screen.
     if (key === 'Enter' && isInside(event, '.dialog')) onScreenChange();
     if (key !== 'Tab' || isInPopup(target)) return;
     // Forget the last focused element, so that focus is not pulled back if Tab moves it out of the page.
-    trail = [];
+    focusPath = [];
     observe();
   };
   const stop = new AbortController();
@@ -86,18 +81,18 @@ export function restoreLostFocus(): Cancel {
   watchKeys(onKey, stop.signal);
   addEventListener('focusin', noteFocus, options);
   addEventListener('focus', checkFocus, options);
-  addEventListener('pointerdown', () => (trail = entered = null), options);
+  addEventListener('pointerdown', () => (focusPath = enterPath = null), options);
   return () => {
     stop.abort();
-    stopArriving();
+    unsubscribe();
     observer.disconnect();
     restoring.cancel();
   };
 }
 
 function noteFocus(event: FocusEvent): void {
-  if (trail === null || isInPopup(event.target)) return;
-  trail = trailOf(event);
+  if (focusPath === null || isInPopup(event.target)) return;
+  focusPath = pathOf(event);
 }
 
 const isInPopup = (target: EventTarget | null): boolean =>

@@ -62,32 +62,28 @@ const fontScaleOf = (query: URLSearchParams): number =>
 /** A playground page always opens live and is not cached offline, because it must match its server's build. */
 const isPlayground = (): boolean => new URLSearchParams(pageSearch()).has('playground');
 
-type HeadStart = Promise<OpenedSession | null>;
+type EarlySession = Promise<OpenedSession | null>;
 
-async function openPage(headStart: HeadStart): Promise<Session> {
+async function openPage(earlySession: EarlySession): Promise<Session> {
   const query = new URLSearchParams(pageSearch());
   if (query.has('type')) enlargeType(fontScaleOf(query));
   if (query.has('still')) {
     const { waitForStaticPage } = await import('./static-page.ts');
     return waitForStaticPage();
   }
-  // Use in-memory storage in a SCORM package. All packages on a learning platform share one origin, so they would share a
-  // stored cluster too.
+  // Use in-memory storage in a SCORM package, or all packages on a platform would share one origin's stored cluster.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
   const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficOptions() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
   const { session, showLab, end } =
-    (await headStart) ?? (await openSession(search, linkToOpen(), { filled, traffic }));
+    (await earlySession) ?? (await openSession(search, linkToOpen(), { filled, traffic }));
   showLab();
   endWhenCached(session, end);
   return session;
 }
 
 let sharedCode: Promise<unknown> | undefined;
-/**
- * Loads the code and styles that every screen except the static placeholder needs. If a download fails, only the styles
- * are awaited.
- */
+/** Loads the code and styles that all screens but the static placeholder need. If a download fails, awaits only the styles. */
 const loadCommon = (): Promise<unknown> =>
   (sharedCode ??= Promise.all([
     import('../styles.ts'),
@@ -95,10 +91,10 @@ const loadCommon = (): Promise<unknown> =>
   ]));
 
 /** The longest wait for an idle callback, because an animating page on a slow machine may never be idle. */
-const IDLE_WITHIN_MS = 300;
+const IDLE_TIMEOUT_MS = 300;
 
 const idle = (): Promise<void> =>
-  new Promise((resolve) => wallClock.whenIdle(IDLE_WITHIN_MS, resolve));
+  new Promise((resolve) => wallClock.whenIdle(IDLE_TIMEOUT_MS, resolve));
 
 /** Renders the page, and resolves once the remaining code may be loaded. */
 async function draw(live: Live, render: () => void): Promise<void> {
@@ -112,7 +108,7 @@ async function draw(live: Live, render: () => void): Promise<void> {
   }
 }
 
-async function start(root: Root, headStart: HeadStart): Promise<void> {
+async function start(root: Root, earlySession: EarlySession): Promise<void> {
   // Show a stalled download on a full page, because no notice can offer “Try again” before the first render.
   const stopWatching = useUpdates.subscribe(({ isStalled }) => {
     if (!isStalled) return;
@@ -134,7 +130,7 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     // Prefetch the workbench's code while the cluster starts.
     if (isOnBench(routeNow()))
       tryOnce(() => import('../screens/workbench/bench.tsx')).catch(() => undefined);
-    const session = await openPage(headStart);
+    const session = await openPage(earlySession);
     if (!isPlayground()) persistClock(session);
     const source = new WorldSource(session);
     const live = { session: actingInPast(persistOnUse(session), source), source };
@@ -176,12 +172,12 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
   }
 }
 
-export function startPage(headStart: HeadStart): void {
+export function startPage(earlySession: EarlySession): void {
   const root = document.getElementById('root');
   // The check in index.html sets `outdated` to a warning if the browser is old.
   const { outdated } = document.documentElement.dataset;
   if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
   followLanguage();
   window.loomTest = TEST_HOOKS;
-  if (root !== null) void asWork('startup', start(createRoot(root), headStart));
+  if (root !== null) void asWork('startup', start(createRoot(root), earlySession));
 }

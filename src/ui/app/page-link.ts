@@ -1,5 +1,4 @@
-// Opens links to a moment in a run. A followed link is removed from the URL, so that a reload or Forward does not follow
-// it again.
+// Opens links to a moment in a run, and removes them from the URL so that a reload or Forward does not reopen them.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
@@ -21,13 +20,13 @@ function removeLink(): void {
 
 /** Opens run links that are pasted into the address bar later. The session has already opened the initial one. */
 export function followLinks(session: Session, source: WorldSource): void {
-  const arrive = (): void => {
+  const onOpened = (): void => {
     showCallsIfAny(source);
     void import('../actions/lesson/replay-run.ts').then(({ offerReplay }) =>
       offerReplay({ session, source }),
     );
   };
-  if (linkToOpen() !== '') whenRunning(session, arrive);
+  if (linkToOpen() !== '') whenRunning(session, onOpened);
   removeLink();
   useNavigation.subscribe(() => {
     const link = linkToOpen();
@@ -35,6 +34,6 @@ export function followLinks(session: Session, source: WorldSource): void {
     removeLink();
     void import('../actions/return-offer.ts')
       .then(({ withReturnOffer }) => withReturnOffer(session, () => session.openLink(link)))
-      .then(({ ok }) => ok && arrive());
+      .then(({ ok }) => ok && onOpened());
   });
 }

@@ -1,6 +1,6 @@
 // Renders the screen for the current route, loading each screen's code on demand.
 
-import { useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, type ReactNode, type PropsWithChildren } from 'react';
 import { t } from '../../language/translate.ts';
 import { prefetch, lazily } from '../components/lazy-component.ts';
 import { deferred } from '../components/deferred.ts';
@@ -36,9 +36,7 @@ const ClassLinks = lazily(() => import('../screens/teachers/class-links.tsx'), '
 const LessonEditor = lazily(
   () => import('../screens/authoring/lesson-editor.tsx'),
   'LessonEditor',
-  {
-    prefetch: false,
-  },
+  { prefetch: false },
 );
 const RunSheet = lazily(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
 const Handouts = lazily(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
@@ -74,7 +72,7 @@ const ExperimentTask = lazily(
 );
 
 /** Sets `data-layout`, so that the style sheets know whether this is a phone. */
-function useLayoutMark(): void {
+function useLayoutAttribute(): void {
   const { phone } = useScreenKind();
   useLayoutEffect(() => {
     document.documentElement.dataset['layout'] = phone ? 'phone' : 'desk';
@@ -85,7 +83,7 @@ export function Screen() {
   const live = useLive();
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => prefetch(HelpDialog), []);
-  useLayoutMark();
+  useLayoutAttribute();
   return (
     <>
       <Loading failed={renderNothing}>
@@ -203,7 +201,7 @@ export function BesideEditor({ children }: { children: ReactNode }) {
 /** The screen shown when the user's cluster cannot run, for example in a second tab. `children` explains why. */
 export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   const isPage = useRoute(routeKindOf) === 'page';
-  useLayoutMark();
+  useLayoutAttribute();
   return (
     <>
       <WholeScreen>{isPage ? <Page /> : children}</WholeScreen>
@@ -214,15 +212,9 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
 }
 
 /** Wraps a lesson in a workshop's slides. They sit outside the screen so that they stay mounted when its cluster changes. */
-export function SlidesAround({
-  route,
-  children,
-}: {
-  route: RouteTo<'slides'>;
-  children: ReactNode;
-}) {
+export function SlidesAround({ route, children }: PropsWithChildren<{ route: RouteTo<'slides'> }>) {
   useEffect(() => prefetch(Present), []);
-  useLayoutMark();
+  useLayoutAttribute();
   return (
     <WholeScreen>
       <Workshop route={route} lesson={children} help={<Help />} />
@@ -232,9 +224,9 @@ export function SlidesAround({
 
 function Frame() {
   const route = useRoute((now) => now);
-  const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
+  const isChallenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
   if (routeKindOf(route) === 'page') return <Page />;
-  if (route.present === true && !challenge) return <Present />;
+  if (route.present === true && !isChallenge) return <Present />;
   if (isOnBench(route)) return <Bench palette={<Palette />} />;
   return <LearnScreen />;
 }

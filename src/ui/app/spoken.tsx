@@ -47,13 +47,13 @@ function describeCluster(world: World, _now: Micros, region: RegionId) {
   };
 }
 
-/** The maximum number of in-flight messages to list. There can be thousands, so only the oldest are listed. */
-const MOST_MESSAGES = 40;
+/** There can be thousands of messages in flight, so only the oldest are listed. */
+const MESSAGES_MAX = 40;
 
 function inFlight(world: World, now: Micros): string[] {
   const listed: string[] = [];
   for (const flight of world.flights) {
-    if (listed.length === MOST_MESSAGES) break;
+    if (listed.length === MESSAGES_MAX) break;
     if (isHeartbeat(flight.kind) || isBackground(flight.message) || flight.sentAt > now) continue;
     const loss = pendingLossWords(flight);
     const message = t('{label}, {from} to {to}{isHeld, select, true {, held} other {}}', {
@@ -71,8 +71,7 @@ export const Spoken = memo(function Spoken() {
   const description = useModel(describeCluster);
   const isInScene = useInScene();
   const userActs = useIsUserActing();
-  // Do not announce the headline on the start screen, in presentation mode or during a lesson's script, which announce
-  // their own text.
+  // Do not announce the headline on the start screen, in a presentation or during a lesson's script: they have their own.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
   const isAnnouncing = hasHeadline && userActs;
   return (
@@ -97,9 +96,7 @@ export const Spoken = memo(function Spoken() {
   );
 });
 
-/**
- * Lists the messages in flight. It is a separate component so that its frequent updates do not rerender other lists.
- */
+/** Lists the messages in flight. It is a separate component so that its frequent updates do not rerender other lists. */
 function Messages() {
   const { playing } = useSessionState();
   return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
@@ -111,9 +108,7 @@ const Exact = () => items(useModel(inFlight));
 
 const SAMPLE_EVERY_MS = 1000;
 
-/**
- * Renders the messages in flight while time runs. It updates only once a second, so that a screen reader can keep up.
- */
+/** Renders the messages in flight while time runs. It updates only once a second, so that a screen reader can keep up. */
 function Sampled() {
   const { source } = useLive();
   const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
@@ -140,9 +135,9 @@ function SpokenSelection() {
  */
 function SpokenHeadline() {
   const { what, then } = useNarration();
-  const [said, setSaid] = useState({ what, words: '' });
+  const [announced, setAnnounced] = useState({ what, words: '' });
   const sample = useEffectEvent(() => {
-    if (what !== said.what) setSaid({ what, words: paragraph([what, then]) });
+    if (what !== announced.what) setAnnounced({ what, words: paragraph([what, then]) });
   });
   useEffect(() => every(SAMPLE_EVERY_MS, () => sample()), []);
   return (
@@ -153,7 +148,7 @@ function SpokenHeadline() {
       // Demos read this attribute while a panel replaces the visible headline.
       data-headline={paragraph([what, then])}
     >
-      {said.words}
+      {announced.words}
     </div>
   );
 }

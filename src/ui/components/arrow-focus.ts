@@ -13,11 +13,11 @@ export const ARROW_STEPS: Readonly<Record<string, number>> = {
 export const focusByArrows =
   (selector: string) =>
   (event: KeyboardEvent<HTMLElement>): void => {
-    const by = ARROW_STEPS[event.key];
-    if (by === undefined) return;
+    const step = ARROW_STEPS[event.key];
+    if (step === undefined) return;
     const all = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
-    const place = all.findIndex((each) => each === event.target);
-    if (place < 0) return;
+    const index = all.findIndex((each) => each === event.target);
+    if (index < 0) return;
     event.preventDefault();
-    all[place + by]?.focus();
+    all[index + step]?.focus();
   };

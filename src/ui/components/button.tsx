@@ -5,10 +5,7 @@ import { Hint } from './hint.tsx';
 import { Icon, type IconName } from './icon.tsx';
 
 interface ButtonProps extends ComponentProps<'button'> {
-  /**
-   * One or more of `small`, `primary`, `danger`, `bare` and `plain`, or exactly one of `text`, `chip` and `link`.
-   * (components/controls.css)
-   */
+  /** Any of `small`, `primary`, `danger`, `bare` and `plain`, or just one of `text`, `chip` and `link`. See controls.css. */
   readonly look?: string;
   readonly icon?: IconName | undefined;
   readonly iconSize?: number;

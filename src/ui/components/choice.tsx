@@ -31,10 +31,10 @@ export function Choice<T extends string>({
       <Select.Portal>
         <Select.Content className="menu floating" position="popper" sideOffset={4}>
           <Select.Viewport>
-            {options.map(([each, words, means]) => (
+            {options.map(([each, text, description]) => (
               <Select.Item key={each} value={each} className="menu-item">
-                <Select.ItemText>{words}</Select.ItemText>
-                <span className="menu-aside">{means}</span>
+                <Select.ItemText>{text}</Select.ItemText>
+                <span className="menu-aside">{description}</span>
               </Select.Item>
             ))}
           </Select.Viewport>

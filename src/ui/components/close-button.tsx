@@ -2,7 +2,7 @@
 
 import { Button } from './button.tsx';
 
-/** `closes` is the accessible name, which says what the button closes. */
+/** `label` is the accessible name, which says what the button closes. */
 export const CloseButton = ({ closes, onClose }: { closes: string; onClose: () => void }) => (
   <Button look="bare small" icon="close" aria-label={closes} onClick={onClose} />
 );

@@ -98,8 +98,8 @@ export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
 /** A CSS cursor with an icon beside the pointer. It is dark with a light halo, so it shows on any background. */
 export function iconCursor(name: IconName): string {
   // Untranslated: it is SVG.
-  const lines = (colour: string, width: number) =>
-    `<g fill="none" stroke="${colour}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"><path d="M1 1l6 2-4 4z"/><path transform="translate(9 9)" d="${PATHS[name]}"/></g>`;
+  const lines = (color: string, width: number) =>
+    `<g fill="none" stroke="${color}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"><path d="M1 1l6 2-4 4z"/><path transform="translate(9 9)" d="${PATHS[name]}"/></g>`;
   // Untranslated: it is SVG.
   const picture = `<svg xmlns="http://www.w3.org/2000/svg" width="28" height="28" viewBox="0 0 28 28">${lines('#fbfaf7', 5)}${lines('#1b1f24', 1.7)}</svg>`;
   return `url("data:image/svg+xml,${encodeURIComponent(picture)}") 1 1`;

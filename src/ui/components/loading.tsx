@@ -27,7 +27,7 @@ const failedBoundaries = new Set<Loading>();
 /** Retries all failed downloads and resets all error boundaries, because several components may need the same chunk. */
 export function tryAgain(): void {
   retryDownloads();
-  for (const place of failedBoundaries) place.reset();
+  for (const boundary of failedBoundaries) boundary.reset();
 }
 
 /** A `failed` handler for an optional part that the user did not ask for. */
@@ -73,10 +73,10 @@ export class Loading extends Component<Props, State> {
   }
 
   override render(): ReactNode {
-    const { children, withScreen, whileLoading, failed, ...place } = this.props;
+    const { children, withScreen, whileLoading, failed, ...slot } = this.props;
     const { caught } = this.state;
     if (caught !== null)
-      return failed ? failed(caught.error) : <PartFailed {...place} {...caught} retry={tryAgain} />;
+      return failed ? failed(caught.error) : <PartFailed {...slot} {...caught} retry={tryAgain} />;
     if (withScreen) return children;
     return (
       <Suspense fallback={<Pending>{whileLoading ?? <span hidden />}</Pending>}>

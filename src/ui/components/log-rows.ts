@@ -60,9 +60,9 @@ export interface RowMarks {
 }
 
 export function marksOf(line: ListLine, columns: readonly NodeId[]): RowMarks {
-  const places = line.nodes.map((node) => columns.indexOf(node)).filter((place) => place >= 0);
-  const [acts = null, ...others] = places;
-  return { acts, others: [...new Set(others)].filter((place) => place !== acts) };
+  const indexes = line.nodes.map((node) => columns.indexOf(node)).filter((index) => index >= 0);
+  const [acts = null, ...others] = indexes;
+  return { acts, others: [...new Set(others)].filter((index) => index !== acts) };
 }
 
 /** The range of rows to render: those in view plus a margin. A scroll position past the end is clamped. */
@@ -73,7 +73,7 @@ export function rowsInView(
 ): { readonly from: number; readonly to: number } {
   const fit = Math.ceil(scroll.height / rowHeight);
   const first = Math.min(Math.floor(scroll.top / rowHeight), Math.max(0, count - fit));
-  return { from: Math.max(0, first - AROUND), to: Math.min(count, first + fit + AROUND) };
+  return { from: Math.max(0, first - OVERSCAN), to: Math.min(count, first + fit + OVERSCAN) };
 }
 
-const AROUND = 8;
+const OVERSCAN = 8;

@@ -35,7 +35,7 @@ export function Modal(props: ModalProps) {
   } = props;
   // Radix returns focus only to its own trigger component, which these dialogs do not use.
   const opener = useRef<Element | null>(null);
-  const noteOpener = (event: Event): void => {
+  const saveOpener = (event: Event): void => {
     opener.current = document.activeElement;
     rest.onOpenAutoFocus?.(event);
   };
@@ -45,14 +45,14 @@ export function Modal(props: ModalProps) {
       opener.current.focus();
   };
   return (
-    <Dialog.Root open={open} onOpenChange={(now) => !now && onClose()}>
+    <Dialog.Root open={open} onOpenChange={(isOpen) => !isOpen && onClose()}>
       <Dialog.Portal>
         <Dialog.Overlay className="veil" />
         <Dialog.Content
           className={`dialog floating ${className}`}
           {...(about === undefined && { 'aria-describedby': undefined })}
           {...rest}
-          onOpenAutoFocus={noteOpener}
+          onOpenAutoFocus={saveOpener}
           onCloseAutoFocus={returnFocus}
         >
           <Dialog.Title className="dialog-title">{title}</Dialog.Title>

@@ -29,23 +29,23 @@ function showModal(dialog: HTMLDialogElement): () => void {
 
 export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props): ReactNode {
   const isDownload = error instanceof NotLoaded;
-  const words = isDownload
+  const text = isDownload
     ? t('This part of Loom could not be loaded.')
     : t('This part of Loom could not be shown.');
-  const again = (
-    <Button icon="restart" hint={isSmall ? words : undefined} onClick={retry}>
+  const retryButton = (
+    <Button icon="restart" hint={isSmall ? text : undefined} onClick={retry}>
       {t('Try again')}
     </Button>
   );
-  if (isSmall) return again;
+  if (isSmall) return retryButton;
   const message = (
     <div className="part-failed" role="alert" style={{ gridArea: area }}>
       <p>
-        {words}
+        {text}
         {!isDownload && <small>{String(error)}</small>}
       </p>
       <div className="button-row page-actions">
-        {again}
+        {retryButton}
         {also}
         {onClose && <Button onClick={onClose}>{t('Close')}</Button>}
       </div>
@@ -57,7 +57,7 @@ export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props
     <dialog
       role="dialog"
       className="floating part-dialog"
-      aria-label={words}
+      aria-label={text}
       ref={showModal}
       onCancel={onClose}
     >

@@ -1,5 +1,4 @@
-// Finds where a heading may wrap in a script without spaces. Browsers would break after any character, even inside a
-// word.
+// Finds where a heading may wrap in a script without spaces. Browsers would otherwise break even inside a word.
 
 import { unbreakablePieces, WIDE } from '../../language/line-breaks.ts';
 

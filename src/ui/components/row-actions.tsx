@@ -15,18 +15,19 @@ interface Props {
 }
 
 export function RowActions({ ariaLabel, confirm, disabled, onDelete, children }: Props) {
-  const [asking, setAsking] = useState(false);
+  const [confirming, setConfirming] = useState(false);
+  const cancel = () => setConfirming(false);
   return (
     <>
-      {asking ? (
-        <Button look="small" onClick={() => setAsking(false)}>
+      {confirming ? (
+        <Button look="small" onClick={cancel}>
           {t('Cancel')}
         </Button>
       ) : (
         children
       )}
-      {asking ? (
-        <Button look="small danger" onClick={() => void onDelete().then(() => setAsking(false))}>
+      {confirming ? (
+        <Button look="small danger" onClick={() => void onDelete().then(cancel)}>
           {confirm}
         </Button>
       ) : (
@@ -35,7 +36,7 @@ export function RowActions({ ariaLabel, confirm, disabled, onDelete, children }:
           icon="trash"
           aria-label={ariaLabel}
           disabled={disabled}
-          onClick={() => setAsking(true)}
+          onClick={() => setConfirming(true)}
         />
       )}
     </>

@@ -24,25 +24,25 @@ export function useRowWindow<Box extends HTMLElement>(count: number, options: Op
     isFollowing.current = anchor === 'newest' && top + height >= scrollHeight - rowHeight;
     setScroll((old) => (old.top === top && old.height === height ? old : { top, height }));
   }, [anchor, rowHeight]);
-  const settle = useCallback(() => {
+  const syncScroll = useCallback(() => {
     if (box.current !== null && isFollowing.current)
       box.current.scrollTop = box.current.scrollHeight;
     onScroll();
   }, [onScroll]);
   useLayoutEffect(() => {
     // Measuring forces a layout, so skip it unless the list is following new rows.
-    if (count > 0 && isFollowing.current) settle();
-  }, [count, settle]);
+    if (count > 0 && isFollowing.current) syncScroll();
+  }, [count, syncScroll]);
   useEffect(() => {
-    const observer = new ResizeObserver(settle);
+    const observer = new ResizeObserver(syncScroll);
     if (box.current !== null) observer.observe(box.current);
     return () => observer.disconnect();
-  }, [settle]);
-  const reveal = (at: number) => {
+  }, [syncScroll]);
+  const reveal = (index: number) => {
     if (box.current === null) return;
-    const start = at * rowHeight;
-    const least = start + rowHeight - box.current.clientHeight;
-    box.current.scrollTop = Math.max(least, Math.min(box.current.scrollTop, start));
+    const start = index * rowHeight;
+    const minTop = start + rowHeight - box.current.clientHeight;
+    box.current.scrollTop = Math.max(minTop, Math.min(box.current.scrollTop, start));
   };
   const rows = rowsInView(scroll, rowHeight, count);
   return { ...rows, ...scroll, box, onScroll, reveal, rowHeight };

@@ -6,9 +6,9 @@ import { useEffect, useLayoutEffect, useRef, type PointerEvent as PressEvent } f
 /** A movement shorter than this many pixels counts as a click, because a finger never holds quite still. */
 export const CLICK_THRESHOLD = 6;
 
-type Place = Pick<MouseEvent, 'x' | 'y'>;
+type Position = Pick<MouseEvent, 'x' | 'y'>;
 
-export const isStill = (from: Place, to: Place): boolean =>
+export const isStill = (from: Position, to: Position): boolean =>
   Math.hypot(to.x - from.x, to.y - from.y) < CLICK_THRESHOLD;
 
 export interface DragPointer<E extends Element = Element> {
@@ -43,14 +43,14 @@ export function useDrag<E extends Element = Element, State = void>(
 ): (event: PressEvent<E>) => void {
   const latest = useRef(options);
   useLayoutEffect(() => void (latest.current = options));
-  const current = useRef<AbortController>(null);
-  useEffect(() => () => current.current?.abort(), []);
+  const active = useRef<AbortController>(null);
+  useEffect(() => () => active.current?.abort(), []);
   return (press) => {
     if (press.button !== 0) return;
     const { threshold = 0, axis, captures = true } = options;
     const { currentTarget, pointerId } = press;
-    current.current?.abort();
-    const gesture = (current.current = new AbortController());
+    active.current?.abort();
+    const gesture = (active.current = new AbortController());
     const state = options.onStart?.(press, gesture) as State | null;
     if (state === null) return;
     const { signal } = gesture;
@@ -61,7 +61,7 @@ export function useDrag<E extends Element = Element, State = void>(
     };
     if (threshold === 0) capture();
     let hasMoved = false;
-    const follow = (event: PointerEvent): void => {
+    const onPointer = (event: PointerEvent): void => {
       if (event.pointerId !== pointerId) return;
       const { type, buttons, target, clientX, clientY } = event;
       const dx = axis === 'y' ? 0 : clientX - press.clientX;
@@ -76,6 +76,6 @@ export function useDrag<E extends Element = Element, State = void>(
       latest.current.onMove(pointer, state);
     };
     for (const type of ['pointermove', 'pointerup', 'pointercancel'] as const)
-      addEventListener(type, follow, { signal, capture: true });
+      addEventListener(type, onPointer, { signal, capture: true });
   };
 }

@@ -18,21 +18,21 @@ const overflows = (element: Element): boolean =>
   (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
   (element.matches('figure') || getComputedStyle(element).overflow.includes('auto'));
 
-/** Returns a factor that decreases from 1 until nothing in the frame scrolls. It resets if the size or `shows` changes. */
+/** A factor that decreases from 1 until nothing in the frame scrolls. It resets if the size or `content` changes. */
 export function useShrinking(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,
-  shows: string,
+  content: string,
 ): number {
-  const setting = `${size?.width} ${size?.height} ${shows}`;
-  const [last, setLast] = useState({ setting, shrinks: 0 });
-  const shrinks = last.setting === setting ? last.shrinks : 0;
+  const key = `${size?.width} ${size?.height} ${content}`;
+  const [last, setLast] = useState({ key, shrinks: 0 });
+  const shrinks = last.key === key ? last.shrinks : 0;
   useLayoutEffect(() => {
     const element = frame.current;
     if (element === null || shrinks === SHRINKS_MAX) return undefined;
     const check = (): void => {
       if ([...element.querySelectorAll('*')].some(overflows))
-        setLast({ setting, shrinks: shrinks + 1 });
+        setLast({ key, shrinks: shrinks + 1 });
     };
     const throttle = throttled(check);
     const observer = new MutationObserver(() => throttle.request(CHECK_AFTER_MS));
@@ -46,19 +46,19 @@ export function useShrinking(
       observer.disconnect();
       throttle.cancel();
     };
-  }, [frame, setting, shrinks]);
+  }, [frame, key, shrinks]);
   return SHRINK ** shrinks;
 }
 
 export function useFittingScale(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,
-  shows: string,
+  content: string,
   roomy = ROOMY,
 ): number {
-  const factor = useShrinking(frame, size, shows);
+  const factor = useShrinking(frame, size, content);
   if (!size?.width || !size.height) return 1;
-  const shareOf = ({ width, height }: Size): number =>
+  const scaleFor = ({ width, height }: Size): number =>
     Math.min(size.width / width, size.height / height);
-  return Math.min(shareOf(MIN_SIZE), Math.max(1, shareOf(roomy))) * factor;
+  return Math.min(scaleFor(MIN_SIZE), Math.max(1, scaleFor(roomy))) * factor;
 }

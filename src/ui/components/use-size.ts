@@ -42,24 +42,24 @@ export function useMedia(query: string): boolean {
   );
 }
 
-let type = 1;
+let fontScale = 1;
 
 /** Enlarges all text, for a projector. Call this before anything renders. */
 export function enlargeType(scale: number): void {
-  type = scale;
+  fontScale = scale;
   document.documentElement.style.setProperty('--type', String(scale));
 }
 
 /** The font scale, which is 1 unless it was enlarged for a projector. */
-export const typeScale = (): number => type;
+export const typeScale = (): number => fontScale;
 
 /** Whether the window is as narrow as a phone. It is false where there is no window. */
-export const isPhoneNow = (): boolean => globalThis.innerWidth / type < 900;
+export const isPhoneNow = (): boolean => globalThis.innerWidth / fontScale < 900;
 
 /** The responsive breakpoints, measured relative to the font scale. */
 function kindNow() {
-  const width = innerWidth / type;
-  const height = innerHeight / type;
+  const width = innerWidth / fontScale;
+  const height = innerHeight / fontScale;
   return {
     phone: isPhoneNow(),
     /** Whether to draw the course map vertically, because its four chapters do not fit side by side. */

@@ -5,7 +5,7 @@ import { Icon } from './icon.tsx';
 import { throttled } from '../clock/timers.ts';
 
 /** The minimum time between measurements. Measuring forces a layout, and a list may change on every frame. */
-const REST_MS = 150;
+const THROTTLE_MS = 150;
 
 /** These elements have an outline or a drawing, so they are shown completely or not at all. */
 // Untranslated: this is a CSS selector.
@@ -48,7 +48,7 @@ function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): numbe
 }
 
 /** Marks the controls hidden under a cover, so that they ignore clicks. Covers let pointer events through for swiping. */
-function markCovered(box: HTMLElement, isCovered: (place: DOMRect) => boolean): void {
+function markCovered(box: HTMLElement, isCovered: (rect: DOMRect) => boolean): void {
   const controls = [...box.querySelectorAll(CONTROLS)];
   const covered = controls.map((control) => isCovered(control.getBoundingClientRect()));
   controls.forEach((control, i) => control.toggleAttribute('data-covered', covered[i]));
@@ -70,12 +70,10 @@ function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   const hasMore = box.scrollHeight - box.scrollTop - box.clientHeight > 1;
   const above = box.scrollTop > 0 ? clearHeight(box, top, 'bottom') - top : 0;
   const below = hasMore ? bottom - clearHeight(box, bottom - MORE_HEIGHT, 'top') : 0;
-  markCovered(
-    box,
-    (place) =>
-      (place.bottom > top && place.bottom <= top + above + 1) ||
-      (place.top < bottom && place.top >= bottom - below - 1),
-  );
+  const isCovered = (rect: DOMRect): boolean =>
+    (rect.bottom > top && rect.bottom <= top + above + 1) ||
+    (rect.top < bottom && rect.top >= bottom - below - 1);
+  markCovered(box, isCovered);
   frame.style.setProperty('--cut-above', `${above}px`);
   frame.style.setProperty('--cut-below', `${below}px`);
   frame.toggleAttribute('data-more', hasMore);
@@ -90,8 +88,8 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
     const box = frame?.firstElementChild;
     if (!frame || !(box instanceof HTMLElement)) return undefined;
     const measure = throttled(() => coverCutLines(frame, box));
-    const scheduleMeasure = (): void => measure.request(REST_MS);
-    const scrolled = (): void => {
+    const scheduleMeasure = (): void => measure.request(THROTTLE_MS);
+    const onScroll = (): void => {
       frame.style.removeProperty('--cut-above');
       frame.style.removeProperty('--cut-below');
       frame.removeAttribute('data-more');
@@ -100,7 +98,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
       measure.cancel();
       scheduleMeasure();
     };
-    const clicked = (event: MouseEvent): void => turnPage(frame, box, event);
+    const onClick = (event: MouseEvent): void => turnPage(frame, box, event);
     const sizes = new ResizeObserver(() => coverCutLines(frame, box));
     const changes = new MutationObserver(scheduleMeasure);
     sizes.observe(box);
@@ -110,14 +108,14 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
       subtree: true,
       attributeFilter: ['open'],
     });
-    box.addEventListener('scroll', scrolled, { passive: true });
-    box.addEventListener('click', clicked);
+    box.addEventListener('scroll', onScroll, { passive: true });
+    box.addEventListener('click', onClick);
     return () => {
       measure.cancel();
       sizes.disconnect();
       changes.disconnect();
-      box.removeEventListener('click', clicked);
-      box.removeEventListener('scroll', scrolled);
+      box.removeEventListener('click', onClick);
+      box.removeEventListener('scroll', onScroll);
     };
   }, [ref]);
 }

@@ -1,5 +1,4 @@
-// The YAML editor for lessons and experiments, built on CodeMirror. It offers completions and shows each error below its
-// line.
+// The CodeMirror YAML editor for lessons and experiments. It offers completions and shows each error below its line.
 
 import type { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
@@ -28,22 +27,22 @@ export interface EditorProblem {
 const setProblems = StateEffect.define<readonly EditorProblem[]>();
 
 class Message extends WidgetType {
-  readonly #words: string;
+  readonly #text: string;
 
-  constructor(words: string) {
+  constructor(text: string) {
     super();
-    this.#words = words;
+    this.#text = text;
   }
 
   override eq(other: Message): boolean {
-    return other.#words === this.#words;
+    return other.#text === this.#text;
   }
 
   override toDOM(): HTMLElement {
-    const place = document.createElement('div');
-    place.className = 'editor-message';
-    place.textContent = this.#words;
-    return place;
+    const element = document.createElement('div');
+    element.className = 'editor-message';
+    element.textContent = this.#text;
+    return element;
   }
 }
 
@@ -67,7 +66,7 @@ const problemField = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-const source = (config: EditorOptions) => (context: CompletionContext) => {
+const completionSource = (config: EditorOptions) => (context: CompletionContext) => {
   const { state, pos, explicit } = context;
   if (config.complete === undefined) return null;
   const { from, to, options } = config.complete(state.doc.toString(), pos);
@@ -94,7 +93,7 @@ export function newYamlEditor(
   const extensions = [
     // Tab moves focus out of the editor as usual. Enter keeps the indent.
     editorBasics(
-      source(config),
+      completionSource(config),
       (typed) => config.changed(typed),
       () => config.play(),
     ),
@@ -111,5 +110,5 @@ export function newYamlEditor(
   return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
 }
 
-export const showProblems = (view: EditorView, found: readonly EditorProblem[]): void =>
-  view.dispatch({ effects: setProblems.of(found) });
+export const showProblems = (view: EditorView, problems: readonly EditorProblem[]): void =>
+  view.dispatch({ effects: setProblems.of(problems) });

@@ -32,16 +32,16 @@ export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx)
 export const around = ({ x, y }: Point, radius: number): Box =>
   grown({ x, y, width: 0, height: 0 }, radius);
 
-export const mix = (from: number, to: number, part: number): number =>
-  from * (1 - part) + to * part;
+export const mix = (from: number, to: number, fraction: number): number =>
+  from * (1 - fraction) + to * fraction;
 
 export const segmentLength = ({ from, to }: Segment): number =>
   Math.hypot(to.x - from.x, to.y - from.y);
 
-/** The point at fraction `part` along a segment, where 0 is `from` and 1 is `to`. */
-export const along = ({ from, to }: Segment, part: number): Point => ({
-  x: from.x + (to.x - from.x) * part,
-  y: from.y + (to.y - from.y) * part,
+/** The point at `fraction` along a segment, where 0 is `from` and 1 is `to`. */
+export const along = ({ from, to }: Segment, fraction: number): Point => ({
+  x: from.x + (to.x - from.x) * fraction,
+  y: from.y + (to.y - from.y) * fraction,
 });
 
 /** The segment's direction in degrees, clockwise from the x-axis as in SVG. */

@@ -65,45 +65,45 @@ function pointOf({ currentTarget, clientX, clientY }: Omit<DragPointer, 'hasMove
   return { x: (clientX - x) / scale, y: (clientY - y) / scale };
 }
 
-/** Returns `useDrag` options for an item dragged from `start`. They call `go` with the index of the nearest snap point. */
-export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: number) => void) => ({
+/** `useDrag` options for an item dragged from `start`. They call `goTo` with the index of the nearest snap point. */
+export const dragAmong = (start: Point, spotsOf: () => Point[], goTo: (index: number) => void) => ({
   onStart: (press: Omit<DragPointer, 'hasMoved'>) => ({
     start,
     pressed: pointOf(press),
     spots: spotsOf(),
   }),
-  onMove(pointer: DragPointer, began: { start: Point; pressed: Point; spots: Point[] }): void {
+  onMove(pointer: DragPointer, drag: { start: Point; pressed: Point; spots: Point[] }): void {
     const { x, y } = pointOf(pointer);
-    const to = { x: began.start.x + x - began.pressed.x, y: began.start.y + y - began.pressed.y };
+    const to = { x: drag.start.x + x - drag.pressed.x, y: drag.start.y + y - drag.pressed.y };
     // The diagram may rescale during a drag, so keep the original snap points unless their number has changed.
     const now = spotsOf();
-    const spots = now.length === began.spots.length ? began.spots : now;
-    go(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);
+    const spots = now.length === drag.spots.length ? drag.spots : now;
+    goTo(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);
   },
 });
 
 export function Handle<Value>(props: HandleProps<Value>): ReactNode {
   const { held, spot, home, name, narrow, within, pageStep = 0, field, ...rest } = props;
   const { values } = held;
-  const [aim, setAim] = useState<number | null>(null);
-  const at = home === undefined ? Math.max(0, values.indexOf(held.value as Value)) : aim;
+  const [pending, setPending] = useState<number | null>(null);
+  const at = home === undefined ? Math.max(0, values.indexOf(held.value as Value)) : pending;
   const value = values[at ?? 0] as Value;
   const point = at === null && home !== undefined ? home : spot(value);
   const label = held.label(value);
-  const go = (index: number): void => {
-    if (home !== undefined) setAim(index < values.length ? index : null);
+  const goTo = (index: number): void => {
+    if (home !== undefined) setPending(index < values.length ? index : null);
     else if (index !== at) held.move(values[index] as Value);
   };
   const drop = (): void => {
-    if (aim !== null) held.move(value);
-    setAim(null);
+    if (pending !== null) held.move(value);
+    setPending(null);
   };
   const isSlider = field === undefined;
   const isSwitch = isSlider && home === undefined && values.length === 2;
-  const flip = (): void => go(at === 0 ? 1 : 0);
+  const toggle = (): void => goTo(at === 0 ? 1 : 0);
   const wasDragged = useRef(false);
   const onPointerDown = useDrag({
-    ...dragAmong(point, () => [...values.map(spot), ...(home === undefined ? [] : [home])], go),
+    ...dragAmong(point, () => [...values.map(spot), ...(home === undefined ? [] : [home])], goTo),
     // Use a threshold so that a click still toggles a switch or places a field's caret. A horizontal drag in a field
     // selects text.
     threshold: isSwitch || !isSlider ? CLICK_THRESHOLD : 0,
@@ -112,11 +112,11 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
       wasDragged.current = hasMoved;
       drop();
     },
-    onEnd: () => setAim(null),
+    onEnd: () => setPending(null),
   });
   // Toggle on click rather than on release, or the pill would move away and the click would hit the track below it.
   const onClick = (): void => {
-    if (isSwitch && !wasDragged.current) flip();
+    if (isSwitch && !wasDragged.current) toggle();
     wasDragged.current = false;
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -132,8 +132,8 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
       ...(isSlider && { ArrowRight: 1, ArrowLeft: -1, End: Infinity, Home: -Infinity }),
     }[event.key];
     const isPress = event.key === 'Enter' || event.key === ' ';
-    if (step) go(Math.max(0, Math.min((at ?? -1) + step, values.length - 1)));
-    else if (isPress && isSwitch) flip();
+    if (step) goTo(Math.max(0, Math.min((at ?? -1) + step, values.length - 1)));
+    else if (isPress && isSwitch) toggle();
     else if (isPress && home !== undefined) drop();
     else return;
     event.preventDefault();
@@ -161,7 +161,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
       onPointerDown={onPointerDown}
       onClick={onClick}
       onKeyDown={onKeyDown}
-      onBlur={() => setAim(null)}
+      onBlur={() => setPending(null)}
     >
       <svg viewBox="0 0 8 14" aria-hidden="true">
         <path d={GRIP_PATH} />

@@ -60,13 +60,12 @@ function routeAround(
   const corners = [...others, a, b].flatMap((box) => cornersOf(grown(box, CLEARANCE + 1)));
   const points = [...starts, ...corners, ...ends];
   const walls = [...obstacles, grown(a, -6), grown(b, -6)];
-  const cost = points.map((_, i) => (i < starts.length ? 0 : Number.POSITIVE_INFINITY));
+  const cost = points.map((_, i) => (i < starts.length ? 0 : Infinity));
   const from = points.map(() => -1);
   const open = new Set(points.keys());
   for (;;) {
     let nearest = -1;
-    for (const i of open)
-      if ((cost[i] as number) < (cost[nearest] ?? Number.POSITIVE_INFINITY)) nearest = i;
+    for (const i of open) if ((cost[i] as number) < (cost[nearest] ?? Infinity)) nearest = i;
     if (nearest < 0) return null;
     if (nearest >= points.length - ends.length) return pathTo(nearest, points, from);
     open.delete(nearest);

@@ -46,10 +46,7 @@ const openSceneText: Opener = async (text) => {
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
 
-/**
- * Picks the opener for a file. The order of the checks matters, because a file type checked earlier can embed one checked
- * later.
- */
+/** Picks the opener for a file. The order matters, because a file type checked earlier can embed one checked later. */
 function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;
@@ -66,12 +63,12 @@ export async function openFile(live: Live, file: File): Promise<void> {
   const { name } = file;
   closeNotice('file');
   const before = noticesNow();
-  const otherwise: Opener = /\.ya?ml$/i.test(name)
+  const fallback: Opener = /\.ya?ml$/i.test(name)
     ? openSceneText
     : (text) => openRecording(live, { name, text }, before);
   const read = await readChosen(file);
   if (read.ok && looksLikeSchedule(read.text) && readSchedule(read.text, { isPrinted: true }).ok)
     return void (await leaveForSchedule({ text: read.text.trimEnd() }));
-  const done = read.ok ? await (openerOf(read.text) ?? otherwise)(read.text) : read;
+  const done = read.ok ? await (openerOf(read.text) ?? fallback)(read.text) : read;
   if (!done.ok) showNotOpened(name, done.reason);
 }

@@ -21,17 +21,16 @@ export function withCommandAsAction(
   };
   const isWatching = (): boolean =>
     startedMatcher() !== null || actionAwaited(threadState(thread)) !== null;
-  const intercept = async (given: Command | string): Promise<boolean> => {
-    // One gesture may issue several of the step's commands. The first one already started the step, which issues them
-    // all.
+  const intercept = async (input: Command | string): Promise<boolean> => {
+    // One gesture may issue several of the step's commands. The first already started the step, which issues them all.
     const matches = startedMatcher();
-    if (matches !== null) return matches(given);
+    if (matches !== null) return matches(input);
     const { scene, steps } = threadState(thread);
     const step = scene?.script[steps.length];
     if (step === undefined) return false;
     const { commandMatcher } = await import('../../../scenes/command-matcher.ts');
     const isCommand = await commandMatcher(step, thread.source.live, thread.on.lab);
-    if (!(await isCommand(given)) || thread !== shownThread()) return false;
+    if (!(await isCommand(input)) || thread !== shownThread()) return false;
     startedStep = { done: steps.length, isCommand };
     if (threadState(thread).steps.length === steps.length) takeAction();
     return true;

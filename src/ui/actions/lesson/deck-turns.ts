@@ -7,11 +7,7 @@ import { isQuestionShown } from './slide-text.ts';
 
 export type DeckDirection = 'next' | 'prev';
 
-/**
- * Checks whether the lesson has nothing more to show in this direction. `start` is where the embedded lesson begins.
- * `hastens` means that a press now counts as a late fast-forward, and `touched` that the user has acted outside the
- * script.
- */
+/** Whether the lesson has nothing more to show in this direction. `start` is where the embedded lesson begins. */
 export function isAtEnd(state: SceneState, direction: DeckDirection, start: SceneAnchor): boolean {
   const { scene, steps, phase, hastens, touched } = state;
   if (scene === null || phase === 'coming' || phase === 'running') return false;

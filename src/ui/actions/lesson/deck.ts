@@ -25,10 +25,7 @@ interface SteppedScreen {
 let shown: Live | SteppedScreen | null | undefined;
 /** The position at which the URL opened the lesson. */
 let start: SceneAnchor = {};
-/**
- * Whether the parent page has identified itself as a slide deck. Until then it may be an article, so Loom handles the
- * keys itself.
- */
+/** Whether the parent page has identified itself as a slide deck. Until then, Loom handles the keys itself. */
 let hasDeck = false;
 /** Whether to show the lesson's first or last step, as the deck requested. It is kept until the lesson has loaded. */
 let entry: 'first' | 'last' | null = null;
@@ -38,8 +35,8 @@ let hasPlayed = false;
 let earlyPress: DeckDirection | null = null;
 
 /** Posts to the parent page. Any origin is allowed, because these messages contain nothing sensitive. */
-const postToDeck = (word: DeckDirection | 'ready' | 'taken'): void =>
-  parent.postMessage({ loom: word }, '*');
+const postToDeck = (message: DeckDirection | 'ready' | 'taken'): void =>
+  parent.postMessage({ loom: message }, '*');
 
 const steppedScreen = (): SteppedScreen | null => (shown && 'take' in shown ? shown : null);
 
@@ -54,27 +51,24 @@ export function stayInDeck(): void {
 export function joinDeck(next: Live | SteppedScreen | null): void {
   const hasJoined = shown !== undefined;
   shown = next;
-  if (hasJoined && hasDeck && steppedScreen()) settle();
+  if (hasJoined && hasDeck && steppedScreen()) syncWithDeck();
   if (hasJoined || !isEmbedded()) return;
   const route = routeNow();
   if (route.screen === 'scene') start = route.place ?? {};
   addEventListener('message', onMessage);
   listenToKeys('deck', (event) => {
     const direction = hasDeck && !hasModifier(event) ? directionOf(event) : undefined;
-    return direction === undefined ? null : () => turn(direction);
+    return direction === undefined ? null : () => onPress(direction);
   });
   useScene.subscribe(({ phase }, before) => {
-    if (hasDeck && phase !== before.phase) settle();
+    if (hasDeck && phase !== before.phase) syncWithDeck();
   });
   postToDeck(hasDeck ? 'taken' : 'ready');
 }
 
 const ARROWS: Readonly<Record<string, DeckDirection>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
 
-/**
- * Maps a key to a direction. A focused control keeps the arrow keys, but Page Up and Page Down pass through so that a
- * presentation clicker keeps working.
- */
+/** A focused control keeps the arrow keys, but Page Up and Page Down pass through so that a clicker keeps working. */
 function directionOf(event: KeyboardEvent): DeckDirection | undefined {
   const needsArrows = isInside(event, `${FIELDS}, [role="slider"], [role="grid"]`);
   return PAGE_KEYS[event.key] ?? (needsArrows ? undefined : ARROWS[event.key]);
@@ -82,17 +76,17 @@ function directionOf(event: KeyboardEvent): DeckDirection | undefined {
 
 function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>): void {
   if (source !== parent) return;
-  const word = data?.loom;
-  if (word === 'first' || word === 'last') {
+  const message = data?.loom;
+  if (message === 'first' || message === 'last') {
     hasDeck = true;
     hasPlayed = false;
-    entry = word;
-    settle();
-    if (earlyPress !== null) turn(earlyPress);
+    entry = message;
+    syncWithDeck();
+    if (earlyPress !== null) onPress(earlyPress);
     earlyPress = null;
-  } else if (word === 'next' || word === 'prev') {
-    if (hasDeck) turn(word);
-    else earlyPress = word;
+  } else if (message === 'next' || message === 'prev') {
+    if (hasDeck) onPress(message);
+    else earlyPress = message;
   }
 }
 
@@ -103,11 +97,11 @@ function isLoading(): boolean {
 }
 
 /** Replies to the deck, and moves the lesson to its first or last step as the deck requested. */
-function settle(): void {
-  const own = steppedScreen();
+function syncWithDeck(): void {
+  const screen = steppedScreen();
   // Jump to the requested first or last step even while loading, so that the audience does not glimpse the ending.
-  if (own !== null && entry !== null) {
-    own.enter(entry);
+  if (screen !== null && entry !== null) {
+    screen.enter(entry);
     entry = null;
   }
   if (isLoading()) return;
@@ -122,28 +116,25 @@ function settle(): void {
   if (!isThere) playScene(scene, place).catch(reportFailure);
 }
 
-function turn(direction: DeckDirection): void {
+function onPress(direction: DeckDirection): void {
   if (!shown || ('session' in shown && hasFailed(shown))) postToDeck(direction);
-  else if (!isLoading()) postToDeck(take(shown, direction) ? 'taken' : direction);
+  else if (!isLoading()) postToDeck(handlePress(shown, direction) ? 'taken' : direction);
 }
 
 /** Returns whether Loom handled the press. */
-function take(live: Live | SteppedScreen, direction: DeckDirection): boolean {
+function handlePress(live: Live | SteppedScreen, direction: DeckDirection): boolean {
   const state = useScene.getState();
   const { scene } = state;
   if (usePresentation.getState().black) toggleBlack();
   else if ('take' in live) return live.take(direction);
-  else if (scene === null) return takeInMoment(live, direction);
+  else if (scene === null) return handleInRun(live, direction);
   else if (isAtEnd(state, direction, start)) return false;
   else step(live, direction);
   return true;
 }
 
-/**
- * Handles a key press in an embedded run that has no lesson steps. The first press starts playback, and the next leaves
- * the slide.
- */
-function takeInMoment({ session, source }: Live, direction: DeckDirection): boolean {
+/** Handles a press in an embedded run with no lesson steps. The first starts playback, and the next leaves the slide. */
+function handleInRun({ session, source }: Live, direction: DeckDirection): boolean {
   source.lookBack.backToNow();
   if (direction === 'prev' || hasPlayed || session.state().playing) {
     session.stop();

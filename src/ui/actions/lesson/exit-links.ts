@@ -29,26 +29,23 @@ export const toTeachers = (): NavLink => linkTo(t('For teachers'), { screen: 'te
 export const isFromTeacher = (screen: Route['screen']): boolean =>
   screen !== 'editor' && !offersTeaching();
 
-let stopOfTour: string | null = null;
+let tourLesson: string | null = null;
 
 /** Opens a lesson from the tour. Its back link leads to the start screen until the user navigates away from lessons. */
-export function openFromTour(stop: string): void {
-  stopOfTour = stop;
-  navigate({ screen: 'scene', source: stop });
-  const end = useNavigation.subscribe(() => {
+export function openFromTour(lessonId: string): void {
+  tourLesson = lessonId;
+  navigate({ screen: 'scene', source: lessonId });
+  const unsubscribe = useNavigation.subscribe(() => {
     if (routeNow().screen === 'scene') return;
-    stopOfTour = null;
-    end();
+    tourLesson = null;
+    unsubscribe();
   });
 }
 
 export const backToTour = (place: ItemPlace | null): NavLink | null =>
-  place?.id === stopOfTour ? linkTo(t('Your cluster'), { screen: 'first' }) : null;
+  place?.id === tourLesson ? linkTo(t('Your cluster'), { screen: 'first' }) : null;
 
-/**
- * Returns a link to the list that contains this item. `place` is null for a custom item, which is listed on the teachers'
- * page.
- */
+/** Links to the list that contains this item. `place` is null for a custom item, which is listed on the teachers' page. */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): NavLink {
   if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
   if (place === null)

@@ -29,14 +29,14 @@ const FAST_RAMP = [
 const FAST_SPEED: Micros = 4_500_000;
 
 const isAutomatic = (speed: unknown): boolean =>
-  speed === LESSON_SPEED || RAMP.some(([, times]) => speed === LESSON_SPEED * times);
+  speed === LESSON_SPEED || RAMP.some(([, factor]) => speed === LESSON_SPEED * factor);
 
 /** Whether this is a default speed rather than one that the user chose. */
 export const isDefaultSpeed = (speed: Speed): boolean =>
   speed === OPENING_SPEED || speed === LESSON_SPEED;
 
-/** Runs at lesson speed, and gradually speeds up while `waits` says that the user is waiting for something. */
-export function useLessonSpeed(waits: boolean): void {
+/** Runs at lesson speed, and gradually speeds up while the user is waiting for something. */
+export function useLessonSpeed(isWaiting: boolean): void {
   const session = useSession();
   useEffect(() => {
     if (session.state().speed === OPENING_SPEED) session.setSpeed(LESSON_SPEED);
@@ -44,10 +44,10 @@ export function useLessonSpeed(waits: boolean): void {
       if (isAutomatic(session.state().speed)) session.setSpeed(OPENING_SPEED);
     };
   }, [session]);
-  useSpeedRamp(waits);
+  useSpeedRamp(isWaiting);
 }
 
-function useSpeedRamp(waits: boolean): void {
+function useSpeedRamp(isWaiting: boolean): void {
   const session = useSession();
   // Speed up sooner under heavy load, where there is no single message to follow and rates change only once a second.
   const isUnderLoad = useModel(isHeavy);
@@ -55,17 +55,17 @@ function useSpeedRamp(waits: boolean): void {
     resolveView(scene?.picture ?? null).isBrisk ? FAST_RAMP : RAMP,
   );
   useEffect(() => {
-    if (!waits) return undefined;
-    const cancels = ramp.map(([after, times]) =>
+    if (!isWaiting) return undefined;
+    const cancels = ramp.map(([after, factor]) =>
       wallClock.after(isUnderLoad ? after / 10 : after, () => {
-        if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED * times);
+        if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED * factor);
       }),
     );
     return () => {
       for (const cancel of cancels) cancel();
       if (isAutomatic(session.state().speed)) session.setSpeed(LESSON_SPEED);
     };
-  }, [waits, isUnderLoad, ramp, session]);
+  }, [isWaiting, isUnderLoad, ramp, session]);
 }
 
 /** Runs the simulation in real time while mounted. PD takes seconds to act, which would be minutes at lesson speed. */

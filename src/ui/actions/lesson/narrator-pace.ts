@@ -21,11 +21,8 @@ const MESSAGE_SPEED: Micros = 70_000;
 const WAIT_SPEED: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
-/**
- * The virtual time that passes while the user reads a sentence. It is shorter than a typical message's trip, so few facts
- * change meanwhile.
- */
-const WHILE_READ: Micros = 20_000;
+/** The virtual time that passes while a sentence is read. It is less than a typical message's trip, so little changes. */
+const WHILE_READING: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
 /** How long to wait, after a sentence has been read, before the speed starts doubling every second. */
 const RAMP_AFTER_MS = 1500;
@@ -33,7 +30,7 @@ const RAMP_AFTER_MS = 1500;
 const ENDLESS_MS = 25_000;
 
 /** The maximum time that a replay takes to reach the next sentence once the current one has been read. */
-const REPLAY_ON_MS = 2000;
+const REPLAY_GAP_MS = 2000;
 /** A replay continues this long after an action ends, so that its last messages arrive. */
 const AFTERMATH: Micros = 60_000;
 
@@ -44,17 +41,17 @@ export function readingMs({ what, then }: Narration): number {
 
 /** Paces one narration sentence in a replay. `until` is known in advance, so the idle time after an action can be skipped. */
 export function partsFor(current: Narration, from: Micros, until: Micros): ReplayPart[] {
-  const read = Math.min(until, from + WHILE_READ);
-  const to = current.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
-  const wallMs = Math.min(REPLAY_ON_MS, ((to - read) * 1000) / MESSAGE_SPEED);
-  const reading = { from, to: read, wallMs: readingMs(current) };
-  return to > read ? [reading, { from: read, to, wallMs }] : [reading];
+  const readEnd = Math.min(until, from + WHILE_READING);
+  const to = current.pace === 'rest' ? Math.min(until, readEnd + AFTERMATH) : until;
+  const wallMs = Math.min(REPLAY_GAP_MS, ((to - readEnd) * 1000) / MESSAGE_SPEED);
+  const reading = { from, to: readEnd, wallMs: readingMs(current) };
+  return to > readEnd ? [reading, { from: readEnd, to, wallMs }] : [reading];
 }
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
 export function speedFor(world: World, current: Narration, shownMs: number): Micros {
   const readMs = readingMs(current);
-  if (shownMs < readMs) return Math.round((WHILE_READ * 1000) / readMs);
+  if (shownMs < readMs) return Math.round((WHILE_READING * 1000) / readMs);
   const isMoving =
     current.pace === 'watch' ||
     world.flights.some(
@@ -68,7 +65,7 @@ export function speedFor(world: World, current: Narration, shownMs: number): Mic
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
   let current: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
     null;
-  const look = (): void => {
+  const updateTempo = (): void => {
     const { speed, autoPace, playground } = session.state();
     const mayPace =
       autoPace &&
@@ -91,7 +88,7 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       shownMs < ENDLESS_MS ? speedFor(source.live, narration, shownMs) : null,
     );
   };
-  const stop = session.onRecords({ reset: () => undefined, records: look });
+  const stop = session.onRecords({ reset: () => undefined, records: updateTempo });
   return () => {
     stop();
     session.setTempo(null);

@@ -8,10 +8,7 @@ import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
-/**
- * The smallest font size on a slide 720 units high. Its capitals span 15 arc minutes when viewed from six screen heights
- * away.
- */
+/** The smallest font size on a 720-unit slide. Its capitals span 15 arc minutes from six screen heights away. */
 export const MIN_FONT_SIZE = 26;
 
 const MARGIN = 48;
@@ -87,14 +84,14 @@ export function fitFonts(
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): FontFit {
   for (const [headSize, lineSize] of SIZES) {
-    const heads = head === null ? 0 : wrapped(head, headSize * 1.04, width).length;
+    const headRows = head === null ? 0 : wrapped(head, headSize * 1.04, width).length;
     const rows = lines.map((line) => wrapped(line, lineSize, width).length);
     const needed =
-      heads * headSize * LINE_HEIGHT +
+      headRows * headSize * LINE_HEIGHT +
       rows.reduce((sum, count) => sum + (count * LINE_HEIGHT + LINE_GAP) * lineSize, 0);
     const words = `${head ?? ''} ${lines.join(' ')}`.split(' ').flatMap(unbreakablePieces);
-    const broad = words.every((word) => textWidth(word, headSize, true) <= width);
-    if (needed <= height && broad) return { head: headSize, line: lineSize, fits: true };
+    const wordsFit = words.every((word) => textWidth(word, headSize, true) <= width);
+    if (needed <= height && wordsFit) return { head: headSize, line: lineSize, fits: true };
   }
   return { head: 30, line: MIN_FONT_SIZE, fits: false };
 }

@@ -16,10 +16,7 @@ export function presentReview(assignment: string): void {
   startPresenting();
 }
 
-/**
- * Goes to a slide without adding a browser history entry. It still counts as a navigation, so that each lesson gets its
- * own worker.
- */
+/** Goes to a slide without adding a history entry. It still counts as a navigation, so each lesson gets its own worker. */
 export function showSlide(slide: string, place?: SceneAnchor): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;

@@ -23,8 +23,7 @@ export function step(live: Live, direction: DeckDirection): void {
   // Clear the selection, which belonged to the step being left.
   if (scene !== null) select(null);
   if (direction === 'prev') return back(live);
-  // Ignore a press just after a long step ends (`hastens`). It was meant to fast-forward that step, not to dismiss its
-  // text.
+  // Ignore a press just after a long step ends. It was meant to fast-forward that step, not to dismiss its text.
   if (!hastens) forward(live);
 }
 
@@ -54,8 +53,8 @@ export function back(live: Live): void {
   usePresentation.setState({ chosen: null });
   // A running step is not in `steps` yet, so return to the last finished step rather than the one before it.
   if (scene.phase === 'running' && !isQuestionShown(scene)) return backTo(scene.steps.length);
-  const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
-  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
+  const wasAnswered = (scene.steps.at(-1)?.answer ?? null) !== null;
+  if (scene.asking && scene.heard === scene.steps.length && !wasAnswered)
     return setScene({ heard: null });
   // Going back from an answer leads to its question.
   if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });

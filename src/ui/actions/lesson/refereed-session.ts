@@ -21,30 +21,30 @@ export function refereedSession(thread: Refereed): Session {
    * Runs actions one at a time, because each may use up the challenge's budget. For an action taken in the past,
    * `records` is its journal position.
    */
-  function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
+  function checked<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
-    const acting = queue.then(() => {
+    const result = queue.then(() => {
       const referee = thread.referee?.at(records);
       return referee?.hasBegun ? act(referee) : act();
     });
-    queue = acting.catch(() => undefined);
-    return acting;
+    queue = result.catch(() => undefined);
+    return result;
   }
   return {
     ...session,
     give: (command, mark) =>
-      judged(null, async (referee) => {
+      checked(null, async (referee) => {
         const reason = referee?.refusal(command);
         return reason
           ? { ok: false, kind, reason }
           : session.give(command, mark, referee?.allowance);
       }),
     // Pass the limits on to the worker, because only it knows which commands a console line will issue.
-    run: (line) => judged(null, (referee) => session.run(line, referee?.allowance)),
+    run: (line) => checked(null, (referee) => session.run(line, referee?.allowance)),
     histories: {
       ...session.histories,
       actAt: (cut, act) =>
-        judged(cut.records, async (referee) => {
+        checked(cut.records, async (referee) => {
           const reason = 'command' in act && referee?.refusal(act.command);
           if (reason) return { answer: lineRefused({ kind, reason }, 0), switched: null };
           return session.histories.actAt(cut, {

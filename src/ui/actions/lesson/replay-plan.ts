@@ -59,9 +59,9 @@ const setupStart = ({ setup, at }: RunAction): Micros => Math.min(at, setup[0]?.
 
 /** Applies further journal records to `world`, and lists the narrator's headlines in the interval [from, to). */
 function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros): Headline[] {
-  const kept = session.kept();
+  const records = session.kept();
   const violations = session.state().violations.map(({ violation }) => violation);
-  const ahead = (count: number) => kept[world.records + count - (kept[0]?.n ?? 0)];
+  const ahead = (count: number) => records[world.records + count - (records[0]?.n ?? 0)];
   const headlines: Headline[] = [];
   let first: number | undefined;
   for (let at = from; at < to;) {
@@ -95,14 +95,14 @@ export function planReplay(live: Live): ReplayPlan {
   const begins = source.lookBack.begins();
   const isShortened = hasActions(world);
   const actions = actionsIn(session.kept().filter(({ n }) => n >= world.records));
-  const tell = (from: Micros, next: RunAction | undefined): ReplayPart[] => {
+  const narrate = (from: Micros, next: RunAction | undefined): ReplayPart[] => {
     const to = next === undefined ? source.liveAt() : setupStart(next);
     const headlines = headlinesIn(live, world, from, to);
     return headlines.flatMap((each, i) => paced(each, headlines[i + 1]?.at ?? to));
   };
   const parts = [
-    ...(isShortened ? tell(begins, actions[0]) : leadIn(actions[0], begins)),
-    ...actions.flatMap(({ at }, i) => tell(at, actions[i + 1])),
+    ...(isShortened ? narrate(begins, actions[0]) : leadIn(actions[0], begins)),
+    ...actions.flatMap(({ at }, i) => narrate(at, actions[i + 1])),
   ];
   return {
     parts,

@@ -12,14 +12,11 @@ import { planReplay, playPlan } from './replay-plan.ts';
 
 export function replayRun(live: Live): void {
   const plan = planReplay(live);
-  if (plan.parts.length === 0)
-    return showStatus(
-      'replay',
-      t('There is nothing to replay yet. Do something, and let time run.'),
-      true,
-    );
-  // Clear the selection, which would cover the headlines, and close the narration sheet, which covers the cluster on a
-  // phone.
+  if (plan.parts.length === 0) {
+    const text = t('There is nothing to replay yet. Do something, and let time run.');
+    return showStatus('replay', text, true);
+  }
+  // Clear the selection, which would cover the headlines, and close the sheet that covers the cluster on a phone.
   select(null);
   closeSide('now');
   playPlan(live, plan);

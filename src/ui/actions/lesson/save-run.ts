@@ -78,19 +78,18 @@ export function saveAsLesson(live: Live): Promise<void> {
     const view = chosen === null && isWatched ? undefined : viewNow(live);
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
-    // Ignore the playhead if it is still at the first action of a run opened from a chart, or the lesson would have only
-    // one step.
+    // In a run opened from a chart, ignore a playhead still at the first action, or the lesson would have one step.
     const firstAt = actionsOf(read.recording.commands)[0]?.at ?? 0;
     const until = isWatched && cut && cut.at <= firstAt ? null : cut;
-    const made = await sceneOfRun(
+    const result = await sceneOfRun(
       read.recording,
       { id: ID_STEM, until, view, region },
       (progress) => report(progressWords(progress)),
       signal,
     );
-    if (!made?.ok) return made;
+    if (!result?.ok) return result;
     // Choose the id only now, because another tab may have used a free id during the replay.
-    const scene = storeScene({ ...made.scene, id: freeSceneId(ID_STEM) });
+    const scene = storeScene({ ...result.scene, id: freeSceneId(ID_STEM) });
     // If the user has moved on to another screen, do not navigate away from it.
     if (isCurrent(visit)) await openSaved(scene);
     else
@@ -99,8 +98,8 @@ export function saveAsLesson(live: Live): Promise<void> {
         text: t('Your lesson “{title}” is ready.', { title: sceneTitle(scene) }),
         buttons: [{ label: t('Open'), isMain: true, run: () => void openSaved(scene) }],
       });
-    if (made.warnings.length > 0) showNotice({ icon: 'book', text: paragraph(made.warnings) });
-    return made;
+    if (result.warnings.length > 0) showNotice({ icon: 'book', text: paragraph(result.warnings) });
+    return result;
   });
 }
 
@@ -109,18 +108,18 @@ export function saveAsDemo({ session }: Live): Promise<void> {
   return withProgress(titles, async (signal) => {
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
-    const made = await demoOfRun(read, __BUILD_ID__, signal);
-    if (!made?.ok) return made;
+    const result = await demoOfRun(read, __BUILD_ID__, signal);
+    if (!result?.ok) return result;
     // Make the name unique, or the browser would save it as `loom.spec (1).ts`, which Playwright does not pick up.
-    const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
-    download(made.text, name, 'text/plain');
+    const name = `loom-${result.hash.slice(0, 6)}.spec.ts`;
+    download(result.text, name, 'text/plain');
     const saved = t('Saved {name}. Install Loom and Playwright, then run “npx playwright test”.', {
       name,
     });
     showNotice({
-      text: paragraph([saved, ...made.warnings]),
+      text: paragraph([saved, ...result.warnings]),
       buttons: [{ label: t('How to install'), run: () => openHelp('demos.md') }],
     });
-    return made;
+    return result;
   });
 }

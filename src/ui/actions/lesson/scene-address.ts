@@ -27,14 +27,13 @@ function writePlace(): void {
   const route = routeNow();
   const state = useScene.getState();
   if (state.scene === null || state.phase !== 'standing') return;
-  // A presentation shows a step's question only after its explanation, so put the question in the URL only once it is
-  // visible.
-  const isTalk = route.present === true || route.screen === 'slides';
-  const place = placeNow(isTalk ? { ...state, asking: isQuestionShown(state) } : state);
+  // A presentation shows a step's question after its explanation, so add the question to the URL only once it shows.
+  const isPresenting = route.present === true || route.screen === 'slides';
+  const place = placeNow(isPresenting ? { ...state, asking: isQuestionShown(state) } : state);
   if (route.screen === 'slides') return replaceRoute({ ...route, place });
   if (route.screen !== 'scene') return;
-  const made = sourceOf(state.scene);
-  replaceRoute({ ...route, source: made.ok ? made.source : route.source, place });
+  const result = sourceOf(state.scene);
+  replaceRoute({ ...route, source: result.ok ? result.source : route.source, place });
 }
 
 /** Returns a lesson's id or, for a custom lesson that other browsers do not have, its whole encoded content. */
@@ -42,13 +41,13 @@ function sourceOf(scene: Scene): Read<{ readonly source: string }> {
   // The editor's preview also counts as custom, although it is not stored.
   if (!isCustomScene(scene.id) && routeNow().screen !== 'editor')
     return { ok: true, source: scene.id };
-  const made = writeSceneLink(scene);
-  return made.ok ? { ok: true, source: made.fragment } : made;
+  const result = writeSceneLink(scene);
+  return result.ok ? { ok: true, source: result.fragment } : result;
 }
 
 /** Returns a URL that opens the scene at `place`. */
 export function sceneAddress(scene: Scene, place: SceneAnchor): Read<{ readonly address: string }> {
-  const made = sourceOf(scene);
-  if (!made.ok) return made;
-  return { ok: true, address: addressOf(print({ screen: 'scene', source: made.source, place })) };
+  const result = sourceOf(scene);
+  if (!result.ok) return result;
+  return { ok: true, address: addressOf(print({ screen: 'scene', source: result.source, place })) };
 }

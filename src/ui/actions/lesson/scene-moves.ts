@@ -13,7 +13,7 @@ import { postpone } from '../../clock/timers.ts';
 import type { Cancel } from '../../clock/wall-clock.ts';
 
 /** A handle counts as stopped after this many milliseconds without movement. */
-const REST_MS = 400;
+const DEBOUNCE_MS = 400;
 
 let isFollowing = false;
 let cancelCatchUp: Cancel | undefined;
@@ -40,7 +40,7 @@ export function moveHandle(move: HandleMove): void {
   cancelCatchUp?.();
   if (isFollowing) return;
   isFollowing = true;
-  follow(move.name)
+  simulateMoves(move.name)
     .catch(reportFailure)
     .finally(() => (isFollowing = false));
 }
@@ -57,7 +57,7 @@ export function toggleHandle(
 }
 
 /** Simulates the latest handle position, and repeats until no newer one is waiting. Positions in between are skipped. */
-async function follow(handle: string): Promise<void> {
+async function simulateMoves(handle: string): Promise<void> {
   const thread = shownThread();
   const { scene, steps } = useScene.getState();
   if (thread === null || scene === null) return;
@@ -75,7 +75,7 @@ async function follow(handle: string): Promise<void> {
     } else setScene({ moves: drawn, refused: tried.refused });
   }
   tries.playAhead(drawn, handle);
-  cancelCatchUp = postpone(REST_MS, () => catchUp(thread, scene, step));
+  cancelCatchUp = postpone(DEBOUNCE_MS, () => catchUp(thread, scene, step));
 }
 
 function catchUp(thread: Thread, scene: Scene, step: number): void {

@@ -98,43 +98,37 @@ export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
 
 const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun');
 
-/**
- * Builds the `Live` object for views, and notes when the user departs from the script. Merely letting time pass does not
- * count.
- */
+/** Builds the `Live` object for views, and notes when the user departs from the script. Letting time pass does not count. */
 function liveOf(thread: Thread): Live {
   const { source } = thread;
   const session = refereedSession(thread);
-  let acts = 0;
+  let pending = 0;
   session.onRecords({
     reset: () => undefined,
-    rewind: () => touch(thread),
+    rewind: () => markTouched(thread),
     records(batch) {
-      const given = acts === 0 ? [] : batch.filter(({ event }) => event.type === 'command/given');
-      if (given.length > 0)
-        update(thread, {
-          ownAt: [...threadState(thread).ownAt, ...given.slice(-1).map(({ at }) => at)],
-        });
+      const last = pending > 0 && batch.findLast(({ event }) => event.type === 'command/given');
+      if (last) update(thread, { ownAt: [...threadState(thread).ownAt, last.at] });
     },
   });
   /**
    * Counts the user's pending commands. A command's journal record arrives before its result, so the newest command
    * recorded while one is pending is the user's.
    */
-  const asUser = <T>(acting: Promise<T>): Promise<T> => {
-    acts += 1;
-    return acting.finally(() => (acts -= 1));
+  const asUser = <T>(promise: Promise<T>): Promise<T> => {
+    pending += 1;
+    return promise.finally(() => (pending -= 1));
   };
   const watched: Session = {
     ...session,
     give: async (command, mark) => {
       const given = await asUser(session.give(command, mark));
-      if (given.ok) touch(thread);
+      if (given.ok) markTouched(thread);
       return given;
     },
     run: async (line) => {
       const answer = (await asUser(session.run(line))) as RunAnswer;
-      if (answer.ok && answer.kind === 'command') touch(thread);
+      if (answer.ok && answer.kind === 'command') markTouched(thread);
       return answer;
     },
     histories: {
@@ -160,7 +154,7 @@ async function finishStep(thread: Thread): Promise<void> {
   await thread.turn;
 }
 
-function touch(thread: Thread): void {
+function markTouched(thread: Thread): void {
   const { scene, phase, touched } = threadState(thread);
   // Acting in a challenge is expected, so it does not count as leaving the script.
   if (isChallengeOpen(threadState(thread))) return;
@@ -210,12 +204,12 @@ async function settleAt(
   const { script, challenge } = runOf(thread).scene;
   if (challenge !== null) await thread.on.fence();
   // If the last step answered a question, hold back the next question until the user presses “Next”.
-  const isRead = (steps.at(-1)?.answer ?? null) === null || thread.steppedBack;
+  const mayAsk = (steps.at(-1)?.answer ?? null) === null || thread.steppedBack;
   update(thread, {
     steps,
     failure,
     phase: failure === null ? 'standing' : 'failed',
-    asking: (isRead || threadState(thread).predicted) && hasQuestion(script[runOf(thread).done]),
+    asking: (mayAsk || threadState(thread).predicted) && hasQuestion(script[runOf(thread).done]),
     world: null,
   });
   thread.steppedBack = false;
@@ -223,10 +217,7 @@ async function settleAt(
 
 const hasQuestion = (step: SceneStep | undefined): boolean => (step?.ask ?? null) !== null;
 
-/**
- * Plays the next step at a watchable speed, or finishes a running step at once. If the user has changed the cluster, the
- * scene is first restored.
- */
+/** Plays the next step at a watchable speed, or finishes a running one at once. First undoes any changes by the user. */
 export const nextStep = (): void => advance('lesson');
 
 /** Plays the next step as the student's own action, if the lesson is waiting for one. */
@@ -334,9 +325,9 @@ export function previousStep(): void {
   const thread = shownThread();
   if (phase === 'running' && world === null && hasQuestion(scene?.script[steps.length]))
     return backTo(steps.length, () => setScene({ asking: true, heard: steps.length }));
-  const isRead = (steps.at(-1)?.answer ?? null) !== null;
-  if (asking && isRead) return setScene({ asking: false, predicted: false });
+  const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
+  if (asking && hasAnswer) return setScene({ asking: false, predicted: false });
   if (world !== null) return backTo(steps.length);
-  if (isRead && thread !== null) thread.steppedBack = true;
+  if (hasAnswer && thread !== null) thread.steppedBack = true;
   return backTo(steps.length - (failure === null ? 1 : 0));
 }

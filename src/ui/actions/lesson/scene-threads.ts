@@ -75,7 +75,7 @@ export function update(thread: Thread, change: Partial<SceneState>): void {
 export function inTurn(thread: Thread, work: () => Promise<void>): Promise<void> {
   const next = thread.turn.then(work).catch((error: unknown) => {
     if (thread === shown) reportFailure(error);
-    else end(thread);
+    else close(thread);
   });
   thread.turn = next;
   return Promise.race([next, thread.on.closed]);
@@ -115,7 +115,7 @@ function pause(): void {
   setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
   // Close the worker if it failed or is still replaying toward a step. It holds no user work and may be busy for a while.
   const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
-  if (isLost || thread.paused.phase === 'coming') end(thread);
+  if (isLost || thread.paused.phase === 'coming') close(thread);
   else thread.on.session.setVisible(false);
 }
 
@@ -133,29 +133,26 @@ function show(thread: Thread): void {
 }
 
 /** Terminates a worker, even if it is busy. */
-function end(thread: Thread): void {
+function close(thread: Thread): void {
   if (threads.get(thread.visit) === thread) threads.delete(thread.visit);
   thread.referee?.stop();
   thread.on.close();
 }
 
-/**
- * Closes a paused worker if there are too many. Submissions and unmodified lessons go first, because they reopen without
- * loss.
- */
+/** Closes a paused worker if there are too many. Submissions and unmodified lessons go first, since they lose nothing. */
 function evictThread(): void {
   const paused = [...threads.values()];
   const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
     handIn === null && (touched || referee?.hasActions() === true);
   const spare = paused.find((thread) => !holdsWork(thread)) ?? paused[0];
-  if (paused.length > PAUSED_MAX && spare !== undefined) end(spare);
+  if (paused.length > PAUSED_MAX && spare !== undefined) close(spare);
 }
 
 /**
- * Starts and shows a thread for the current history entry, replacing any existing one. `first` supplies its initial
+ * Starts and shows a thread for the current history entry, replacing any existing one. `init` supplies its initial
  * state. Returns null if the user navigated away in the meantime.
  */
-export async function startThread(first: (thread: Thread) => SceneState): Promise<Thread | null> {
+export async function startThread(init: (thread: Thread) => SceneState): Promise<Thread | null> {
   const { visit } = useNavigation.getState();
   const request = { visit };
   starting = request;
@@ -168,7 +165,7 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
   }
   pause();
   const replaced = threads.get(visit);
-  if (replaced !== undefined) end(replaced);
+  if (replaced !== undefined) close(replaced);
   evictThread();
   const thread: Thread = {
     visit,
@@ -183,7 +180,7 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
     referee: null,
     turn: Promise.resolve(),
   };
-  thread.paused = first(thread);
+  thread.paused = init(thread);
   show(thread);
   return thread;
 }
@@ -197,8 +194,9 @@ export function drawClusters(own: Live): void {
     const thread = threads.get(visit);
     const kind = routeKindOf(routeNow());
     // Pause the user's cluster during a lesson. On other pages, pause it only if it runs traffic, which is expensive.
-    const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
-    const isHome = thread === undefined && !rests;
+    const isPaused =
+      kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
+    const isHome = thread === undefined && !isPaused;
     if (isHome && isHomeDrawn) return;
     pause();
     if (thread !== undefined) show(thread);

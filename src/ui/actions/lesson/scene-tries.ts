@@ -20,7 +20,7 @@ interface Tries {
 }
 
 /** The size of the run cache. Each run holds a whole cluster state, so the least recently used are dropped. */
-const KEPT_MAX = 60;
+const CACHE_MAX = 60;
 
 let thread: ReturnType<typeof startReplays> | null = null;
 let current: Tries | null = null;
@@ -49,7 +49,7 @@ function newTries(scene: Scene, step: number): Tries {
       );
     cache.delete(key);
     cache.set(key, run);
-    if (cache.size > KEPT_MAX) cache.delete(cache.keys().next().value ?? '');
+    if (cache.size > CACHE_MAX) cache.delete(cache.keys().next().value ?? '');
     return run;
   };
   const playAhead = async (moves: readonly HandleMove[], name: string): Promise<void> => {

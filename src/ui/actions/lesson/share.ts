@@ -87,15 +87,15 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
     const show = form === 'link' ? showLessonLink : embedLesson;
     if (lesson.ok) return show(scene, lesson.address);
   }
-  const made = await session.link();
-  if (!made.ok) {
-    const { reason, recording } = made;
+  const link = await session.link();
+  if (!link.ok) {
+    const { reason, recording } = link;
     if (recording === null) return showStatus('share', reason, true);
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
-  const { at, fragment } = made;
-  if (form === 'embed') return embedMoment(fragment, at, lastingWarning(session));
-  if (!(await copyMoment(fragment, at, 'caller', lastingWarning(session)))) return;
+  const { at, fragment } = link;
+  if (form === 'embed') return embedMoment(fragment, at, expiryWarning(session));
+  if (!(await copyMoment(fragment, at, 'caller', expiryWarning(session)))) return;
   const time = clock(at);
   const warning = noticesNow().find(({ topic }) => topic === 'copy');
   // If a warning about the link is showing, add the confirmation to it instead of covering it.
@@ -110,7 +110,7 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
 }
 
 /** Warns if the link points to a playground's server, because the link stops working when the playground exits. */
-function lastingWarning(session: Session): string | null {
+function expiryWarning(session: Session): string | null {
   const isServed = (session.state().playground?.link ?? 'absent') !== 'absent';
   return isServed && new URL(addressOf('')).origin === location.origin
     ? t('It needs this playground’s page, which ends with the playground.')

@@ -33,10 +33,10 @@ export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[
 /** Formats each option as a line that begins with its key. */
 export function optionLines(
   { options }: Pick<SceneQuestion, 'options'>,
-  say: (text: LocalizedText) => string = inLanguage,
+  render: (text: LocalizedText) => string = inLanguage,
 ): string[] {
   const keys = optionKeys({ options });
-  return options.map(({ text }, i) => `[${keys[i]}] ${say(text)}`);
+  return options.map(({ text }, i) => `[${keys[i]}] ${render(text)}`);
 }
 
 /** Whether the slide shows the question, which it does once the text leading up to it has been read. */
@@ -65,24 +65,24 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
     return { head: t('You are exploring.'), lines: [t('Page Down goes back to the lesson.')] };
   if (world !== null) {
     if (world.step === null) return { head: t('What if?'), lines: [] };
-    const { title, say } = stepWords(scene, world.step);
-    return { head: title, lines: [say] };
+    const words = stepWords(scene, world.step);
+    return { head: words.title, lines: [words.say] };
   }
   if (step === undefined) return { head: sceneTitle(scene), lines: [] };
-  const say = sceneTextRenderer(scene, step.bound);
+  const render = sceneTextRenderer(scene, step.bound);
   const next = scene.script[steps.length];
   // The note that the teacher added to a class link.
-  const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
+  const notes = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
   if (next?.ask && isQuestionShown(state)) {
-    const slide = questionOf(next.ask, say, markedOf(state, chosen));
-    return { ...slide, lines: [...slide.lines, ...noted] };
+    const slide = questionOf(next.ask, render, markedOf(state, chosen));
+    return { ...slide, lines: [...slide.lines, ...notes] };
   }
-  const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
-  const isWrong = own !== null && own.id !== step.answer && own.why !== null;
+  const picked = optionOf(scene.script[steps.length - 1], answers[step.id] ?? null);
+  const isWrong = picked !== null && picked.id !== step.answer && picked.why !== null;
   if (phase === 'coming' && steps.length === 0) return { head: sceneTitle(scene), lines: [] };
-  const text = (isWrong ? own.why : scene.script[steps.length - 1]?.say) ?? '';
+  const text = (isWrong ? picked.why : scene.script[steps.length - 1]?.say) ?? '';
   const stretches = markedText(sceneText(scene, text), step.bound);
-  return { head: stepWords(scene, step).title, lines: [say(text)], stretches };
+  return { head: stepWords(scene, step).title, lines: [render(text)], stretches };
 }
 
 /** Returns the option to highlight. The class's choice stays highlighted while the answer is revealed. */
@@ -94,12 +94,12 @@ export const markedOf = (
 
 function questionOf(
   ask: SceneQuestion,
-  say: (text: LocalizedText) => string,
+  render: (text: LocalizedText) => string,
   chosen: string | null,
 ): SlideText {
   const options = ask.options.map(({ id }) => ({ id, isChosen: id === chosen }));
-  return { head: say(ask.question), lines: optionLines(ask, say), options };
+  return { head: render(ask.question), lines: optionLines(ask, render), options };
 }
 
-const answerTo = (step: SceneStep | undefined, id: string | null) =>
+const optionOf = (step: SceneStep | undefined, id: string | null) =>
   step?.ask?.options.find((option) => option.id === id) ?? null;

@@ -45,8 +45,9 @@ function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunN
   const { name, title = name, about, tellsEnding = false, at } = run;
   const ending = tellsEnding && at !== undefined ? endingOf(session.kept(), source.live, at) : null;
   if (ending === null) return { title, text: about, subject: null, outcome: null };
-  const { sentence, subject: asked, outcome } = ending;
-  const subject: Selection = asked.type === 'event' ? { type: 'event', key: `${asked.n}` } : asked;
+  const { sentence, subject: target, outcome } = ending;
+  const subject: Selection =
+    target.type === 'event' ? { type: 'event', key: `${target.n}` } : target;
   return { title, text: paragraph([about, sentence]), subject, outcome };
 }
 
@@ -64,9 +65,9 @@ function showNote(thread: Thread, watched: WatchedRun, run: RunToWatch): void {
 
 function placePlayhead({ on: { session }, source }: Thread, at: Micros): void {
   const { speed } = session.state();
-  const rest = source.liveAt() - at;
-  const stop = Math.min(stopOf(rest / PLAY_SECONDS), stopOf(speed));
-  if (rest > 0) session.setSpeed(SPEEDS[stop] ?? speed);
+  const remaining = source.liveAt() - at;
+  const stop = Math.min(stopOf(remaining / PLAY_SECONDS), stopOf(speed));
+  if (remaining > 0) session.setSpeed(SPEEDS[stop] ?? speed);
   source.lookBack.to(at);
 }
 

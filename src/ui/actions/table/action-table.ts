@@ -76,10 +76,10 @@ function benchActions(live: Live): Action[] {
   ];
 }
 
-/** Calls `changed` whenever an action may have changed. Returns a function that unsubscribes. */
-export function watchActions({ session, source }: Live, changed: () => void): () => void {
+/** Calls `onChange` whenever an action may have changed. Returns a function that unsubscribes. */
+export function watchActions({ session, source }: Live, onChange: () => void): () => void {
   const stores = [useViewer, usePanels, useMessagesView, useRunUntil, useScene, useNavigation];
-  const stops = [source, session, ...stores].map((store) => store.subscribe(changed));
+  const stops = [source, session, ...stores].map((store) => store.subscribe(onChange));
   return () => stops.forEach((stop) => stop());
 }
 
@@ -90,12 +90,10 @@ export const actionsOn = (live: Live, entity: Entity): Action[] =>
 function everyActionOn(live: Live, entity: Entity): Action[] {
   const { world } = live.source;
   switch (entity.type) {
-    case 'node':
-      return nodeActions(
-        world,
-        entity.node,
-        regionsOffered(world, entity.node, entity.region ?? regionNow(live)),
-      );
+    case 'node': {
+      const regions = regionsOffered(world, entity.node, entity.region ?? regionNow(live));
+      return nodeActions(world, entity.node, regions);
+    }
     case 'link':
       return linkActions(world, entity);
     case 'message':
@@ -191,18 +189,15 @@ function anyStaleRead(world: World, text: string): Action[] {
   return key === undefined ? [] : staleReadActions(world, { type: 'key', key });
 }
 
+const generalActionsWhere = (live: Live, matches: (action: Action) => boolean): Action[] =>
+  allowed(live, everyGeneralAction(live).filter(matches));
+
 export const menuActions = (live: Live, menu: MenuName): Action[] =>
-  allowed(
-    live,
-    everyGeneralAction(live).filter(({ place }) => place === menu),
-  );
+  generalActionsWhere(live, ({ place }) => place === menu);
 
 /** Finds a general action (one not tied to an entity) by id. */
 export const actionById = (live: Live, id: string): Action | undefined =>
-  allowed(
-    live,
-    everyGeneralAction(live).filter((action) => action.id === id),
-  )[0];
+  generalActionsWhere(live, (action) => action.id === id)[0];
 
 /** Looks up a shortcut on the entity whose action bar is showing, then among the general actions, then on the Region in focus. */
 export function actionByShortcut(live: Live, shortcut: string): Action | undefined {

@@ -51,11 +51,7 @@ export function clientEntries(world: World, client: NodeId): ActionDefs {
       commands: [{ type: 'request', client, request }],
       unavailable: teller.dead ? t('{name} is down.', { name: client }) : ifBusy,
     },
-    'kill-at': {
-      ...killAt,
-      verbs: ['kill'],
-      run: () => select({ type: 'dying', client }),
-    },
+    'kill-at': { ...killAt, verbs: ['kill'], run: () => select({ type: 'dying', client }) },
   };
 }
 

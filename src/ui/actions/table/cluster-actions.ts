@@ -25,18 +25,15 @@ export function clusterActions({ session, source }: Live): Action[] {
     icon: 'filter',
     run: () => openDialog('settings'),
   };
-  return [
+  const actions = [
     ...(scene?.challenge ? [] : [presentAction()]),
     ...clusterChanges(source.world, scene !== null),
     settings,
-    // Offer cluster management only for the user's own clusters, not for ones opened by a lesson or chart.
-    ...(scene === null && watched === null
-      ? [
-          trafficAction(session.state()),
-          ...ownClusterActions(session.state().cluster?.canUndo === true),
-        ]
-      : []),
   ];
+  // Offer cluster management only for the user's own clusters, not for ones opened by a lesson or chart.
+  if (scene !== null || watched !== null) return actions;
+  const state = session.state();
+  return [...actions, trafficAction(state), ...ownClusterActions(state.cluster?.canUndo === true)];
 }
 
 export function trafficAction({ cluster, playground }: SessionState): Action {

@@ -32,7 +32,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
     run: (live) => issueAll(live, entry.commands ?? []),
     ...entry,
   });
-  const busyClient = Object.values(world.clients).find(({ load }) => load !== null)?.node;
+  const writer = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = repairAll(world);
   const hasStaleReads = world.settings['resolved-ts.enable'];
   const bank = change('bank', {
@@ -45,13 +45,13 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   return [
     ...tryActions(world),
     change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
-    busyClient === undefined
+    writer === undefined
       ? change('load', {
           label: t('Write many keys'),
           icon: 'send',
           ...tryEntry(world, { type: 'load' }),
         })
-      : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, busyClient) }),
+      : change('load', { label: t('Stop writing'), icon: 'pause', ...stopLoad(world, writer) }),
     ...(isInScene ? [] : [bank]),
     change('gc', {
       label: t('Collect old versions'),
@@ -92,10 +92,10 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   ];
 }
 
-const clientOf = (world: StableWorld): NodeId | undefined =>
+const runningClient = (world: StableWorld): NodeId | undefined =>
   Object.keys(world.clients).find((client) => nodeStatusOf(world, client) === 'up');
 
-const stop = (world: StableWorld, client: NodeId): Availability =>
+const stopLoad = (world: StableWorld, client: NodeId): Availability =>
   nodeStatusOf(world, client) === 'up'
     ? { commands: [{ type: 'load-stop', client }] }
     : {
@@ -110,7 +110,7 @@ const hasOldVersions = untilChange(({ transactions }) =>
 );
 
 function collect(world: StableWorld): Availability {
-  const client = clientOf(world);
+  const client = runningClient(world);
   if (client === undefined) return { unavailable: noClient() };
   if (pdLeader(world) === null) return { unavailable: needsPdWords(world) };
   if (!hasOldVersions(world))

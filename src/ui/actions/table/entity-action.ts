@@ -14,7 +14,7 @@ import type { Action } from './action.ts';
 export type ActionDef = Omit<Action, 'id' | 'entity' | 'run' | 'place' | 'section'> &
   Partial<Pick<Action, 'run'>>;
 
-/** Action specs by verb, in display order. A null spec does not currently apply. */
+/** Action definitions by verb, in display order. Null marks one that does not currently apply. */
 export type ActionDefs = Readonly<Record<string, ActionDef | null>>;
 
 export function section(
@@ -32,12 +32,12 @@ export function section(
 
 export const ON_BAR = { place: 'bar', section: 'act' } as const;
 
-/** The action that applies a tool to this entity. `words` supplies the title and overrides the tool's defaults. */
+/** The action that applies a tool to this entity. `overrides` must supply the title. */
 export function byTool(
   world: World,
   tool: Tool,
   entity: Entity,
-  words: Partial<ActionDef> & Pick<ActionDef, 'title'>,
+  overrides: Partial<ActionDef> & Pick<ActionDef, 'title'>,
 ): ActionDef {
   const { word, icon, key, means } = toolKind(tool);
   return {
@@ -48,17 +48,14 @@ export function byTool(
     tool,
     commands: commandsOf(world, tool, entity) ?? [],
     cost: () => costOf(world, tool, entity),
-    ...words,
+    ...overrides,
   };
 }
 
 /** Overrides for a tool action that removes the fault. */
 export const REPAIR = { icon: 'heal', hint: undefined } as const;
 
-/**
- * Returns the “Why?” action, the last button on the action bar. `name` is a noun phrase, such as “the link between S1 and
- * S2”.
- */
+/** The “Why?” action, the action bar's last button. `name` is a noun phrase, such as “the link between S1 and S2”. */
 export const whyActions = (entity: Entity, name: string): Action[] =>
   section(
     entity,

@@ -1,5 +1,4 @@
-// Defines the actions on a key. Each respects whether the key is raw or transactional, so none creates a key of the other
-// kind with the same name.
+// Defines the actions on a key. Each respects whether the key is raw or transactional, and never creates the other kind.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
@@ -113,12 +112,10 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
         ? t('Choose a value, and {client} writes it as one log entry.', { client })
         : t('Choose a value, and {client} writes it in a transaction.', { client }),
       verbs: ['put'],
-      run: ({ source }) =>
-        openForm(client, 'put', {
-          isRaw,
-          key,
-          value: valueIn(source.world, space ?? 'txn', key) ?? '',
-        }),
+      run({ source }) {
+        const value = valueIn(source.world, space ?? 'txn', key) ?? '';
+        openForm(client, 'put', { isRaw, key, value });
+      },
     },
     read: {
       ...read,
@@ -158,13 +155,8 @@ export function staleReadActions(world: World, entity: KeyEntity): Action[] {
       t('{client} asks the nearest replica to answer alone.', { client }),
       world.settings['resolved-ts.enable'] ? null : t('First switches stale reads on.'),
     ]);
-    return {
-      ...tryEntry(world, { type: 'request', client, request }),
-      label,
-      title,
-      hint,
-      icon: 'clock',
-    };
+    const action = tryEntry(world, { type: 'request', client, request });
+    return { ...action, label, title, hint, icon: 'clock' };
   };
   const under = [t('Other stale reads')];
   return section(entity, inMore(t('Stale read')), {
@@ -187,13 +179,11 @@ export function staleReadActions(world: World, entity: KeyEntity): Action[] {
       title: t('Stale read of {name}…', { name }),
       verbs: ['read'],
       icon: 'filter',
-      run: () =>
+      run() {
+        const value = valueIn(world, space ?? 'txn', key) ?? '';
         // Untranslated: it is a console command.
-        openForm(client, 'read --stale', {
-          key,
-          value: valueIn(world, space ?? 'txn', key) ?? '',
-          isRaw: false,
-        }),
+        openForm(client, 'read --stale', { key, value, isRaw: false });
+      },
     },
   });
 }
@@ -257,8 +247,7 @@ function splitEntry(world: World, entity: KeyEntity): ActionDef {
     keys: [key],
     space,
   } as const;
-  // If a raw key shares a transactional key's name, ask PD directly, because the `try` console command would pick the
-  // latter.
+  // If a raw key shares a transactional key's name, ask PD directly, because `try` would pick the transactional one.
   const isRawDuplicate = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,

@@ -27,17 +27,10 @@ export function linkActions(world: World, entity: Extract<Entity, { type: 'link'
     const commands = cutCommands(world, { type: 'link', from: a, to: b, both: false });
     const sender = nameIn(world, a);
     const receiver = nameIn(world, b);
-    return isCut(world, a, b)
-      ? {
-          label: t('Reconnect {sender} to {receiver}', { sender, receiver }),
-          icon: 'heal',
-          commands,
-        }
-      : {
-          label: t('Cut only {sender} to {receiver}', { sender, receiver }),
-          icon: 'cut',
-          commands,
-        };
+    const label = isCut(world, a, b)
+      ? t('Reconnect {sender} to {receiver}', { sender, receiver })
+      : t('Cut only {sender} to {receiver}', { sender, receiver });
+    return { label, icon: isCut(world, a, b) ? 'heal' : 'cut', commands };
   };
   const isAllCut = link.cut && isCut(world, to, from);
   const bothWays: ActionDef = {

@@ -32,7 +32,7 @@ import { zoneEntries } from './zone-actions.ts';
 type NodeEntity = Extract<Entity, { type: 'node' }>;
 
 /** The inputs from which a node's menu entries are built. */
-interface Subject {
+interface NodeContext {
   readonly world: World;
   readonly entity: NodeEntity;
   readonly state: NodeState;
@@ -56,25 +56,25 @@ export function nodeActions(
   const ifGone = state.status === 'destroyed' ? t('{name} lost its disk.', { name }) : undefined;
   const ifDown = state.status === 'down' ? t('{name} is down.', { name }) : ifGone;
   const entity = { type: 'node', node } as const;
-  const subject: Subject = { world, entity, state, name, ifDown, ifGone };
+  const context: NodeContext = { world, entity, state, name, ifDown, ifGone };
   const isUp = ifDown === undefined;
   const isStore = state.kind === 'store';
   const hostedRegions = regions.filter((region) => world.replicas[node]?.[region] !== undefined);
   const fault = (part: string, entries: ActionDefs): Action[] =>
     section(entity, inMore(t('Faults'), part), entries);
-  const retire = isStore ? retireEntry(subject) : null;
+  const retire = isStore ? retireEntry(context) : null;
   const bar = [
     ...section(entity, ON_BAR, {
       ...(isUp
-        ? { ...stopEntries(subject), cut: cutEntry(subject) }
-        : { restart: restartEntry(subject), retire }),
-      inside: isStore ? insideEntry(subject, hostedRegions[0] ?? regions[0] ?? 1) : null,
+        ? { ...stopEntries(context), cut: cutEntry(context) }
+        : { restart: restartEntry(context), retire }),
+      inside: isStore ? insideEntry(context, hostedRegions[0] ?? regions[0] ?? 1) : null,
     }),
     ...whyActions(entity, name),
   ];
   const common = [
-    ...section(entity, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(subject) }),
-    ...fault(t('Links'), { cut: isUp ? null : cutEntry(subject), ...linkEntries(subject) }),
+    ...section(entity, inMore(t('Faults')), { 'what-if': isUp ? null : whatIfEntry(context) }),
+    ...fault(t('Links'), { cut: isUp ? null : cutEntry(context), ...linkEntries(context) }),
     ...section(entity, inMore(t('Cluster'), t('Zone')), zoneEntries(world, node)),
   ];
   // A client stores nothing and gets its timestamps from PD, so disk and clock faults would have no effect.
@@ -87,14 +87,14 @@ export function nodeActions(
   return [
     ...bar,
     ...(isStore
-      ? raftActions(subject, regions, isUp ? hostedRegions : [])
-      : section(entity, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(subject) : null })),
+      ? raftActions(context, regions, isUp ? hostedRegions : [])
+      : section(entity, inMore(RAFT), { lead: isPdGroup(world) ? leadPdEntry(context) : null })),
     ...common,
-    ...fault(t('Disk'), diskEntries(subject)),
-    ...fault(t('Clock'), clockEntries(subject)),
+    ...fault(t('Disk'), diskEntries(context)),
+    ...fault(t('Clock'), clockEntries(context)),
     ...section(entity, isUp && isStore ? inMore(t('Cluster'), t('Remove')) : inMore(t('Cluster')), {
       retire: isUp ? retire : null,
-      destroy: destroyEntry(subject),
+      destroy: destroyEntry(context),
     }),
     ...section(entity, inMore(t('Cluster')), isUp && offersRecovery ? recoveryEntries(world) : {}),
   ];
@@ -103,35 +103,27 @@ export function nodeActions(
 // Untranslated: Raft is a proper name.
 const RAFT = 'Raft';
 
-/**
- * Returns a store's Raft actions, each labeled with its Region. `running` lists the Regions in which it has a running
- * replica.
- */
+/** A store's Raft actions, each labeled with its Region. `running` lists the Regions where its replica is running. */
 function raftActions(
-  { world, entity: { node }, name, ifDown }: Subject,
+  { world, entity: { node }, name, ifDown }: NodeContext,
   regions: readonly RegionId[],
   running: readonly RegionId[],
 ): Action[] {
-  const isOnly = mapRegions(world).length === 1;
+  const isOnlyRegion = mapRegions(world).length === 1;
   const inRegion = (region: RegionId, under: string[], entries: ActionDefs): Action[] =>
     section({ type: 'node', node, region }, inMore(RAFT, ...under), entries).map((action) => ({
       ...action,
       id: `${action.id}:r${region}`,
     }));
-  const elections = running.flatMap((region, i) =>
-    inRegion(region, isOnly ? [] : [t('Start an election')], {
-      campaign: byTool(
-        world,
-        'campaign',
-        { type: 'node', node, region },
-        {
-          title: t('Make {name} start an election in Region {region}', { name, region }),
-          ...(!isOnly && { label: t('Region {region}', { region }) }),
-          ...(i > 0 && { shortcut: undefined }),
-        },
-      ),
-    }),
-  );
+  const elections = running.flatMap((region, i) => {
+    const replica = { type: 'node', node, region } as const;
+    const campaign = byTool(world, 'campaign', replica, {
+      title: t('Make {name} start an election in Region {region}', { name, region }),
+      ...(!isOnlyRegion && { label: t('Region {region}', { region }) }),
+      ...(i > 0 && { shortcut: undefined }),
+    });
+    return inRegion(region, isOnlyRegion ? [] : [t('Start an election')], { campaign });
+  });
   const parts = regions.flatMap((region) => {
     const part = t('Its part in Region {region}', { region });
     const under = regions.length > 1 ? [t('Replicas'), part] : [part];
@@ -143,7 +135,7 @@ function raftActions(
   return [...elections, ...parts.map((action): Action => ({ ...action, underIcon: 'stage' }))];
 }
 
-function stopEntries({ world, entity, state, name }: Subject): ActionDefs {
+function stopEntries({ world, entity, state, name }: NodeContext): ActionDefs {
   const isLeader =
     state.kind === 'pd'
       ? isPdGroup(world) && pdLeader(world) === entity.node
@@ -163,7 +155,7 @@ function stopEntries({ world, entity, state, name }: Subject): ActionDefs {
   };
 }
 
-const insideEntry = ({ entity, name, ifGone }: Subject, region: RegionId): ActionDef => ({
+const insideEntry = ({ entity, name, ifGone }: NodeContext, region: RegionId): ActionDef => ({
   label: t('Look inside'),
   title: t('Look inside {name}', { name }),
   icon: 'disk',
@@ -172,14 +164,14 @@ const insideEntry = ({ entity, name, ifGone }: Subject, region: RegionId): Actio
   run: () => lookInside({ store: entity.node, region }),
 });
 
-const restartEntry = ({ world, entity, name, ifGone }: Subject): ActionDef =>
+const restartEntry = ({ world, entity, name, ifGone }: NodeContext): ActionDef =>
   byTool(world, 'restart', entity, {
     title: t('Restart {name}', { name }),
     shortcut: 'R',
     unavailable: ifGone,
   });
 
-const cutEntry = ({ world, entity, name }: Subject): ActionDef =>
+const cutEntry = ({ world, entity, name }: NodeContext): ActionDef =>
   byTool(
     world,
     'cut',
@@ -194,7 +186,7 @@ const cutEntry = ({ world, entity, name }: Subject): ActionDef =>
         },
   );
 
-function retireEntry({ world, entity, name }: Subject): ActionDef {
+function retireEntry({ world, entity, name }: NodeContext): ActionDef {
   if (lossOf(world, 'retire', entity.node) === null)
     return byTool(world, 'retire', entity, {
       ...REPAIR,
@@ -207,7 +199,7 @@ function retireEntry({ world, entity, name }: Subject): ActionDef {
   });
 }
 
-function leadPdEntry({ world, entity, name, ifDown }: Subject): ActionDef {
+function leadPdEntry({ world, entity, name, ifDown }: NodeContext): ActionDef {
   const leader = pdLeader(world);
   const member = leader === entity.node ? null : entity.node;
   return {
@@ -223,7 +215,7 @@ function leadPdEntry({ world, entity, name, ifDown }: Subject): ActionDef {
 }
 
 /** Opens “What if” for the command that took the node down. */
-function whatIfEntry({ world, entity, name }: Subject): ActionDef | null {
+function whatIfEntry({ world, entity, name }: NodeContext): ActionDef | null {
   const fault = world.timeline.faults.findLast(
     ({ command }) =>
       (command.type === 'kill' || command.type === 'destroy') && command.node === entity.node,
@@ -237,7 +229,7 @@ function whatIfEntry({ world, entity, name }: Subject): ActionDef | null {
   };
 }
 
-const skewEntry = ({ world, entity, state: { clock }, name }: Subject): ActionDef =>
+const skewEntry = ({ world, entity, state: { clock }, name }: NodeContext): ActionDef =>
   byTool(
     world,
     'skew',
@@ -248,7 +240,7 @@ const skewEntry = ({ world, entity, state: { clock }, name }: Subject): ActionDe
   );
 
 /** Returns the disk fault actions. The entry for the currently active fault repairs it instead. */
-function diskEntries({ world, entity, state, name, ifGone }: Subject): ActionDefs {
+function diskEntries({ world, entity, state, name, ifGone }: NodeContext): ActionDefs {
   const disk = (
     fault: 'slow' | 'full' | 'stuck' | 'lying',
     label: string,
@@ -260,6 +252,7 @@ function diskEntries({ world, entity, state, name, ifGone }: Subject): ActionDef
       unavailable: ifGone,
       ...(state.diskFault.type === fault && repairDisk(name)),
     });
+  const isStore = state.kind === 'store';
   const isAlmostFull = state.diskFault.type === 'almost-full';
   const almostFull: ActionDef = {
     label: t('Almost full'),
@@ -273,11 +266,8 @@ function diskEntries({ world, entity, state, name, ifGone }: Subject): ActionDef
   };
   return {
     'disk-slow': disk('slow', t('Slow (context: verb)'), t('Give {name} a slow disk', { name })),
-    'disk-almost-full': state.kind === 'store' ? almostFull : null,
-    'disk-full':
-      state.kind === 'store'
-        ? disk('full', t('Full'), t('Give {name} a full disk', { name }))
-        : null,
+    'disk-almost-full': isStore ? almostFull : null,
+    'disk-full': isStore ? disk('full', t('Full'), t('Give {name} a full disk', { name })) : null,
     'disk-stuck': disk('stuck', t('Stuck'), t('Give {name} a stuck disk', { name })),
     'disk-lying': disk('lying', t('Lying'), t('Give {name} a lying disk', { name })),
   };
@@ -290,19 +280,13 @@ const repairDisk = (name: string) => ({
 });
 
 /** Each entry activates a tool, which then asks for the other end of the link. */
-function linkEntries({ entity, name }: Subject): ActionDefs {
+function linkEntries({ entity, name }: NodeContext): ActionDefs {
   const toOther = (tool: Tool, label: string, title: string): ActionDef => {
     const { icon, key } = toolKind(tool);
     // Omit the cut tool's shortcut here, because pressing it on a node cuts all of the node's links rather than one.
     const shortcut = tool === 'cut' ? undefined : key;
-    return {
-      label,
-      title,
-      icon,
-      shortcut,
-      verbs: [toolVerb(tool)],
-      run: () => toggleTool(tool, entity.node),
-    };
+    const run = () => toggleTool(tool, entity.node);
+    return { label, title, icon, shortcut, verbs: [toolVerb(tool)], run };
   };
   return {
     'cut-to': toOther('cut', t('Cut a link to…'), t('Cut a link from {name} to…', { name })),
@@ -315,16 +299,13 @@ function linkEntries({ entity, name }: Subject): ActionDefs {
   };
 }
 
-function clockEntries(subject: Subject): ActionDefs {
-  const {
-    entity: { node },
-    state,
-    name,
-  } = subject;
+function clockEntries(context: NodeContext): ActionDefs {
+  const { entity, state, name } = context;
+  const { node } = entity;
   const behind = duration(SKEW);
   const gain = duration(10_000);
   return {
-    skew: skewEntry(subject),
+    skew: skewEntry(context),
     'clock-behind': {
       label: t('Clock {behind} behind', { behind }),
       title: t('Set {name}’s clock {behind} behind', { name, behind }),
@@ -340,7 +321,7 @@ function clockEntries(subject: Subject): ActionDefs {
   };
 }
 
-const destroyEntry = ({ world, entity: { node }, name, ifGone }: Subject): ActionDef => ({
+const destroyEntry = ({ world, entity: { node }, name, ifGone }: NodeContext): ActionDef => ({
   label: t('Destroy it and its disk'),
   title: t('Destroy {name} and its disk', { name }),
   icon: 'trash',

@@ -19,17 +19,17 @@ import { select } from '../../state/selection/viewer-store.ts';
 import type { Action } from './action.ts';
 
 export function panelActions(panels: Panels): Action[] {
-  const side = (job: SideJob, label: string, icon: IconName, more?: Partial<Action>): Action => ({
-    id: `panel-${job}`,
+  const side = (panel: SideJob, label: string, icon: IconName, more?: Partial<Action>): Action => ({
+    id: `panel-${panel}`,
     label,
     icon,
     place: 'panels',
     section: 'side',
-    isOn: panels.side === job && !panels.isSideHidden,
-    run: () => showSide(job),
+    isOn: panels.side === panel && !panels.isSideHidden,
+    run: () => showSide(panel),
     ...more,
   });
-  const below = (part: DrawerPart, label: string, icon: IconName): Action => ({
+  const drawer = (part: DrawerPart, label: string, icon: IconName): Action => ({
     id: `panel-${part}`,
     label,
     icon,
@@ -77,8 +77,8 @@ export function panelActions(panels: Panels): Action[] {
       section: 'side',
       run: ({ source }) => select({ type: 'node', node: pdLeader(source.world) ?? 'pd1' }),
     },
-    below('logs', t('Logs and Raft numbers'), 'versions'),
-    below('links', t('Links'), 'link'),
+    drawer('logs', t('Logs and Raft numbers'), 'versions'),
+    drawer('links', t('Links'), 'link'),
     {
       id: 'close-panels',
       label: t('Close all panels'),
@@ -93,8 +93,7 @@ export function panelActions(panels: Panels): Action[] {
       run: () => toggleSide('legend'),
     }),
     side('rules', t('Safety checks'), 'check', { place: 'own', keywords: ['invariants'] }),
-    // Phones have no “Hide the side panel” action, because the panel is a bottom sheet that is toggled by tapping the
-    // headline.
+    // On a phone, the side panel is a bottom sheet that the headline toggles, so there is no action to hide it.
     ...(isPhoneNow() ? [] : [hideSide]),
   ];
 }

@@ -1,5 +1,4 @@
-// Defines the controls that are specific to one view. Each view renders its own, and the palette lists those of the open
-// view.
+// Defines the controls that are specific to one view. Each view renders its own, and the palette lists the open view's.
 
 import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';

@@ -70,7 +70,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
 /** Returns the merge actions, one for each adjacent Region. */
 function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined): ActionDefs {
   const map = mapRegions(world);
-  const place = map.findIndex(({ id }) => id === region);
+  const index = map.findIndex(({ id }) => id === region);
   const choiceOf = t('Merge into…');
   const into = (target: RegionId | undefined): ActionDef | null =>
     target === undefined
@@ -84,7 +84,7 @@ function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined
           unavailable: ifNoPd,
         };
   if (map.length > 1)
-    return { 'merge-left': into(map[place - 1]?.id), 'merge-right': into(map[place + 1]?.id) };
+    return { 'merge-left': into(map[index - 1]?.id), 'merge-right': into(map[index + 1]?.id) };
   return {
     merge: {
       label: choiceOf,

@@ -41,13 +41,13 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): Ac
   });
   const replica = world.replicas[node]?.[region];
   const peer = world.regions[region]?.region.peers.find(({ storeId }) => storeId === id.number);
-  const asFollower = (votes: boolean): ActionDefs => ({
+  const asFollower = (isVoter: boolean): ActionDefs => ({
     'transfer-leader': {
       label: t('Make it the leader'),
       title: t('Transfer the leadership of Region {region} to {store}', { region, store }),
       icon: 'right',
       commands: adminCommands(leader, region, { type: 'transfer-leader', to: id.number }),
-      unavailable: ifLeaderless ?? (votes ? undefined : t('{store} is not a voter.', { store })),
+      unavailable: ifLeaderless ?? (isVoter ? undefined : t('{store} is not a voter.', { store })),
     },
     snapshot: {
       label: t('Request a snapshot'),

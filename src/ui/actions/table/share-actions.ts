@@ -55,7 +55,7 @@ export const shareActions = (live: Live): Action[] => [
     icon: 'console',
     hint: t('Saves a test that repeats this run in a browser, up to the present.'),
     keywords: [t('Share'), t('Export')],
-    run: (now) => void loadSaveRun().then(({ saveAsDemo }) => saveAsDemo(now)),
+    run: (current) => void loadSaveRun().then(({ saveAsDemo }) => saveAsDemo(current)),
   },
   {
     ...FILES,
@@ -85,7 +85,7 @@ const lessonAction = (live: Live): Action => ({
   hint: t('Turns what you did, up to the moment on the screen, into the steps of a lesson.'),
   keywords: [t('Share'), t('Save what I did')],
   unavailable: whyNoLesson(live),
-  run: (now) => void loadSaveRun().then(({ saveAsLesson }) => saveAsLesson(now)),
+  run: (current) => void loadSaveRun().then(({ saveAsLesson }) => saveAsLesson(current)),
 });
 
 function whyNoLesson({ source }: Live): string | undefined {

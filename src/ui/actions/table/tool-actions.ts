@@ -149,15 +149,15 @@ function selectActions({ source }: Live): Action[] {
 /** Goes to the previous or next Region in key order. If a Region is selected, the selection moves too. */
 function cycleRegion({ source }: Live, by: 1 | -1): void {
   const ids = mapRegions(source.world).map(({ id }) => id);
-  const { region: now, selection } = useViewer.getState();
-  const at = now === null ? (by > 0 ? -1 : 0) : ids.indexOf(now);
+  const { region: current, selection } = useViewer.getState();
+  const at = current === null ? (by > 0 ? -1 : 0) : ids.indexOf(current);
   const region = ids[(at + by + ids.length) % ids.length] ?? null;
   setViewer({ region });
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
 /** The action that opens manual transactions. Palette searches also match its heading. */
-const byHand = (): Action => ({
+const manualTxnAction = (): Action => ({
   ...OWN,
   id: 'transactions-by-hand',
   label: t('Begin a transaction, lock keys and commit by hand'),
@@ -181,8 +181,8 @@ function requestActions({ source }: Live): Action[] {
       ? tryEntry(source.world, { type })
       : { unavailable: t('Open the bank first.') };
   };
-  const withForm = isOnBench(routeNow()) && !routeNow().present ? clients : [];
-  const forms = withForm.map((client): Action => ({
+  const formClients = isOnBench(routeNow()) && !routeNow().present ? clients : [];
+  const forms = formClients.map((client): Action => ({
     ...CLIENTS,
     id: `form-${client}`,
     label: t('Write or read with {client}', { client }),
@@ -193,7 +193,7 @@ function requestActions({ source }: Live): Action[] {
   }));
   return [
     ...forms,
-    ...(withForm.length > 0 ? [byHand()] : []),
+    ...(formClients.length > 0 ? [manualTxnAction()] : []),
     {
       ...OWN,
       id: 'move-money',

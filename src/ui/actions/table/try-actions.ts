@@ -47,10 +47,7 @@ export async function runTry(session: Session, type: QuickAction): Promise<void>
   if (answer.ok && type === 'conflict' && routeNow().screen === 'bench') openTransactions();
 }
 
-/**
- * Lists the one-click actions. `hint` and `unavailable` are getters, because they scan every key and this list is rebuilt
- * many times a second.
- */
+/** `hint` and `unavailable` are getters, because they scan every key and this list is rebuilt many times a second. */
 export const tryActions = (world: World): Action[] =>
   QUICK_ACTIONS.map((type) => {
     const line = printTry({ type });

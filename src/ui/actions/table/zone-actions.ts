@@ -41,11 +41,8 @@ function cutEntry(world: World, a: string, b: string | null): ActionDef {
         { type: 'partition', groups: [nodesIn(world, a), nodesIn(world, b)], oneWay: false },
       ],
     };
-  const repairs = linksBetween(world, a, b).map(({ from, to }): Command => ({
-    type: 'mend',
-    from,
-    to,
-  }));
+  const links = linksBetween(world, a, b);
+  const repairs = links.map(({ from, to }): Command => ({ type: 'mend', from, to }));
   const isAll = repairs.length === Object.values(world.links).filter(({ cut }) => cut).length;
   return {
     label: t('Reconnect'),
@@ -64,12 +61,12 @@ export function distanceActions(world: World, a: string, b: string | null): Acti
     run: (live) => issueAll(live, entry.commands ?? []),
     ...entry,
   });
-  const now = zoneTiming(world.geography, a, b)?.latency ?? null;
+  const current = zoneTiming(world.geography, a, b)?.latency ?? null;
   const presets = [...LATENCIES, null].map((latency) => {
     const entry: ActionDef = {
       label: latency === null ? t('Default latency') : eachWay(latency),
       icon: 'clock',
-      isOn: latency === now,
+      isOn: latency === current,
       commands: [
         { type: 'distance', a, b, timing: latency === null ? null : { latency, jitter: 0 } },
       ],

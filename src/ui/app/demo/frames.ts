@@ -11,19 +11,16 @@ import { settled } from '../../state/settled.ts';
 export const conductorOf = ({ session }: Live): ReturnType<PageSession['conductor']> =>
   (session as PageSession).conductor();
 
-let filmClock: ManualClock | undefined;
+let videoClock: ManualClock | undefined;
 
-/**
- * Advances animations and timers by one video frame. The recorder has paused the document timeline, so nothing else moves
- * them.
- */
+/** Advances animations and timers by one video frame. Nothing else does, as the recorder has paused the document timeline. */
 export function drawFrame(ms: number): Promise<void> {
   for (const animation of document.getAnimations())
     if (animation.playState === 'running')
       animation.currentTime = Number(animation.currentTime) + ms;
-  filmClock ??= manualClock(wallClock);
-  replaceClock(filmClock);
-  filmClock.advance(ms);
+  videoClock ??= manualClock(wallClock);
+  replaceClock(videoClock);
+  videoClock.advance(ms);
   wakeFrameLoop();
   return settled();
 }

@@ -1,5 +1,4 @@
-// Lets a Playwright demo script control the page: it switches views and steps through a lesson without any visible
-// clicks.
+// Lets a Playwright demo script switch views and step through a lesson without visible clicks.
 // Untranslated file: only programs see these messages.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -57,7 +56,7 @@ export function remoteOf(ownCluster: Live): Remote {
       setMode({ present: isOn });
       return settled();
     },
-    scene: () => (isInSchedule() ? schedulePlace() : scenePlace()),
+    scene: () => (isInSchedule() ? schedulePlace() : sceneStatus()),
     onward: () => (isInSchedule() ? void stepScheduleSlide('next') : forward(live)),
     refusal: () => refusalOf(live),
     headline: (headline) => setScene({ headline }),
@@ -91,8 +90,8 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   if (needsKeys && (keys.length === 0 || keys.length > PINS_MAX))
     return `The view ${name} needs 1 to ${PINS_MAX} keys, such as view('${name}', 'ann', 'bob').`;
   const scene = useScene.getState();
-  const isOwn = resolveView(pictureShown(scene)).view === view;
-  if (viewRowOf(view).needsProgram && !isOwn && !hasCalls(scene.live ?? live))
+  const isSceneView = resolveView(pictureShown(scene)).view === view;
+  if (viewRowOf(view).needsProgram && !isSceneView && !hasCalls(scene.live ?? live))
     return `The view ${name} needs a program's calls. Run an \`outside\` line first, or open a playground's recording.`;
   stopFollowing?.();
   if (isLarge(name)) setMode({ present: true });
@@ -140,7 +139,7 @@ const isUnrelated = ({ event }: JournalRecord): boolean =>
   event.type === 'command/given' &&
   (event.command.type !== 'request' || isRaw(event.command.request));
 
-function scenePlace(): RemoteSceneStatus | null {
+function sceneStatus(): RemoteSceneStatus | null {
   const { scene, steps, phase, hastens, asking, failure } = useScene.getState();
   if (scene === null) return isInScene() ? STARTING : null;
   return {

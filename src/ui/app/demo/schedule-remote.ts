@@ -1,5 +1,4 @@
-// Lets a demo script open a schedule (an interleaving of transaction steps), step through its slides and reorder its
-// steps.
+// Lets a demo script open a schedule (an interleaving of transaction steps), reorder it and step through its slides.
 // Untranslated file: only programs see these messages.
 
 import { errorText } from '../../../base/assert.ts';
@@ -93,10 +92,10 @@ function moveOf(name: string, side: 'before' | 'after', other: string): StepMove
   if (steps.length === 0) throw new Error('No step can be moved while the table shows a crash.');
   const from = indexOfStep(steps, name);
   const at = indexOfStep(steps, other);
-  const isThere = side === 'after' ? from > at : from < at;
-  if (!isThere && steps[from]?.txn === steps[at]?.txn)
+  const isOnThatSide = side === 'after' ? from > at : from < at;
+  if (!isOnThatSide && steps[from]?.txn === steps[at]?.txn)
     throw new Error(`${name} cannot go ${side} ${other}: a transaction's steps keep their order.`);
-  const to = isThere ? at + Math.sign(from - at) : at;
+  const to = isOnThatSide ? at + Math.sign(from - at) : at;
   return { from, to, text: printSchedule(moveStep({ ...schedule, steps }, from, to)) };
 }
 

@@ -23,17 +23,17 @@ const DEMO_SPEED: Micros = 100_000;
 /** After this many seconds of video in one wait, the speed starts doubling every two seconds. */
 const RAMP_AFTER_SECONDS = 6;
 /** At speeds slow enough to watch heartbeats, play this many seconds of idle time before speeding up. */
-const HEARTBEATS_WATCHED = 1.5;
+const IDLE_SHOWN_SECONDS = 1.5;
 /** The per-frame growth of the time step while the cluster is idle, chosen so that an election timeout takes about a second. */
-const LULL_GROWTH = 1.15;
+const IDLE_GROWTH = 1.15;
 /** How often to check whether the cluster is still idle, so that the next message is visible for most of its flight. */
-const LULL_CHECK: Micros = 10_000;
+const IDLE_CHECK: Micros = 10_000;
 
 let goal: Promise<UntilAnswer> | null = null;
 let isGoalPending = false;
 /** The number of frames in the current wait, and in its current idle stretch. */
 let frames = 0;
-let lullFrames = 0;
+let idleFrames = 0;
 
 export async function begin(live: Live): Promise<void> {
   await settled();
@@ -82,7 +82,7 @@ export async function advance(live: Live): Promise<boolean> {
   if (speed === 'max') await hurry(live);
   else if (await advanceAt(live, speed)) return true;
   frames = 0;
-  lullFrames = 0;
+  idleFrames = 0;
   return false;
 }
 
@@ -98,17 +98,17 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
     if (!hasGoal()) return false;
     ({ ended } = await pump({ by, idleBy: by }, true));
   }
-  const watched = speed <= HEARTBEATS_FROM ? HEARTBEATS_WATCHED * FRAMES_PER_SECOND : 0;
-  const end = start + Math.ceil(by * LULL_GROWTH ** Math.max(0, lullFrames++ - watched));
-  while (!ended && hasGoal() && isLull(source.live) && session.shownAt() < end) {
+  const shownFrames = speed <= HEARTBEATS_FROM ? IDLE_SHOWN_SECONDS * FRAMES_PER_SECOND : 0;
+  const end = start + Math.ceil(by * IDLE_GROWTH ** Math.max(0, idleFrames++ - shownFrames));
+  while (!ended && hasGoal() && isIdle(source.live) && session.shownAt() < end) {
     const idleBy = end - session.shownAt();
-    ({ ended } = await pump({ by: Math.min(Math.max(by, LULL_CHECK), idleBy), idleBy }, true));
+    ({ ended } = await pump({ by: Math.min(Math.max(by, IDLE_CHECK), idleBy), idleBy }, true));
   }
-  if (ended || !isLull(source.live)) lullFrames = 0;
+  if (ended || !isIdle(source.live)) idleFrames = 0;
   return true;
 }
 
-const isLull = (world: World): boolean =>
+const isIdle = (world: World): boolean =>
   world.flights.every(
     (flight) => isRoutine(flight) || flight.heldAt !== null || !isAlive(world, flight.to),
   );

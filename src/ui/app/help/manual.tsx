@@ -36,7 +36,7 @@ import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
 /** Handles link clicks in pages, the table of contents and search results. Each link's destination is in `data-place`. */
-function follow(event: MouseEvent): void {
+function onLinkClick(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
   if (link === null) return;
   event.preventDefault();
@@ -57,7 +57,7 @@ function sceneKind(): HelpContext['scene'] {
   return scene.challenge === null ? 'lesson' : 'challenge';
 }
 
-const shownNow = (session: Session): HelpContext => ({
+const helpContext = (session: Session): HelpContext => ({
   route: routeNow(),
   view: useViewer.getState().view,
   scene: sceneKind(),
@@ -69,7 +69,7 @@ export function Manual() {
   const { visit, earlier, query, contentsOpen } = useReader();
   const session = useSession();
   useLayoutEffect(() => {
-    enterManual(currentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
+    enterManual(currentPlace(routeNow().help ?? ''), placeFor(helpContext(session)));
     // The manual has its own Back button, so its pages share one browser history entry.
     const showPlace = (): void => {
       if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
@@ -84,7 +84,7 @@ export function Manual() {
     <div
       className="help-manual"
       data-contents={contentsOpen}
-      onClick={follow}
+      onClick={onLinkClick}
       onKeyDown={onKeyDown}
     >
       <div className="help-buttons">
@@ -142,18 +142,13 @@ function Contents({ shown }: { shown: Page | undefined }) {
 }
 
 /** A section can be a long table, so this marks the row or paragraph that matched and scrolls to it. */
-function showMatch(heading: Element, sought: string, article: HTMLElement): void {
+function showMatch(heading: Element, query: string, article: HTMLElement): void {
   const parts = [heading];
   // Collect the blocks up to the next heading, which is the next element with an id.
   for (let block = heading.nextElementSibling; block?.id === ''; block = block.nextElementSibling)
     parts.push(...(block.matches('table, ul, ol') ? block.querySelectorAll('tr, li') : [block]));
-  const match =
-    parts[
-      bestOf(
-        parts.map((part) => part.textContent),
-        sought,
-      )
-    ];
+  const texts = parts.map((part) => part.textContent);
+  const match = parts[bestOf(texts, query)];
   if (match === undefined || match === heading) return;
   match.classList.add('help-found');
   const box = match.getBoundingClientRect();
@@ -197,7 +192,7 @@ function Article({ page, visit, hidden }: { page: Page; visit: ManualPosition; h
       )}
       {/* The pages are Loom's own, and markdown-it escapes all of their text. */}
       <div lang={langOf(page)} dangerouslySetInnerHTML={html} />
-      <Colophon />
+      <Footer />
     </article>
   );
 }
@@ -227,8 +222,8 @@ const AboutTranslation = () => (
   </p>
 );
 
-/** The footer, which says what works offline and which version of Loom this is. */
-function Colophon() {
+/** Says what works offline and which version of Loom this is. */
+function Footer() {
   const works = useOffline((offline) => offline.works);
   return (
     <div className="help-colophon">

@@ -84,10 +84,7 @@ export function readPage(name: string, source: string, anchors: readonly string[
   return { name, title: sections[0]?.heading ?? name, sections, links, html };
 }
 
-/**
- * Rewrites links: manual pages open inside Help, web links open in a new tab, and source files become text with a path
- * tooltip.
- */
+/** Makes manual links open in Help and web links in a new tab. Source links become text with a tooltip. Returns the hrefs. */
 function routeLinks(inline: readonly Token[], page: string): string[] {
   return inline.flatMap((token, i) => {
     if (token.type !== 'link_open') return [];

@@ -53,9 +53,9 @@ export function enterManual(urlPlace: string, forScreen: string): void {
   return goTo(urlPlace === '' ? forScreen : urlPlace, query);
 }
 
-export const goTo = (place: string, sought = useReader.getState().query): void =>
+export const goTo = (place: string, foundBy = useReader.getState().query): void =>
   useReader.setState(({ visit, earlier, query }) => ({
-    visit: { place, scrollTop: null, query: '', sought },
+    visit: { place, scrollTop: null, query: '', sought: foundBy },
     earlier:
       visit.place === '' ? [] : [...earlier, { ...visit, scrollTop, query }].slice(-HISTORY_MAX),
     query: '',

@@ -14,8 +14,8 @@ export interface ManualSection extends Searchable {
   readonly place: string;
 }
 
-const BEFORE = 40;
-const EXCERPT = 160;
+const EXCERPT_LEAD = 40;
+const EXCERPT_LENGTH = 160;
 
 /** Boosts the pages whose headings name things that users look up. */
 const WEIGHTS: Readonly<Record<string, number>> = {
@@ -78,15 +78,15 @@ export function bestOf(texts: readonly string[], query: string): number {
 /** Returns the text around the densest cluster of query words, in pieces. Every second piece is a match. */
 export function excerptOf(text: string, query: string): string[] {
   const matches = matchesIn(text, queryWords(query));
-  const near = matches.map(({ at }) => {
-    const following = matches.filter((each) => each.at >= at && each.at < at + 2 * BEFORE);
+  const densities = matches.map(({ at }) => {
+    const following = matches.filter((each) => each.at >= at && each.at < at + 2 * EXCERPT_LEAD);
     return new Set(following.map(({ word }) => word)).size;
   });
-  const first = matches[near.indexOf(Math.max(...near))]?.at ?? 0;
+  const first = matches[densities.indexOf(Math.max(...densities))]?.at ?? 0;
   // Treat Chinese punctuation as word boundaries too, because Chinese text has few spaces.
   const spaced = text.replace(/[，。；：、]/g, ' ');
-  const from = first <= BEFORE ? 0 : spaced.lastIndexOf(' ', first - BEFORE) + 1;
-  const space = spaced.indexOf(' ', from + EXCERPT);
+  const from = first <= EXCERPT_LEAD ? 0 : spaced.lastIndexOf(' ', first - EXCERPT_LEAD) + 1;
+  const space = spaced.indexOf(' ', from + EXCERPT_LENGTH);
   const to = space < 0 ? text.trimEnd().length : space;
   const edges = matches
     .filter(({ at }) => at >= from && at < to)

@@ -31,7 +31,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
   const stems = words.slice(0, -1).map(stemOf);
   const hasLast = (forms: readonly string[]): boolean =>
     /^\p{L}$/u.test(last) ? forms.some((form) => form.startsWith(last)) : matchesWord(forms, last);
-  const spells = (forms: readonly string[]): boolean =>
+  const spellsOut = (forms: readonly string[]): boolean =>
     hasLast(forms) && stems.every((stem) => forms.includes(stem));
   return actions
     .flatMap((action) => {
@@ -44,11 +44,11 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       // Require a verb, so that typing “leader” and pressing Enter does not run “Kill the leader”.
       const hasVerb =
         DISPLAY_MENUS.has(menuOf(action)) || words.some((word) => matchesWord(verbs, word));
-      const isNamed = hasVerb && spells(formsIn(names));
+      const isNamed = hasVerb && spellsOut(formsIn(names));
       const misses = [
         action.unavailable !== undefined,
         !isNamed,
-        !spells(titleForms),
+        !spellsOut(titleForms),
         !matchesWord(titleForms.slice(0, 1), words[0] ?? ''),
       ];
       return { action, isNamed, rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0) };
@@ -103,14 +103,7 @@ export function actionGroups(
   const groups = new Map<string, Action[]>([[t('For the selection'), [...selected]]]);
   for (const action of others) {
     const title = groupOf(action);
-    groups
-      .set(title, groups.get(title) ?? [])
-      .get(title)
-      ?.push(action);
+    groups.set(title, [...(groups.get(title) ?? []), action]);
   }
-  return [...groups].map(([title, members]) => ({
-    id: title,
-    title,
-    rows: members.map(actionRow),
-  }));
+  return [...groups].map(([title, group]) => ({ id: title, title, rows: group.map(actionRow) }));
 }

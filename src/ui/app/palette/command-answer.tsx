@@ -29,9 +29,9 @@ import { HelpGroups, HelpVerb } from './help-answer.tsx';
 /** Puts a line into the palette's prompt. */
 export type Fill = (line: string) => void;
 
-type CommandAnswer = Extract<RunAnswer, { kind: 'command' }>;
+type Issued = Extract<RunAnswer, { kind: 'command' }>;
 
-const commandIn = ({ answer }: CommandLogEntry): CommandAnswer | null =>
+const commandIn = ({ answer }: CommandLogEntry): Issued | null =>
   answer?.ok === true && answer.kind === 'command' ? answer : null;
 
 /** The outcome of the entry's operation, once known. It is saved in the entry, so that it outlives the operation. */
@@ -40,14 +40,14 @@ function useOutcome(entry: CommandLogEntry): string | null {
   const { id, history } = entry;
   const command = commandIn(entry);
   const op = command?.background === true ? null : (command?.op ?? null);
-  const now = useModel(
+  const outcome = useModel(
     (world) => (historyOf(session) === history ? operationSentence(world, op) : null),
     [op, session, history],
   );
   useEffect(() => {
-    if (now !== null && source.looking === null) updateEntry(id, { words: now });
-  }, [id, now, source]);
-  return now;
+    if (outcome !== null && source.looking === null) updateEntry(id, { words: outcome });
+  }, [id, outcome, source]);
+  return outcome;
 }
 
 /** Collects the command's consequences while the entry is on screen. The entry keeps them after its journal is gone. */
@@ -84,10 +84,8 @@ export function useSummary(entry: CommandLogEntry): string {
   if (outcome !== null) return outcome;
   if (issued === null || (issued.op !== null && words !== '')) return words.split('\n')[0] ?? '';
   if (own !== undefined && issued.op === null) return asSentence(lineText(own));
-  const text = commandText(issuedAlone(issued.command, cluster ?? undefined), {
-    actor: 'you',
-    isRuleSecret,
-  });
+  const perspective = { actor: 'you', isRuleSecret } as const;
+  const text = commandText(issuedAlone(issued.command, cluster ?? undefined), perspective);
   return text === null
     ? t('Given at {time} s.', { time: clock(issued.at * 1000) })
     : asSentence(text);
@@ -100,12 +98,12 @@ interface Props {
 
 export function Answer({ entry, onFill }: Props): ReactNode {
   const { line } = entry;
-  const meant = commandIn(entry)?.line ?? line;
+  const parsed = commandIn(entry)?.line ?? line;
   return (
     <div className="palette-entry">
       <p className="palette-typed">
         <code>{line}</code>
-        {meant !== line.replace(/\s*&$/, '') && meant !== line && <span> = {meant}</span>}
+        {parsed !== line.replace(/\s*&$/, '') && parsed !== line && <span> = {parsed}</span>}
       </p>
       <AnswerBody entry={entry} onFill={onFill} />
     </div>
@@ -135,13 +133,7 @@ function AnswerBody({ entry, onFill }: Props): ReactNode {
   return <pre className="palette-result">{text}</pre>;
 }
 
-function CommandEffects({
-  entry,
-  answer,
-}: {
-  entry: CommandLogEntry;
-  answer: CommandAnswer;
-}): ReactNode {
+function CommandEffects({ entry, answer }: { entry: CommandLogEntry; answer: Issued }): ReactNode {
   const summary = useSummary(entry);
   const { own = null, lines = NO_LINES } = entry.caused ?? {};
   const hasOwn = answer.op === null && own !== null;

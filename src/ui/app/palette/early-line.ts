@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 
-/** A line submitted with Enter. After Shift Enter, the palette stays open. */
+/** A line submitted with Enter. Shift Enter sets `keepOpen`. */
 export interface Entered {
   readonly text: string;
   readonly stays: boolean;
@@ -34,13 +34,8 @@ export function startEarlyLine(text: string): void {
   field.addEventListener('paste', (event) => {
     const pasted = event.clipboardData?.getData('text') ?? '';
     event.preventDefault();
-    const { selectionStart, selectionEnd } = field;
-    field.setRangeText(
-      pasted.replace(/\r?\n/g, LINE_BREAK),
-      selectionStart ?? 0,
-      selectionEnd ?? 0,
-      'end',
-    );
+    const { selectionStart: start, selectionEnd: end } = field;
+    field.setRangeText(pasted.replace(/\r?\n/g, LINE_BREAK), start ?? 0, end ?? 0, 'end');
   });
   document.body.append(field);
   field.focus();

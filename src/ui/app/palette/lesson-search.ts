@@ -28,7 +28,7 @@ export interface Lesson extends Searchable {
   readonly label: string;
 }
 
-type Words = Pick<Searchable, 'title' | 'text'>;
+type SearchText = Pick<Searchable, 'title' | 'text'>;
 
 /** The scene fields that hold text for readers. All others hold ids, expressions and console lines. */
 // Untranslated: these are field names.
@@ -46,15 +46,15 @@ function textsIn(value: unknown, isProse: boolean): LocalizedText[] {
   );
 }
 
-const readText = (fields: unknown, say: (text: LocalizedText) => string): string =>
-  paragraph(textsIn(fields, false).map(say)).replace(/\{\{.*?\}\}/g, '');
+const readText = (fields: unknown, render: (text: LocalizedText) => string): string =>
+  paragraph(textsIn(fields, false).map(render)).replace(/\{\{.*?\}\}/g, '');
 
-const sceneWords = (scene: Scene | SceneSource): Words => ({
+const sceneWords = (scene: Scene | SceneSource): SearchText => ({
   title: sceneTitle(scene),
   text: readText([scene.script, scene.challenge], (text) => sceneText(scene, text)),
 });
 
-const exerciseWords = ({ title, intro, prompt, facts, hints, mistakes }: Exercise): Words => ({
+const exerciseWords = ({ title, intro, prompt, facts, hints, mistakes }: Exercise): SearchText => ({
   title,
   text: paragraph([
     intro,
@@ -65,7 +65,7 @@ const exerciseWords = ({ title, intro, prompt, facts, hints, mistakes }: Exercis
   ]),
 });
 
-function wordsAt(place: ItemPlace): Words {
+function wordsAt(place: ItemPlace): SearchText {
   const scene = sceneOf(place);
   if (scene !== null) return sceneWords(scene);
   const puzzle = puzzleOf(place);
@@ -75,18 +75,12 @@ function wordsAt(place: ItemPlace): Words {
     return { title: titleOf(place), text };
   }
   const exercise = familyOf(place) === 'rule' ? findExercise(place.id) : null;
-  return exercise === null
-    ? {
-        title: titleOf(place),
-        text: readText(experimentOf(place), (text) => ownedText('experiment', place.id, text)),
-      }
-    : exerciseWords(exercise);
+  if (exercise !== null) return exerciseWords(exercise);
+  const translate = (text: LocalizedText) => ownedText('experiment', place.id, text);
+  return { title: titleOf(place), text: readText(experimentOf(place), translate) };
 }
 
-/**
- * Returns an item's weight in search results. Lessons rank higher, because they explain the terms that challenges and
- * exercises only use.
- */
+/** An item's search weight. Lessons rank higher, because they explain terms that challenges and exercises only use. */
 const weightOf = ({ stop, kind }: ItemPlace): number =>
   stop !== null ? 2 : kind === 'lesson' ? 1.5 : 1;
 
@@ -133,7 +127,7 @@ export const classicCases = (): Lesson[] =>
   );
 
 export function customLessons(scenes: readonly Scene[], exercises: readonly Exercise[]): Lesson[] {
-  const own = (id: string, kind: ItemKind, label: string, words: Words): Lesson => ({
+  const custom = (id: string, kind: ItemKind, label: string, words: SearchText): Lesson => ({
     ...words,
     id,
     kind,
@@ -146,9 +140,9 @@ export function customLessons(scenes: readonly Scene[], exercises: readonly Exer
   return [
     ...scenes.map((scene) =>
       scene.challenge === null
-        ? own(scene.id, 'lesson', t('Your lesson'), sceneWords(scene))
-        : own(scene.id, 'challenge', t('Your challenge'), sceneWords(scene)),
+        ? custom(scene.id, 'lesson', t('Your lesson'), sceneWords(scene))
+        : custom(scene.id, 'challenge', t('Your challenge'), sceneWords(scene)),
     ),
-    ...exercises.map((each) => own(each.name, 'rule', t('Your exercise'), exerciseWords(each))),
+    ...exercises.map((each) => custom(each.name, 'rule', t('Your exercise'), exerciseWords(each))),
   ];
 }

@@ -1,5 +1,4 @@
-// Builds the palette's search indexes for the lessons and the manual. Their texts are large, so they load after the
-// palette.
+// Builds the palette's search indexes for the lessons and the manual. Their texts are large, so they load later.
 
 import { onLanguageChange } from '../../../language/translate.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
@@ -13,10 +12,10 @@ import { inNextTask } from '../../clock/timers.ts';
 
 let cached: Promise<SearchLibrary> | null = null;
 
-const forget = (): void => void (cached = null);
-onLanguageChange(forget);
-useCustomScenes.subscribe(forget);
-storedExercises.use.subscribe(forget);
+const clearCache = (): void => void (cached = null);
+onLanguageChange(clearCache);
+useCustomScenes.subscribe(clearCache);
+storedExercises.use.subscribe(clearCache);
 
 async function build(): Promise<SearchLibrary> {
   const exercises = storedExercises.use

@@ -69,8 +69,7 @@ function hostPalette(hasCluster: boolean): () => void {
       if (!isNavigating && (visit !== before.visit || where === null || where === 'away'))
         closePalette();
     }),
-    // A side panel that the user clicks open replaces the palette, but one that opens by itself must not interrupt
-    // typing.
+    // A side panel that the user opens replaces the palette, but one that opens by itself must not interrupt typing.
     usePanels.subscribe((now, before) => {
       if (now.side !== before.side && !isInPalette()) closePalette();
     }),
@@ -96,10 +95,7 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
 }
 
-/**
- * Returns focus to the palette's opener, unless something else has taken it. It waits a microtask, because the opener may
- * be hidden until the palette is gone.
- */
+/** Returns focus to the opener, unless something else has it. Waits a microtask, since the palette may hide the opener. */
 function returnFocus(opener: Element | null): void {
   takeEarlyLine();
   queueMicrotask(() => {

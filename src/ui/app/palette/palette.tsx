@@ -19,8 +19,8 @@ import { useListing, type PaletteContext } from './use-listing.ts';
 
 export function Palette(): ReactNode {
   const live = useLive();
-  const place = useMemo(() => ({ live, isSearch: false, hasCluster: true }), [live]);
-  return <Panel place={place} />;
+  const context = useMemo(() => ({ live, isSearch: false, hasCluster: true }), [live]);
+  return <Panel context={context} />;
 }
 
 const WIDTH = 600;
@@ -37,7 +37,7 @@ function boxAtField(): { top: number; left: number; width: number } {
 
 export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
   const live = useLive();
-  const place = useMemo(() => ({ live, isSearch: true, hasCluster }), [live, hasCluster]);
+  const context = useMemo(() => ({ live, isSearch: true, hasCluster }), [live, hasCluster]);
   const [box, setBox] = useState(boxAtField);
   useEffect(() => {
     const measure = (): void => setBox(boxAtField());
@@ -48,7 +48,7 @@ export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): R
     <>
       <div className="palette-outside" onClick={closePalette} />
       <div className="palette-at-field" style={box}>
-        <Panel place={place} />
+        <Panel context={context} />
       </div>
     </>
   );
@@ -56,10 +56,7 @@ export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): R
 
 const { stateChangeTypes: BY } = useCombobox;
 
-/**
- * The Downshift events that count as the user moving the highlight. Text and focus changes must keep the default row
- * highlighted.
- */
+/** The Downshift events in which the user moves the highlight. Text and focus changes must keep it on the default row. */
 const MOVES: ReadonlySet<string> = new Set([
   BY.InputKeyDownArrowDown,
   BY.InputKeyDownArrowUp,
@@ -74,10 +71,10 @@ interface Choice {
   readonly text: LineState['text'];
 }
 
-function Panel({ place }: { readonly place: PaletteContext }): ReactNode {
-  const line = useLine(place);
+function Panel({ context }: { readonly context: PaletteContext }): ReactNode {
+  const line = useLine(context);
   const { state } = line;
-  const { sections, lead, isLoading } = useListing(place, state);
+  const { sections, lead, isLoading } = useListing(context, state);
   const rows = useMemo(() => sections.flatMap((section) => section.rows), [sections]);
   const [choice, setChoice] = useState<Choice | null>(null);
   if (choice !== null && choice.text !== state.text) setChoice(null);
@@ -99,19 +96,19 @@ function Panel({ place }: { readonly place: PaletteContext }): ReactNode {
       if (type === BY.MenuMouseLeave) choose(undefined);
     },
   });
-  const hovered = place.isSearch ? undefined : row?.action;
+  const hovered = context.isSearch ? undefined : row?.action;
   useEffect(() => {
     if (hovered === undefined || hovered.unavailable !== undefined) return undefined;
     setPreview(hovered);
     return () => setPreview(null);
   }, [hovered]);
-  const take = ({ effect }: PaletteRow, stays: boolean): void => {
+  const take = ({ effect }: PaletteRow, keepOpen: boolean): void => {
     // When a “more” row expands, highlight the first of the rows that replace it.
     if (effect.type === 'more') setChoice({ id: effect.next, text: state.text });
-    void line.take(effect, stays);
+    void line.take(effect, keepOpen);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
-    const act = keyAction(event, { place, line, row, index, isChosen: choice !== null, take });
+    const act = keyAction(event, { context, line, row, index, isChosen: choice !== null, take });
     if (act === null) return;
     Object.assign(event.nativeEvent, { preventDownshiftDefault: true });
     if (act === 'native') return;
@@ -120,8 +117,8 @@ function Panel({ place }: { readonly place: PaletteContext }): ReactNode {
   };
   return (
     <div className="palette" role="dialog" aria-label={t('Palette')}>
-      {!place.isSearch && <LastCommands onFill={line.write} />}
-      <Prompt line={line} isSearch={place.isSearch} combobox={combobox} onKeyDown={onKeyDown} />
+      {!context.isSearch && <LastCommands onFill={line.write} />}
+      <Prompt line={line} isSearch={context.isSearch} combobox={combobox} onKeyDown={onKeyDown} />
       <RowList
         sections={sections}
         text={state.text}
@@ -130,35 +127,35 @@ function Panel({ place }: { readonly place: PaletteContext }): ReactNode {
         onChoose={choose}
         onTake={take}
       />
-      <KeyHints isSearch={place.isSearch} />
+      <KeyHints isSearch={context.isSearch} />
     </div>
   );
 }
 
 interface KeyContext {
-  readonly place: PaletteContext;
+  readonly context: PaletteContext;
   readonly line: PaletteLine;
   readonly row: PaletteRow | undefined;
   readonly index: number;
   readonly isChosen: boolean;
-  readonly take: (row: PaletteRow, stays: boolean) => void;
+  readonly take: (row: PaletteRow, keepOpen: boolean) => void;
 }
 
 /** Returns the handler for a key, null to leave it to Downshift, or `native` to leave it to the input. */
-function keyAction(event: KeyboardEvent, at: KeyContext): (() => void) | 'native' | null {
+function keyAction(event: KeyboardEvent, keyContext: KeyContext): (() => void) | 'native' | null {
   const { key, shiftKey } = event;
-  const { place, line, row, index } = at;
+  const { context, line, row, index } = keyContext;
   const { text, recalled } = line.state;
   switch (key) {
     case 'Enter':
       return () => {
-        if (row !== undefined) at.take(row, shiftKey);
-        else if (!at.isChosen) void line.enter(text, shiftKey);
+        if (row !== undefined) keyContext.take(row, shiftKey);
+        else if (!keyContext.isChosen) void line.enter(text, shiftKey);
       };
     case 'Tab':
-      return shiftKey ? null : completion(at);
+      return shiftKey ? null : completion(keyContext);
     case 'ArrowUp':
-      return !place.isSearch && (index <= 0 || recalled !== null) ? () => line.recall(1) : null;
+      return !context.isSearch && (index <= 0 || recalled !== null) ? () => line.recall(1) : null;
     case 'ArrowDown':
       return recalled === null ? null : () => line.recall(-1);
     case 'Home':
@@ -173,12 +170,13 @@ function keyAction(event: KeyboardEvent, at: KeyContext): (() => void) | 'native
 }
 
 /** Tab inserts the chosen row's line, or else the first completion. If there is none, focus moves on as usual. */
-function completion({ place, line, row, isChosen }: KeyContext): (() => void) | null {
+function completion({ context, line, row, isChosen }: KeyContext): (() => void) | null {
   const { text, cursor } = line.state;
-  const [own, ...others] = isChosen && row?.action ? linesOfAction(row.action) : [];
-  if (own !== undefined && others.length === 0 && own !== text) return () => line.write(own);
-  if (place.isSearch) return null;
-  const [first] = completionRows(text, cursor, place.live.source.world);
+  const [actionLine, ...others] = isChosen && row?.action ? linesOfAction(row.action) : [];
+  if (actionLine !== undefined && others.length === 0 && actionLine !== text)
+    return () => line.write(actionLine);
+  if (context.isSearch) return null;
+  const [first] = completionRows(text, cursor, context.live.source.world);
   const effect = row?.effect.type === 'complete' ? row.effect : first?.effect;
   return effect?.type === 'complete' && effect.text !== text
     ? () => void line.take(effect, true)
@@ -199,9 +197,9 @@ function KeyHints({ isSearch }: { readonly isSearch: boolean }): ReactNode {
       ];
   return (
     <p className="palette-keys">
-      {hints.map(([keys, does]) => (
+      {hints.map(([keys, label]) => (
         <span key={keys}>
-          <kbd className="key">{keys}</kbd> {does}
+          <kbd className="key">{keys}</kbd> {label}
         </span>
       ))}
     </p>

@@ -21,7 +21,6 @@ export function placementOf(
   if (!hasCluster || routeKindOf(route) === 'page' || (present === true && !isChallenge))
     return null;
   if (isOnBench(route)) return 'bench';
-  // Do not offer the palette in challenges, tasks or the editor, where a stray key would switch to the workbench and hide
-  // their controls.
+  // Omit the palette in challenges, tasks and the editor, where a stray key would open the workbench over their controls.
   return screen === 'first' || (screen === 'scene' && !isChallenge) ? 'away' : null;
 }

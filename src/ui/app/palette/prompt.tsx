@@ -1,5 +1,4 @@
-// Renders the palette's input. A copy of the text sits behind it, to highlight errors and show the verb's remaining
-// arguments.
+// Renders the palette's input. A copy of the text behind it highlights errors and shows the verb's remaining arguments.
 
 import type { UseComboboxReturnValue } from 'downshift';
 import { useRef, type ClipboardEvent, type KeyboardEventHandler, type ReactNode } from 'react';
@@ -29,12 +28,8 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
     if (!pasted.includes('\n')) return;
     event.preventDefault();
     const field = event.currentTarget;
-    field.setRangeText(
-      pastedLine(pasted),
-      field.selectionStart ?? 0,
-      field.selectionEnd ?? 0,
-      'end',
-    );
+    const { selectionStart, selectionEnd } = field;
+    field.setRangeText(pastedLine(pasted), selectionStart ?? 0, selectionEnd ?? 0, 'end');
     syncFrom(field);
   };
   return (

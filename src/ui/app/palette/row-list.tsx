@@ -13,10 +13,8 @@ interface Props {
   readonly text: string;
   readonly isLoading: boolean;
   readonly combobox: UseComboboxReturnValue<PaletteRow>;
-  /** Highlights a row without running it. */
   readonly onChoose: (row: PaletteRow) => void;
-  /** Runs a row. If `stays` is true, the palette stays open. */
-  readonly onTake: (row: PaletteRow, stays: boolean) => void;
+  readonly onTake: (row: PaletteRow, keepOpen: boolean) => void;
 }
 
 /** The number of extra rows rendered past the furthest one that the user has reached. */
@@ -51,12 +49,12 @@ export function RowList({
     if (box.scrollTop + 2 * box.clientHeight > box.scrollHeight)
       setReached({ text, count: count + OVERSCAN });
   };
-  const press = (row: PaletteRow, stays: boolean): void => {
+  const press = (row: PaletteRow, keepOpen: boolean): void => {
     // Touch has no hover, so the first tap on a harmful action only shows its impact.
     const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
     setArmed(asksFirst ? row.id : null);
     if (asksFirst) onChoose(row);
-    else onTake(row, stays);
+    else onTake(row, keepOpen);
   };
   const starts = sections.map((_, i) =>
     sections.slice(0, i).reduce((sum, { rows }) => sum + rows.length, 0),
@@ -89,7 +87,7 @@ export function RowList({
                   aria-disabled={row.action?.unavailable !== undefined}
                   onClick={({ shiftKey }) => press(row, shiftKey)}
                 >
-                  <RowWords
+                  <RowContent
                     row={row}
                     hasCost={start + at < COST_ROWS || start + at === highlightedIndex}
                     isArmed={armed === row.id}
@@ -121,7 +119,7 @@ interface RowProps {
   readonly isArmed: boolean;
 }
 
-function RowWords({ row, hasCost, isArmed }: RowProps): ReactNode {
+function RowContent({ row, hasCost, isArmed }: RowProps): ReactNode {
   const { icon, title, isCode, action } = row;
   const cost = useMemo(() => (hasCost ? costOf(row) : null), [hasCost, row]);
   const note = action?.unavailable ?? cost?.brief ?? row.note ?? '';

@@ -45,7 +45,7 @@ export interface PaletteQuery {
 
 export interface Listing {
   readonly sections: readonly PaletteSection[];
-  /** The id of the default row, which Enter picks. */
+  /** The id of the row that Enter picks. */
   readonly lead: string | null;
 }
 
@@ -92,28 +92,20 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Pale
   };
   // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
   if (!read.ok || line.includes('{')) return plain;
-  const meant = read.action.type === 'command' ? printCommand(read.action.command) : line.trim();
+  const printed = read.action.type === 'command' ? printCommand(read.action.command) : line.trim();
   const same = actions.find(
-    (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === meant,
+    (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === printed,
   );
   return same === undefined ? plain : { ...actionRow(same), id: plain.id, effect: plain.effect };
 }
 
 function correctionRows({ world, text }: PaletteQuery, read: LineRead | null): PaletteRow[] {
-  const meant = world && read && suggestionFor(world, read);
-  if (!meant?.line) return [];
-  const { line, reason } = meant;
+  const suggestion = world && read && suggestionFor(world, read);
+  if (!suggestion?.line) return [];
+  const { line, reason } = suggestion;
   const title = line.slice(0, QUERY_MAX);
-  return [
-    {
-      id: 'meant',
-      icon: 'console',
-      title,
-      isCode: true,
-      note: reason,
-      effect: { type: 'line', line, typed: text },
-    },
-  ];
+  const effect = { type: 'line', line, typed: text } as const;
+  return [{ id: 'meant', icon: 'console', title, isCode: true, note: reason, effect }];
 }
 
 /** Returns a row for each word that may come next at the cursor. */
@@ -192,7 +184,7 @@ function matchesFor(query: PaletteQuery): Matches {
 }
 
 /** Whether the action is one way to complete a command, as “Kill S3” completes `kill`. */
-function finishes({ title, action }: PaletteRow, { verb }: LineVerb): boolean {
+function completesVerb({ title, action }: PaletteRow, { verb }: LineVerb): boolean {
   const [line] = action === undefined ? [] : linesOfAction(action);
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
 }
@@ -215,7 +207,7 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
   if (read?.ok === true && read.action.type !== 'nothing') return line;
   const verb = verbIn(text);
   if (read?.ok === false && verb !== null) {
-    if (verb.words.length === 0) return action && finishes(action, verb) ? action : line;
+    if (verb.words.length === 0) return action && completesVerb(action, verb) ? action : line;
     if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
     if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
     return action ?? titled ?? line;
@@ -229,18 +221,18 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
 
 function folded(
   section: PaletteSection,
-  most: number,
+  limit: number,
   unfolded: readonly string[],
 ): PaletteSection {
   const { id, rows } = section;
-  if (unfolded.includes(id) || rows.length <= most) return section;
+  if (unfolded.includes(id) || rows.length <= limit) return section;
   const more: PaletteRow = {
     id: `more:${id}`,
     icon: 'down',
-    title: t('Show {count, number} more', { count: rows.length - most }),
-    effect: { type: 'more', section: id, next: rows[most]?.id ?? '' },
+    title: t('Show {count, number} more', { count: rows.length - limit }),
+    effect: { type: 'more', section: id, next: rows[limit]?.id ?? '' },
   };
-  return { ...section, rows: [...rows.slice(0, most), more] };
+  return { ...section, rows: [...rows.slice(0, limit), more] };
 }
 
 const nonEmpty = (sections: readonly PaletteSection[]): PaletteSection[] =>
@@ -257,30 +249,22 @@ export function listingFor(query: PaletteQuery): Listing {
   if (schedule !== null)
     return { sections: [{ id: 'do', title: t('Do'), rows: [schedule] }], lead: schedule.id };
   const matches = matchesFor(query);
-  const lead = defaultRowOf(query, matches);
+  const defaultRow = defaultRowOf(query, matches);
   const { line, read, words } = matches;
-  const hasLine = line !== null && (line === lead || (read?.ok === true && verbIn(text) !== null));
-  const section = (
-    id: string,
-    title: string,
-    rows: readonly PaletteRow[],
-    most: number,
-  ): PaletteSection => folded({ id, title, rows }, most, unfolded);
+  const hasLine =
+    line !== null && (line === defaultRow || (read?.ok === true && verbIn(text) !== null));
+  const section = (id: string, title: string, rows: readonly PaletteRow[], limit: number) =>
+    folded({ id, title, rows }, limit, unfolded);
   const actionRows = matches.actions.map(({ action }) => actionRow(action));
-  // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
-  const meant = text.includes('{') ? [] : correctionRows(query, read);
-  const doing = section(
-    'do',
-    t('Do'),
-    hasLine ? [line, ...meant, ...actionRows] : actionRows,
-    isSearch ? 2 : 5,
-  );
+  // Do not suggest corrections for a line with braces, because only the cluster can evaluate its expression.
+  const corrections = text.includes('{') ? [] : correctionRows(query, read);
+  const doRows = hasLine ? [line, ...corrections, ...actionRows] : actionRows;
+  const doSection = section('do', t('Do'), doRows, isSearch ? 2 : 5);
   const lessons = (areCases: boolean): PaletteRow[] =>
     matches.lessons.flatMap(({ item }) =>
       (item.kind === 'schedule') === areCases ? lessonRow(item) : [],
     );
-  // Give the “Classic cases” schedules their own section, or lessons that match the same term would push them out of
-  // sight.
+  // Give the “Classic cases” their own section, or lessons that match the same term would push them out of sight.
   const learn = [
     section('learn', t('Learn'), lessons(false), isSearch ? 6 : 2),
     section('cases', t('Classic cases'), lessons(true), isSearch ? 6 : 2),
@@ -289,11 +273,11 @@ export function listingFor(query: PaletteQuery): Listing {
   const lookUp = section('look-up', t('Look up'), manual, 2);
   const reading = asksForTerm(query, matches) ? [lookUp, ...learn] : [...learn, lookUp];
   const sections = nonEmpty(
-    isSearch && lead !== line
-      ? [...reading, doing]
-      : [doing, section('next', t('Next word'), words, 6), ...learn, lookUp],
+    isSearch && defaultRow !== line
+      ? [...reading, doSection]
+      : [doSection, section('next', t('Next word'), words, 6), ...learn, lookUp],
   );
   // Drop the default row if it ended up in a collapsed part of its section.
-  const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === lead?.id));
-  return { sections, lead: isListed ? (lead?.id ?? null) : null };
+  const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === defaultRow?.id));
+  return { sections, lead: isListed ? (defaultRow?.id ?? null) : null };
 }

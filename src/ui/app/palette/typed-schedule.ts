@@ -21,10 +21,7 @@ export const pastedLine = (pasted: string): string =>
 export const earlyLine = (text: string): string =>
   text.includes(LINE_BREAK) ? pastedLine(text.replaceAll(LINE_BREAK, '\n')) : text;
 
-/**
- * Returns the row that opens the text as a schedule, or null if it is not one. A valid console line never counts as a
- * schedule.
- */
+/** The row that opens the text as a schedule, or null if it is not one. A valid console line is never a schedule. */
 export function scheduleRow(line: string, world: World | null): PaletteRow | null {
   const text = line.replaceAll(LINE_BREAK, '\n');
   if (!looksLikeSchedule(text)) return null;

@@ -30,7 +30,6 @@ import { settledListing, type PaletteContext, type TypedInput } from './use-list
 import { earlyLine } from './typed-schedule.ts';
 
 export interface LineState extends TypedInput, PromptInput {
-  /** The character range of the last error. */
   readonly wrong: { readonly from: number; readonly to: number } | null;
 }
 
@@ -40,10 +39,10 @@ export interface PaletteLine {
   readonly write: (text: string, cursor?: number) => void;
   readonly moveCursor: (cursor: number) => void;
   readonly recall: (by: 1 | -1) => void;
-  /** Carries out a row's effect. If `stays` is true, the palette stays open. */
-  readonly take: (effect: RowEffect, stays: boolean) => Promise<void>;
+  /** Carries out a row's effect. The palette closes unless `keepOpen` is set. */
+  readonly take: (effect: RowEffect, keepOpen: boolean) => Promise<void>;
   /** Runs the default row for this text, as soon as that row is known. */
-  readonly enter: (text: string, stays: boolean) => Promise<void>;
+  readonly enter: (text: string, keepOpen: boolean) => Promise<void>;
 }
 
 const lineWith = (text: string, cursor = text.length): LineState => ({
@@ -54,10 +53,7 @@ const lineWith = (text: string, cursor = text.length): LineState => ({
   recalled: null,
 });
 
-/**
- * Checks whether a response must be read in the palette. Snapshots, comparisons, traces and store internals open their
- * own views.
- */
+/** Whether a response must be read in the palette. Snapshots, comparisons, traces and store internals have their own views. */
 export function needsReading(answer: RunAnswer): boolean {
   if (!answer.ok || answer.kind === 'link') return true;
   return (
@@ -74,31 +70,31 @@ function openLesson(live: Live, { id, kind, place, example }: Lesson): void {
   else navigate(kind === 'rule' ? { screen: 'rule', name: id } : { screen: 'scene', source: id });
 }
 
-function takeAction({ live, isSearch }: PaletteContext, action: Action, stays: boolean): void {
+function takeAction({ live, isSearch }: PaletteContext, action: Action, keepOpen: boolean): void {
   // Do nothing for an unavailable action, because its row already explains why.
   if (action.unavailable !== undefined) return;
   const run = (): void => action.run(live);
   if (isSearch && [courseAction(), ...pageActions()].every(({ id }) => id !== action.id))
     return usePalette.setState({ opened: { text: '', chosen: { run } } });
-  if (!stays) closePalette();
+  if (!keepOpen) closePalette();
   run();
 }
 
-export function useLine(place: PaletteContext): PaletteLine {
+export function useLine(context: PaletteContext): PaletteLine {
   const input = useRef<HTMLInputElement>(null);
   const [state, setState] = useState(lineWith(''));
   // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
-  const [line] = useState(() => lineOf(place, input, setState));
+  const [line] = useState(() => lineOf(context, input, setState));
   const opened = usePalette((palette) => palette.opened);
   useLayoutEffect(() => {
-    if (opened === null || (place.isSearch && opened.chosen !== undefined)) return;
+    if (opened === null || (context.isSearch && opened.chosen !== undefined)) return;
     // Take focus before removing the temporary input used during loading, so that a phone keeps its keyboard open.
     input.current?.focus();
     const early = takeEarlyLine();
     line.write(earlyLine(early?.text ?? opened.text));
     const entered = early?.entered.map((each) => ({ ...each, text: earlyLine(each.text) }));
-    catchUp(line, opened, entered ?? []).catch(reportFailure);
-  }, [opened, line, place]);
+    runPending(line, opened, entered ?? []).catch(reportFailure);
+  }, [opened, line, context]);
   const { text, cursor } = state;
   useLayoutEffect(() => {
     const field = input.current;
@@ -111,7 +107,7 @@ export function useLine(place: PaletteContext): PaletteLine {
 type LineMethods = Omit<PaletteLine, 'state' | 'input'>;
 
 /** Runs whatever was chosen or entered before the palette had loaded. */
-async function catchUp(
+async function runPending(
   line: LineMethods,
   { chosen }: PaletteOptions,
   entered: readonly Entered[],
@@ -123,40 +119,41 @@ async function catchUp(
     closePalette();
     chosen.run();
   }
-  for (const [i, { text, stays }] of entered.entries())
-    await line.enter(text, stays || i < entered.length - 1);
+  for (const [i, { text, stays: keepOpen }] of entered.entries())
+    await line.enter(text, keepOpen || i < entered.length - 1);
 }
 
 type SetState = (change: (state: LineState) => LineState) => void;
 
-function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetState): LineMethods {
-  const { live, isSearch } = place;
+function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetState): LineMethods {
+  const { live, isSearch } = context;
   const write: PaletteLine['write'] = (text, cursor) => set(() => lineWith(text, cursor));
-  const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
+  const run = async (text: string, keepOpen: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
     // Clear the input only if it still holds this line, because the user may already be typing the next one.
-    set((now) => (now.text === typed ? lineWith('') : now));
+    set((current) => (current.text === typed ? lineWith('') : current));
     const { opened } = usePalette.getState();
     const answer = await runTyped(live, text);
     const field = input.current;
     if (field === null || (field.value !== '' && field.value !== typed)) return;
     // Close the palette only if the user has not reopened it during a slow line such as `wait`.
-    if (!stays && !needsReading(answer) && usePalette.getState().opened === opened) closePalette();
+    if (!keepOpen && !needsReading(answer) && usePalette.getState().opened === opened)
+      closePalette();
     if (answer.ok) return;
     const { from, to } = answer;
     set(() => ({ ...lineWith(text), wrong: from === null ? null : { from, to: to ?? from } }));
   };
-  const take: PaletteLine['take'] = async (effect, stays) => {
+  const take: PaletteLine['take'] = async (effect, keepOpen) => {
     switch (effect.type) {
       case 'line':
-        if (!isSearch) return run(effect.line, stays, effect.typed);
+        if (!isSearch) return run(effect.line, keepOpen, effect.typed);
         return usePalette.setState({ opened: { text: '', chosen: { line: effect.line } } });
       case 'action':
-        return takeAction(place, effect.action, stays);
+        return takeAction(context, effect.action, keepOpen);
       case 'complete':
         return write(effect.text, effect.cursor);
       case 'more':
-        return set((now) => ({ ...now, unfolded: [...now.unfolded, effect.section] }));
+        return set((current) => ({ ...current, unfolded: [...current.unfolded, effect.section] }));
       case 'lesson':
         closePalette();
         return openLesson(live, effect.lesson);
@@ -165,30 +162,30 @@ function lineOf(place: PaletteContext, input: PaletteLine['input'], set: SetStat
         return void (await leaveForSchedule(effect));
       case 'manual':
         useReader.setState({ query: input.current?.value ?? '' });
-        if (!stays) closePalette();
+        if (!keepOpen) closePalette();
         return openHelp(effect.place);
     }
   };
   return {
     write,
     take,
-    moveCursor: (cursor) => set((now) => ({ ...now, cursor })),
-    async enter(text, stays) {
+    moveCursor: (cursor) => set((current) => ({ ...current, cursor })),
+    async enter(text, keepOpen) {
       if (text.trim() === '') return;
-      const { sections, lead } = await settledListing(place, text);
+      const { sections, lead } = await settledListing(context, text);
       const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === lead);
       if (input.current === null) return;
-      if (row === undefined) set((now) => (now.text === '' ? lineWith(text) : now));
-      // Nobody has seen which action a bare verb such as `kill` would take, so it gets its error.
+      if (row === undefined) set((current) => (current.text === '' ? lineWith(text) : current));
+      // The user has not seen which action a bare verb such as `kill` would pick, so run it as a line to show its error.
       else if (row.effect.type === 'action' && verbIn(text)?.words.length === 0)
-        await take({ type: 'line', line: text }, stays);
-      else await take(row.effect, stays);
+        await take({ type: 'line', line: text }, keepOpen);
+      else await take(row.effect, keepOpen);
     },
     recall(by) {
       const lines = lineHistoryOf(clusterOf(live));
-      set((now) => {
-        const next = stepThrough(lines, now, by);
-        return next === null ? now : { ...lineWith(next.text), ...next };
+      set((current) => {
+        const next = stepThrough(lines, current, by);
+        return next === null ? current : { ...lineWith(next.text), ...next };
       });
     },
   };

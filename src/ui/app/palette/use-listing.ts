@@ -66,7 +66,7 @@ export function useListing(
 ): Listing & { readonly isLoading: boolean } {
   const { live, isSearch, hasCluster } = context;
   const [library, setLibrary] = useState<SearchLibrary | null>(null);
-  const [moment, setMoment] = useState(0);
+  const [revision, setRevision] = useState(0);
   const { text } = typed;
   const world = hasCluster ? live.source.world : null;
   const isWanted = text.trim() === '' ? isSearch : !isPlainlyLine(text, world);
@@ -77,7 +77,7 @@ export function useListing(
   useEffect(() => {
     const refresh = (): void => {
       throttle.cancel();
-      setMoment((count) => count + 1);
+      setRevision((count) => count + 1);
     };
     const throttle = throttled(refresh);
     const scheduleRefresh = (): void => throttle.request(REFRESH_MS);
@@ -88,8 +88,8 @@ export function useListing(
     };
   }, [live]);
   const listing = useMemo(
-    () => ({ ...listingNow(context, typed, library), moment }),
-    [context, typed, library, moment],
+    () => ({ ...listingNow(context, typed, library), revision }),
+    [context, typed, library, revision],
   );
   return { ...listing, isLoading: isWanted && (library?.searchManual ?? null) === null };
 }

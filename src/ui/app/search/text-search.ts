@@ -20,10 +20,7 @@ export interface Searchable {
   /** Alternative names, comma-separated with the best first. Each language has its own line. */
   readonly keywords: string;
   readonly text: string;
-  /**
-   * The name of the item's parent, such as its page. It can match part of a query, as in “console kill”, but a match here
-   * alone is not enough.
-   */
+  /** The name of the item's parent, such as its page. It can match only part of a query, as in “console kill”. */
   readonly context: string;
   /** A multiplier for the score. */
   readonly weight: number;
@@ -50,10 +47,7 @@ const BOOST = { title: 4, keywords: 3, context: 0.5 };
 const CHUNK = 25;
 const WORDS_MAX = 12;
 const PAIRS_MAX = 40;
-/**
- * The fraction of a Chinese query's character pairs that a result must contain. It is low because about half of the pairs
- * straddle two words.
- */
+/** The fraction of a Chinese query's character pairs that a result needs. It is low, as about half straddle two words. */
 const SHARE_MIN = 1 / 4;
 
 /** Joins the stems with spaces, so that a phrase can be found as a substring. */
@@ -97,10 +91,10 @@ export class TextIndex<Item extends Searchable> {
     const phrase = phraseOf(wordsOf(query));
     return (exact.length > 0 ? exact : this.#nearResults(query, words))
       .flatMap((result): Ranked<Item> | [] => {
-        const item = this.#items[result.id as number];
+        const id = result.id as number;
+        const item = this.#items[id];
         const fields = Object.values(result.match).flat();
         if (item === undefined || fields.every((field) => field === 'context')) return [];
-        const id = result.id as number;
         const name = nameIndex(item, words);
         // Ignore MiniSearch's score for a name match, so that text length does not affect its ranking.
         if (name >= 0) return { item, id, fit: 'name', score: item.weight + 2 / (1 + name) };
@@ -148,8 +142,8 @@ export class TextIndex<Item extends Searchable> {
 
 /** Returns the query words that are not in the item's `context`. If that leaves none, returns all the words. */
 function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
-  const around = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
-  const own = words.filter((word) => !around.includes(stemOf(word)));
+  const contextWords = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
+  const own = words.filter((word) => !contextWords.includes(stemOf(word)));
   return own.length > 0 ? own : words;
 }
 
@@ -157,10 +151,10 @@ function ownWords({ context }: Searchable, words: readonly string[]): readonly s
 function nameIndex(item: Searchable, words: readonly string[]): number {
   const phrases = [phraseOf(words), phraseOf(ownWords(item, words))];
   const matchesQuery = (name: string): boolean => phrases.includes(phraseOf(queryWords(name)));
-  const places = item.keywords
+  const indexes = item.keywords
     .split('\n')
     .map((line) => [item.title, ...line.split(/[,，、]/)].findIndex(matchesQuery));
-  return places.find((place) => place >= 0) ?? -1;
+  return indexes.find((index) => index >= 0) ?? -1;
 }
 
 function fitOf(item: Searchable, words: readonly string[]): Fit {

@@ -8,10 +8,7 @@ import { toHalfWidth } from '../../../base/full-width.ts';
 const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]`;
 const LETTER = String.raw`(?:(?!${UNSPACED})\p{L})`;
 
-/**
- * Matches one word, including inner apostrophes. A run of Chinese or Japanese is one match, and is indexed by character
- * pairs.
- */
+/** Matches one word, including inner apostrophes. A run of Chinese or Japanese is one match, indexed by character pairs. */
 export const WORD = new RegExp(
   String.raw`${UNSPACED}+|(?:${LETTER}|\p{N})+(?:['’]${LETTER}+)*`,
   'gu',
@@ -89,11 +86,9 @@ export function formsOf(word: string): string[] {
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
 /** Removes the stop words from a query, unless they are its only words. */
-function significantWords(query: string, divide: (run: string) => string[]): string[] {
+function significantWords(query: string, split: (run: string) => string[]): string[] {
   const wordsIn = (text: string): string[] =>
-    (text.match(WORD) ?? []).flatMap((word) =>
-      isUnspaced(word) ? divide(word) : normalized(word),
-    );
+    (text.match(WORD) ?? []).flatMap((word) => (isUnspaced(word) ? split(word) : normalized(word)));
   const significant = wordsIn(query.replace(CHINESE_STOP_WORDS, ' ')).filter(
     (word) => !STOP_WORDS.has(word),
   );
@@ -112,16 +107,13 @@ export function isProse(text: string): boolean {
   return STOP_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
-/**
- * Checks whether a word may match as a prefix. Numbers and single letters may not, or else `s1` would match S10 and `a`
- * would match everything.
- */
+/** Whether a word may match as a prefix. Numbers and single letters may not, or `s1` would match S10. */
 export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.test(word);
 
 /** Whether any of these word forms matches a query word. */
-export function matchesWord(forms: readonly string[], sought: string): boolean {
-  const stem = stemOf(sought);
-  return forms.some((form) => (isPrefix(sought) ? form.startsWith(stem) : form === stem));
+export function matchesWord(forms: readonly string[], query: string): boolean {
+  const stem = stemOf(query);
+  return forms.some((form) => (isPrefix(query) ? form.startsWith(stem) : form === stem));
 }
 
 /** The first word of a label. Chinese does not mark word boundaries, and its verbs have one or two characters. */
@@ -133,16 +125,16 @@ export function firstWordOf(label: string): string {
 /** The ranges of a text that match a query word, in order and without overlaps. */
 export function matchesIn(
   text: string,
-  sought: readonly string[],
+  query: readonly string[],
 ): { word: string; at: number; end: number }[] {
   return [...text.matchAll(WORD)].flatMap(({ 0: found, index }) => {
     if (!isUnspaced(found)) {
-      const word = sought.find((each) => matchesWord(formsOf(found), each));
+      const word = query.find((each) => matchesWord(formsOf(found), each));
       return word === undefined ? [] : [{ word, at: index, end: index + found.length }];
     }
     let end = index;
     return Array.from({ length: found.length }, (_, i) => i).flatMap((i) => {
-      const word = sought.find((each) => found.startsWith(each, i));
+      const word = query.find((each) => found.startsWith(each, i));
       if (word === undefined) return [];
       const at = Math.max(end, index + i);
       end = Math.max(end, index + i + word.length);
