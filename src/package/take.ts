@@ -32,7 +32,6 @@ export class Take {
     await page.waitForTimeout(ms);
   }
 
-  /** Waits for running animations to finish. */
   async finishMotion({ page }: DemoStage): Promise<void> {
     await page.waitForTimeout(MOTION_MS);
   }

@@ -22,8 +22,8 @@ const LABELS = {
 type Figure = keyof typeof LABELS;
 type Subject = NarrationKind | Extract<Claim, { type: 'event' }>['event'];
 
-/** Pairs each figure with the kinds of headline and event that it illustrates. */
-const EXPLAINED: readonly (readonly [Figure, readonly Subject[]])[] = [
+/** The kinds of headline and event that each figure illustrates. */
+const FIGURE_SUBJECTS: readonly (readonly [Figure, readonly Subject[]])[] = [
   [
     'election',
     [
@@ -146,6 +146,6 @@ function figureOf(world: World, { kind, claims }: Narration): Figure | undefined
     if (clientOp && isStaleRead(clientOp.request)) return 'freshness';
   }
   return subjects.flatMap(
-    (subject) => EXPLAINED.find(([, all]) => all.includes(subject))?.[0] ?? [],
+    (subject) => FIGURE_SUBJECTS.find(([, all]) => all.includes(subject))?.[0] ?? [],
   )[0];
 }

@@ -71,10 +71,7 @@ const RAW_SAMPLES_MAX = 8;
 export const kindToCreate = (world: World): KeySpace =>
   world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
 
-/**
- * Checks whether a new raw key may be a sample key. It may not if the user has other raw keys, since those would stay raw
- * when it is converted.
- */
+/** Whether a new raw key can be a sample key. It cannot if the user has other raw keys, which would stay raw. */
 export const takesSamples = (world: World): boolean =>
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 

@@ -44,13 +44,13 @@ function accountsFor(world: World, amount: number): Accounts {
   const all = keysAfterConversion(world)
     .filter(({ space, value }) => space === 'txn' && isBalance(value))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
-  const promised = (key: Bytes): number =>
+  const pendingDebits = (key: Bytes): number =>
     openOperations(world).reduce(
       (sum, { request }) =>
         sum + (request.type === 'move' && request.from === key ? request.amount : 0),
       0,
     );
-  const payer = all.find(({ key, value }) => Number(value) - promised(key) >= amount)?.key;
+  const payer = all.find(({ key, value }) => Number(value) - pendingDebits(key) >= amount)?.key;
   const names = freeNames(world);
   const from = payer ?? names.next().value;
   const isNeighbor = (key: Bytes): number =>
@@ -113,10 +113,7 @@ const planOf = (
   commands: [move(client, payment, nextTransaction(world))],
 });
 
-/**
- * Plans a transfer between accounts that the user chose. Only its setup must succeed, as the user may want to see the
- * transfer fail.
- */
+/** Plans a transfer between user-chosen accounts. Only its setup must succeed: the user may want to see it fail. */
 export function paymentOffer(
   world: World,
   payment: Transfer,

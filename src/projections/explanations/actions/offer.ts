@@ -1,4 +1,5 @@
-// Defines the one-click actions that a user can request, and the commands that Loom offers for each.
+// Defines the one-click actions: the request that the user makes, and Loom's answer (an "offer"), which is either a
+// plan of commands or the reason that the action cannot run.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -109,6 +110,13 @@ export interface ActionPlan {
 export type ActionOffer =
   | ActionPlan
   | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };
+
+/** A plan that needs no setup. */
+export const simplePlan = (
+  hint: string,
+  commands: readonly Command[],
+  clients: readonly NodeId[] = [],
+): ActionPlan => ({ ok: true, hint, clients, setup: null, commands });
 
 export const unavailable = (reason: string, { isBrief = false } = {}): ActionOffer => ({
   ok: false,

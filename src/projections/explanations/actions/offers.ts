@@ -23,7 +23,7 @@ import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
 import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { BALANCE, unavailable, type ActionOffer, type TryRequest } from './offer.ts';
+import { BALANCE, unavailable, type ActionOffer, type TryRequest, simplePlan } from './offer.ts';
 import { repairOffer } from './repair-offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
@@ -83,14 +83,6 @@ export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
   }
 }
 
-const simpleOffer = (hint: string, ...commands: Command[]): ActionOffer => ({
-  ok: true,
-  hint,
-  clients: [],
-  setup: null,
-  commands,
-});
-
 function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
@@ -119,10 +111,10 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   };
   // Have the client find the new leader during setup. The guided tour does not show clients yet, so the search would look
   // like a stall.
-  const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
+  const needsLeader = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
   const needs = {
     space,
-    locate: isLost ? [pair.key] : [],
+    locate: needsLeader ? [pair.key] : [],
     ...(space === 'raw' && { convert: [] }),
   };
   const offer = withSetup(world, plan, needs);
@@ -137,9 +129,9 @@ function killOffer(world: World): ActionOffer {
   for (const key of [...payees, ...heldLocks(world).map((lock) => lock.key)]) {
     const node = leaderOfKey(world, key);
     if (node !== null)
-      return simpleOffer(
+      return simplePlan(
         t('Kills {store}, which leads {key}’s Region.', { store: nodeName(node), key: shown(key) }),
-        { type: 'kill', node },
+        [{ type: 'kill', node }],
       );
   }
   const leaders = mapRegions(world).flatMap(({ id }) => leaderOf(world, id)?.store ?? []);
@@ -150,7 +142,7 @@ function killOffer(world: World): ActionOffer {
     store: nodeName(node),
     count: countLed(node),
   });
-  return simpleOffer(hint, { type: 'kill', node });
+  return simplePlan(hint, [{ type: 'kill', node }]);
 }
 
 /** The number of stores that `grow` adds. */
@@ -158,10 +150,8 @@ export const STORES_PER_GROWTH = 3;
 
 function storeOffer(world: World, count: number): ActionOffer {
   const stores = storesOf(world);
-  if (
-    stores.filter((store) => world.nodes[store]?.status !== 'destroyed').length + count >
-    STORES_AT_ONCE
-  )
+  const existing = stores.filter((store) => world.nodes[store]?.status !== 'destroyed');
+  if (existing.length + count > STORES_AT_ONCE)
     return unavailable(
       t('A cluster has at most {count} stores. To make room, retire one and then destroy it.', {
         count: STORES_AT_ONCE,
@@ -182,8 +172,5 @@ function storeOffer(world: World, count: number): ActionOffer {
     const value = bySize[place % bySize.length];
     return { type: 'join', node, labels: value === undefined ? [] : [{ key: 'zone', value }] };
   });
-  return simpleOffer(
-    t('Starts {store} with an empty disk.', { store: nodeNames(added) }),
-    ...joins,
-  );
+  return simplePlan(t('Starts {store} with an empty disk.', { store: nodeNames(added) }), joins);
 }

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { newLink, type World } from '../../state/world.ts';
-import { unavailable, type ActionOffer } from './offer.ts';
+import { unavailable, type ActionOffer, simplePlan } from './offer.ts';
 
 export function repairOffer(world: World): ActionOffer {
   const disks = Object.values(world.nodes)
@@ -18,6 +18,5 @@ export function repairOffer(world: World): ActionOffer {
     });
   const commands = [...disks, ...links];
   if (commands.length === 0) return unavailable(t('No disk or link is slow.'));
-  const hint = t('Makes every slow disk and link normal again.');
-  return { ok: true, hint, clients: [], setup: null, commands };
+  return simplePlan(t('Makes every slow disk and link normal again.'), commands);
 }

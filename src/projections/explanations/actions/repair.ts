@@ -16,17 +16,17 @@ export interface Repair {
 /** Returns the first available repair, or null. Dead clients are skipped, because one-click actions restart them anyway. */
 export function firstRepair(world: World): Repair | null {
   for (const { id: node, kind, status, diskFault } of Object.values(world.nodes)) {
-    const back = (hint: string, command: Command): Repair => ({
+    const bringBack = (hint: string, command: Command): Repair => ({
       label: t('Bring {store} back', { store: nameIn(world, node) }),
       hint,
       command,
     });
-    if (status === 'paused') return back(t('Let it run again'), { type: 'resume', node });
+    if (status === 'paused') return bringBack(t('Let it run again'), { type: 'resume', node });
     if (kind === 'client' || hasLeft(world, node)) continue;
     if (status === 'down' && world.nodes[node]?.incarnation !== 0)
-      return back(t('It starts from its disk'), { type: 'restart', node });
+      return bringBack(t('It starts from its disk'), { type: 'restart', node });
     if (status === 'up' && ['stuck', 'full', 'almost-full'].includes(diskFault.type))
-      return back(t('Repair its disk'), { type: 'disk', node, fault: { type: 'none' } });
+      return bringBack(t('Repair its disk'), { type: 'disk', node, fault: { type: 'none' } });
   }
   if (!hasCuts(world)) return null;
   return {

@@ -37,10 +37,10 @@ function middleOf(
     if (!groups.has(name)) groups.set(name, []);
     groups.get(name)?.push(each);
   }
-  const [most = []] = [...groups.values()].toSorted((a, b) => b.length - a.length);
-  return most.length < 2
+  const [largest = []] = [...groups.values()].toSorted((a, b) => b.length - a.length);
+  return largest.length < 2
     ? undefined
-    : most.toSorted((a, b) => (a.key < b.key ? -1 : 1))[most.length >> 1];
+    : largest.toSorted((a, b) => (a.key < b.key ? -1 : 1))[largest.length >> 1];
 }
 
 export function splitOffer(
@@ -122,10 +122,7 @@ export function divideOffer(world: World): ActionOffer {
   return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
 }
 
-/**
- * Plans spreading the traffic over all keys. It also splits the data if possible, since spreading helps only with several
- * Regions.
- */
+/** Plans spreading the traffic over all keys. It also splits the data if it can, so the load spans Regions. */
 export function scatterOffer(world: World): ActionOffer {
   const traffic = trafficLoad(world);
   if (traffic === null)

@@ -20,14 +20,8 @@ import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { freeNames } from './key-kinds.ts';
 import { moveOffer } from './money-offers.ts';
 import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { type ActionPlan, BALANCE, unavailable, type ActionOffer } from './offer.ts';
+import { BALANCE, unavailable, type ActionOffer, simplePlan } from './offer.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
-
-const planOf = (
-  hint: string,
-  commands: readonly Command[],
-  clients: readonly NodeId[] = [],
-): ActionPlan => ({ ok: true, hint, clients, setup: null, commands });
 
 /** Returns the leader followed by its followers, or an empty list if the followers could not replace it. */
 function replaceable(world: World, region: RegionId): NodeId[] {
@@ -50,7 +44,7 @@ export function tieOffer(world: World): ActionOffer {
   for (const { id: region } of mapRegions(world)) {
     const [leader, ...others] = replaceable(world, region);
     if (leader === undefined) continue;
-    const plan = planOf(t('Try for a tied election'), [
+    const plan = simplePlan(t('Try for a tied election'), [
       { type: 'kill', node: leader },
       ...others.map((node): Command => ({ type: 'campaign', node, region })),
     ]);
@@ -61,7 +55,7 @@ export function tieOffer(world: World): ActionOffer {
   return tooFew();
 }
 
-const isLogged = ({ deeds: actions }: World): boolean => actions.list.at(-1)?.entry !== undefined;
+const isLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
 
 /** Plans isolating the leader mid-write. It uses a transaction, because clients do not retry an unanswered raw write. */
 export function cutOffer(world: World): ActionOffer {
@@ -114,7 +108,7 @@ export function abandonOffer(world: World): ActionOffer {
 }
 
 /** How long a reader may take to clean up a resolved lock, which it does after returning its result. */
-const REMOVED_WITHIN: Micros = 1_000_000;
+const CLEANUP_TIME: Micros = 1_000_000;
 
 /**
  * Plans a read that runs into a dead client's lock, preferably on a secondary key, whose lock points to the primary.
@@ -124,7 +118,7 @@ export function readerOffer(world: World): ActionOffer {
   for (const txn of world.transactions.list.toReversed()) {
     const beingRemoved = txn.met.filter(
       ({ at, status }) =>
-        (status === 'committed' || status === 'rolled-back') && world.at - at < REMOVED_WITHIN,
+        (status === 'committed' || status === 'rolled-back') && world.at - at < CLEANUP_TIME,
     );
     const locked = lockedKeys(txn).filter(
       (key) =>
@@ -143,7 +137,7 @@ export function readerOffer(world: World): ActionOffer {
     // lock.
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
-    return planOf(
+    return simplePlan(
       t('Send a reader'),
       [{ type: 'request', client, request: { type: 'read', keys, at: null } }],
       [client],
@@ -160,15 +154,16 @@ export function snapshotOffer(world: World): ActionOffer {
   const key = freeNames(world).next().value;
   const region = regionOfKey(world, key) ?? 0;
   const leader = leaderOf(world, region);
-  const away = votingReplicas(world, region).find(
+  const downReplica = votingReplicas(world, region).find(
     ({ store }) => world.nodes[store]?.status === 'down',
   );
-  if (leader === null || away === undefined)
+  if (leader === null || downReplica === undefined)
     return unavailable(t('This needs a leader, and a follower that is down.'));
   const index = leader.log.lastIndex + 1;
-  const plan = planOf(t('Trim the log and bring {store} back', { store: nodeName(away.store) }), [
+  const hint = t('Trim the log and bring {store} back', { store: nodeName(downReplica.store) });
+  const plan = simplePlan(hint, [
     { type: 'admin', node: leader.store, region, request: { type: 'compact-log', index } },
-    { type: 'restart', node: away.store },
+    { type: 'restart', node: downReplica.store },
   ]);
   const offer = withSetup(world, plan, { create: [key] });
   const until = (later: World): boolean => (leaderOf(later, region)?.log.firstIndex ?? 0) > index;

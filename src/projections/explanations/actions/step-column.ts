@@ -116,11 +116,11 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
 }
 
 /** Extra time to run after a lock expires, because the displayed state updates only at the next record, such as a heartbeat. */
-const UNTIL_NOTICED: Micros = 1_000_000;
+const EXPIRY_MARGIN: Micros = 1_000_000;
 
 const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
   label: t('Let {holder}’s lock expire', { holder }),
-  until: expiry + UNTIL_NOTICED,
+  until: expiry + EXPIRY_MARGIN,
 });
 
 const letTimePass = (): UnblockAction => ({ label: t('Let time pass'), until: 0 });
@@ -176,12 +176,12 @@ export function nextHelp(world: World): UnblockAction | null {
   if (ready.some(({ client }) => clientStatus(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
   // Consider only Put and Delete locks, because a reader ignores other lock types and so would never resolve them.
-  const left = heldLocks(world).findLast(
+  const abandoned = heldLocks(world).findLast(
     ({ txn, lock }) =>
       txn !== null && hasLeftLocks(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
   );
-  if (left === undefined) return firstRepair(world);
-  const { key, lock } = left;
+  if (abandoned === undefined) return firstRepair(world);
+  const { key, lock } = abandoned;
   const until = lockExpiry(world, key);
   if (until !== null && until > world.at) return letExpire(txnName(world, lock.startTs), until);
   // Pick a client with no open transaction, since a cached value or old snapshot would bypass the lock. A dead client
@@ -197,10 +197,7 @@ export function nextHelp(world: World): UnblockAction | null {
   };
 }
 
-/**
- * Suggests a value to write: a withdrawal for a transaction's first write, and a deposit after that. The amount differs
- * between clients.
- */
+/** Suggests a value to write: a withdrawal on a transaction's first write, then a deposit. Amounts vary by client. */
 export function proposedValue(world: World, client: NodeId, key: Bytes): Bytes {
   const unit = openUnit(unitsOf(world), client);
   const stored = keysAfterConversion(world).findLast((each) => each.key === key)?.value;

@@ -14,7 +14,7 @@ import { regionOfKey, versionsNow } from '../../topics/transactions/key-lookup.t
 import { advice } from '../../topics/wording/advice.ts';
 import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
 import { isIdle, isInTransaction, withSetup } from './obstacles.ts';
-import { unavailable, type ActionOffer, type StepRequest } from './offer.ts';
+import { unavailable, type ActionOffer, type StepRequest, simplePlan } from './offer.ts';
 import { stepCommands, type ResolvedStep } from './step-commands.ts';
 
 /** Returns two account names to create at the first step, if the cluster has no transactional or sample keys yet. */
@@ -29,14 +29,7 @@ export function stepOffer(world: World, request: StepRequest): ActionOffer {
   const { client, step } = request;
   if (step.does === 'commit' && clientStatus(world, client).type === 'held') {
     const commands = [{ type: 'continue-commit', client, toEnd: !step.stepwise } as const];
-    return {
-      ok: true,
-      hint: t('{client} takes a step.', { client }),
-      clients: [],
-      setup: null,
-      commands,
-      settles: true,
-    };
+    return { ...simplePlan(t('{client} takes a step.', { client }), commands), settles: true };
   }
   const units = unitsOf(world);
   const unit = openUnit(units, client);
@@ -54,10 +47,7 @@ export function stepOffer(world: World, request: StepRequest): ActionOffer {
     return unavailable(
       t(
         '{key} = {value} is not a whole number, so nothing can be added to it. Write a value instead.',
-        {
-          key: shown(key),
-          value: shown(seen),
-        },
+        { key: shown(key), value: shown(seen) },
       ),
     );
   const value = `${Number(seen) + by}`;
@@ -108,17 +98,17 @@ export function refusedKey(unit: WorkUnit | undefined): Bytes | undefined {
 
 function planOf(
   world: World,
-  { client, step, way, name: named }: StepRequest & { readonly step: ResolvedStep },
+  { client, step, way, name: requestedName }: StepRequest & { readonly step: ResolvedStep },
   units: readonly WorkUnit[],
   expression?: string,
 ): ActionOffer {
   const { mode: requestedMode = 'optimistic', ...path } = way;
   const open = openWork(world, units, client);
-  const name = open?.name ?? named ?? freeName(world, units);
+  const name = open?.name ?? requestedName ?? freeName(world, units);
   // `begin` has no option for locking reads, so a step that names the open transaction may switch its mode to
   // `lock-reads`.
   const locksReads =
-    name === named && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
+    name === requestedName && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
   const mode = open === undefined || locksReads ? requestedMode : open.mode;
   const create = missingAccounts(world);
   const offer = withSetup(
@@ -141,10 +131,7 @@ function planOf(
   };
 }
 
-/**
- * Returns the next unused transaction name. It also checks the steps table, which includes transactions that never got a
- * timestamp.
- */
+/** Returns the next unused transaction name. It checks `units` too, for transactions that never got a timestamp. */
 function freeName(world: World, units: readonly WorkUnit[]): string {
   for (let skipped = 0; ; skipped += 1) {
     const name = nextTransaction(world, skipped);
@@ -168,10 +155,7 @@ export function openWork(
   };
 }
 
-/**
- * Returns the first two accounts if they share a Region, which must then be split: only a multi-Region commit can be left
- * half done.
- */
+/** Returns the first two accounts if their Region must be split: only a multi-Region commit can be left half done. */
 function missingBorder(
   world: World,
   create: readonly Bytes[],

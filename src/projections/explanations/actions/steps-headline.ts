@@ -1,5 +1,5 @@
-// Builds the headline shown with the table of transaction steps: a prompt while the table is empty, and later the verdict
-// on the transactions.
+// Builds the headline shown with the table of transaction steps: a prompt while the table is empty, and later whether
+// the transactions were serializable.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { World } from '../../state/world.ts';

@@ -97,10 +97,10 @@ const isRequestOpen = (world: World, type: ClientRequest['type']): boolean =>
   );
 
 /** How long the tour waits after a split for PD to spread the leaders. */
-const SPLIT_SETTLES: Micros = 8_000_000;
+const SPLIT_SETTLE_TIME: Micros = 8_000_000;
 
 const isJustSplit = ({ at, timeline }: World): boolean =>
-  at < (timeline.splits.at(-1)?.at ?? 0) + SPLIT_SETTLES;
+  at < (timeline.splits.at(-1)?.at ?? 0) + SPLIT_SETTLE_TIME;
 
 function leaderKilledAt({ timeline }: World): Micros | null {
   const spans = Object.values(timeline.terms).flat();
@@ -112,7 +112,7 @@ function leaderKilledAt({ timeline }: World): Micros | null {
   return kill?.at ?? null;
 }
 
-const COMMIT_ARRIVES: Micros = 200_000;
+const COMMIT_DELIVERY_TIME: Micros = 200_000;
 
 function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: boolean): Tour {
   const key = transfer?.buffer.find(([each]) => each !== transfer.primary)?.[0] ?? '';
@@ -130,7 +130,7 @@ function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: bool
   // Wait briefly after the commit is sent, because it may still get through even if its client has just died.
   const mayCommit =
     transfer?.committedAt === null &&
-    world.at < (transfer.committingAt ?? -Infinity) + COMMIT_ARRIVES;
+    world.at < (transfer.committingAt ?? -Infinity) + COMMIT_DELIVERY_TIME;
   if (
     mayCommit ||
     isRequestOpen(world, 'move') ||
@@ -162,10 +162,7 @@ function finish(world: World, client: NodeId, key: Bytes): TourStep {
   }));
 }
 
-/**
- * Checks whether to offer the kill step. It waits for followers to apply the lock, so that the picture shows it on every
- * store.
- */
+/** Whether to offer the kill step. It waits for followers to apply the lock, so that every store shows it. */
 function isReadyForKill(world: World, txn: TrackedTxn): boolean {
   const isUndisturbed = (world.timeline.faults.at(-1)?.at ?? 0) < txn.begunAt;
   const isEverywhere = txn.keys.every(({ key, region }) =>

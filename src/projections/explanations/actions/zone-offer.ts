@@ -9,7 +9,7 @@ import type { World } from '../../state/world.ts';
 import { zoneNames } from '../../topics/cluster/zone.ts';
 import { labeling } from '../../topics/commands/labels.ts';
 import { pdObstacle } from './obstacles.ts';
-import { unavailable, type ActionOffer } from './offer.ts';
+import { unavailable, type ActionOffer, simplePlan } from './offer.ts';
 
 const BETWEEN_ZONES: Micros = 80_000;
 
@@ -25,14 +25,10 @@ export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer
       return { type: 'distance', a: zone, b, timing };
     });
   const otherLabels = (geography.labels[node] ?? []).filter(({ key }) => key !== 'zone');
-  return {
-    ok: true,
-    hint: t('A new zone starts with {near} within it, and {far} to everything else.', {
-      near: duration(WITHIN_ZONE),
-      far: duration(BETWEEN_ZONES),
-    }),
-    clients: [],
-    setup: null,
-    commands: [...distances, labeling(node, [{ key: 'zone', value: zone }, ...otherLabels])],
-  };
+  const hint = t('A new zone starts with {near} within it, and {far} to everything else.', {
+    near: duration(WITHIN_ZONE),
+    far: duration(BETWEEN_ZONES),
+  });
+  const relabel = labeling(node, [{ key: 'zone', value: zone }, ...otherLabels]);
+  return simplePlan(hint, [...distances, relabel]);
 }

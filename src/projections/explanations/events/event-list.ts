@@ -35,12 +35,9 @@ export interface EventList {
   sending: string | null;
   /** The running count of heartbeats, or null if the newest line is about something else. */
   beats: HeartbeatCounts | null;
-  /**
-   * For each follower whose heartbeat was reported as overdue, when it last heard from its leader. Prevents duplicate
-   * reports.
-   */
+  /** When each overdue follower last heard from its leader, so that a missed heartbeat is reported only once. */
   overdue: Record<string, number>;
-  /** The next time to check for overdue heartbeats. None can become overdue before then. */
+  /** No heartbeat can become overdue before this time. */
   lookAgain: Micros;
 }
 
@@ -98,10 +95,10 @@ export function rewoundList(
 function push(list: EventList, line: ListLine): void {
   list.lines.push(line);
   // Drop lines in batches, because removing one at a time would shift the whole array each time.
-  const tooMany = list.lines.length - MAX_LINES;
-  if (tooMany <= MAX_LINES / 4) return;
-  list.lines = list.lines.slice(tooMany);
-  list.dropped += tooMany;
+  const excess = list.lines.length - MAX_LINES;
+  if (excess <= MAX_LINES / 4) return;
+  list.lines = list.lines.slice(excess);
+  list.dropped += excess;
 }
 
 function lineOf(record: JournalRecord, eventLine: EventLine): ListLine {
@@ -213,8 +210,7 @@ function listOverdue(list: EventList, world: World, record: JournalRecord): void
     }
   }
   list.lookAgain = next;
-  const first = late[0];
-  if (first === undefined) return;
+  if (late.length === 0) return;
   const due = Math.min(...late.map((each) => each.due));
   const stores = [...new Set(late.map(({ store }) => store))];
   list.beats = null;

@@ -50,8 +50,8 @@ export function explainEvent(
     | undefined;
   if (line === undefined) return null;
   const region = 'region' in event ? event.region : null;
-  const number = typeof region === 'object' ? region?.id : region;
-  const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
+  const regionId = typeof region === 'object' ? region?.id : region;
+  const replica = regionId === undefined ? undefined : world.replicas[id.node]?.[regionId];
   const built = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
   // Attribute a PD event to the member that recorded it, although its text refers to PD as a whole.
   return built?.family === 'pd' && built.nodes[0] === PD_NODE && isPdNode(id.node)

@@ -209,7 +209,7 @@ function configParts({ pd: known }: World, config: Config): TextPart[] {
   const { maxReplicas, locationLabels, isolationLevel, rules, limits, pinned = [] } = config;
   if (rules.length < known.rules.length)
     return rich('PD dropped the placement rules of {groups}', {
-      groups: listed(without(known.rules, rules)),
+      groups: listed(droppedIds(known.rules, rules)),
     });
   const changed = rules.find((group) => !known.rules.some((each) => equalPlain(each, group)));
   if (changed !== undefined)
@@ -241,8 +241,8 @@ function configParts({ pd: known }: World, config: Config): TextPart[] {
     : rich('PD will spread replicas by {labels}', { labels: listed(locationLabels) });
 }
 
-const without = (all: readonly RuleGroup[], left: readonly RuleGroup[]): string[] =>
-  all.map(({ id }) => id).filter((id) => !left.some((group) => group.id === id));
+const droppedIds = (all: readonly RuleGroup[], remaining: readonly RuleGroup[]): string[] =>
+  all.map(({ id }) => id).filter((id) => !remaining.some((group) => group.id === id));
 
 const ENDINGS = {
   SUCCESS: (region) => rich('PD finished its operator on Region {region}', { region }),

@@ -52,12 +52,12 @@ export const raftLines = {
     const refusal = pre
       ? rich('{store} refused {candidate} a pre-vote', { store, candidate })
       : rich('{store} refused to vote for {candidate} in term {term}', { store, candidate, term });
-    const against = verdicts.find(({ holds }) => !holds);
-    if (against === undefined) return electionLine(site, 'vote-no', refusal);
+    const failedCheck = verdicts.find(({ holds }) => !holds);
+    if (failedCheck === undefined) return electionLine(site, 'vote-no', refusal);
     return electionLine(
       site,
       'vote-no',
-      rich('{refusal}: {reason}', { refusal, reason: verdictWords(against) }),
+      rich('{refusal}: {reason}', { refusal, reason: verdictWords(failedCheck) }),
     );
   },
   'raft/vote-ignored': ({ candidate, verdict }, site) =>

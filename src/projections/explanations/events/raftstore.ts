@@ -65,8 +65,8 @@ export const raftstoreLines = {
     return replicationLine(site, 'append', parts, index);
   },
   'raftstore/read-served': ({ client, path, readIndex, region }, site) => {
-    const way = readMethodOf(path, stateIn(site.world, { store: site.node, region }));
-    return clientLine(site, 'read', READS[way](site.name, nodeName(client), readIndex));
+    const method = readMethodOf(path, stateIn(site.world, { store: site.node, region }));
+    return clientLine(site, 'read', READS[method](site.name, nodeName(client), readIndex));
   },
   'raftstore/request-refused': ({ client, error, region }, site) =>
     clientLine(

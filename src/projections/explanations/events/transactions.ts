@@ -27,8 +27,8 @@ export const transactionLines = {
         ts: tsWord(site.world, startTs),
       }),
     ),
-  'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
-    return operationLine(
+  'client/read-ts-chosen': ({ op, startTs, readTs }, site) =>
+    operationLine(
       site,
       op,
       'client',
@@ -36,15 +36,13 @@ export const transactionLines = {
         txn: txnName(site.world, startTs),
         ts: tsWord(site.world, readTs),
       }),
-    );
-  },
+    ),
   'client/commit-held': ({ op, step }, site) => {
-    return operationLine(
-      site,
-      op,
-      'client',
-      rich('{client} paused {moment}', { client: site.name, moment: commitMoment(step) }),
-    );
+    const parts = rich('{client} paused {moment}', {
+      client: site.name,
+      moment: commitMoment(step),
+    });
+    return operationLine(site, op, 'client', parts);
   },
   'client/commit-continued': ({ op, startTs }, site) => {
     const txn = txnName(site.world, startTs);
@@ -104,29 +102,17 @@ export const transactionLines = {
   'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, site) => {
     const txn = txnName(site.world, startTs);
     const keys = keysWord(all);
-    return commitTs === null
-      ? operationLine(
-          site,
-          op,
-          'client',
-          rich('{txn} started to remove its locks: {keys}', { txn, keys }),
-        )
-      : operationLine(
-          site,
-          op,
-          'commit',
-          rich('{txn} started to commit {keys} in the background', { txn, keys }),
-        );
+    const parts =
+      commitTs === null
+        ? rich('{txn} started to remove its locks: {keys}', { txn, keys })
+        : rich('{txn} started to commit {keys} in the background', { txn, keys });
+    return operationLine(site, op, commitTs === null ? 'client' : 'commit', parts);
   },
   'client/txn-ended': ({ op, name: txn, status, commitTs }, site) => {
     if (status !== 'committed' || commitTs === null) return null;
     const ts = tsWord(site.world, commitTs);
-    return operationLine(
-      site,
-      op,
-      'answer',
-      rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts }),
-    );
+    const parts = rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts });
+    return operationLine(site, op, 'answer', parts);
   },
   'client/lock-met': (event, site) => {
     const finder = finderName(site, event.startTs);
@@ -278,11 +264,12 @@ function rejected(requestOf: (txn: string) => string) {
     const [first = '', ...more] = errors.map((error) => txnErrorWords(site.world, error));
     const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
     const request = requestOf(txnName(site.world, startTs));
-    return clientLine(
-      site,
-      'refused',
-      rich('{store} rejected {request}: {reasons}', { store: site.name, request, reasons }),
-    );
+    const parts = rich('{store} rejected {request}: {reasons}', {
+      store: site.name,
+      request,
+      reasons,
+    });
+    return clientLine(site, 'refused', parts);
   };
 }
 

@@ -44,25 +44,21 @@ export function narrateDiagnosis(world: World, verdict: LoadVerdict, load: Load)
   const words = limitWords(world, verdict, load);
   if (words === null) return null;
   if (limit.type === 'moving') return narrating('traffic', 'wait', claims)(words.what, words.then);
-  return narrating(
-    'traffic',
-    'rest',
-    claims,
-  )(
-    words.what,
-    paragraph([
-      words.then,
-      ...(limit.type === 'outage'
-        ? []
-        : [
-            ...shortfallSentences(world, bottleneck),
-            gainSentence(verdict),
-            ...nextLimitSentences(world, bottleneck),
-          ]),
-      otherFaultsSentence(world, bottleneck) ?? words.aside ?? null,
-      missing.length > 0 ? missingVoterSentence(world, missing) : null,
-    ]),
-  );
+  const shortfall =
+    limit.type === 'outage'
+      ? []
+      : [
+          ...shortfallSentences(world, bottleneck),
+          gainSentence(verdict),
+          ...nextLimitSentences(world, bottleneck),
+        ];
+  const then = paragraph([
+    words.then,
+    ...shortfall,
+    otherFaultsSentence(world, bottleneck) ?? words.aside ?? null,
+    missing.length > 0 ? missingVoterSentence(world, missing) : null,
+  ]);
+  return narrating('traffic', 'rest', claims)(words.what, then);
 }
 
 /** The minimum throughput ratio to report as an improvement. Anything smaller could be noise. */
@@ -89,19 +85,10 @@ function nextLimitSentences(world: World, bottleneck: Bottleneck): (string | nul
 }
 
 function shortfallSentences(world: World, bottleneck: Bottleneck): (string | null)[] {
-  const {
-    limit,
-    wanted: requested,
-    done,
-    skipped,
-    refused,
-    expired,
-    timedOut,
-    failed,
-  } = bottleneck;
+  const { limit, wanted, done, skipped, refused, expired, timedOut, failed } = bottleneck;
   const late = lateRate(bottleneck);
   return [
-    skipped > (requested - done) / 2 ? t('Clients have to skip the rest.') : null,
+    skipped > (wanted - done) / 2 ? t('Clients have to skip the rest.') : null,
     late > 0
       ? t(
           '{isMost, select, true {Most} other {Some}} requests time out: they get no answer within {timeout}.',
@@ -138,25 +125,20 @@ function keepingUp(world: World, { held: bottleneck, before }: LoadVerdict, load
   const missing = missingStores(world);
   if (missing.length > 0) {
     const from = lastChange(world);
-    const since = world.traffic.seconds.filter(
+    const recent = world.traffic.seconds.filter(
       ({ second }) => (second + 1) * SECOND > from && second * SECOND < bottleneck.at,
     );
-    const done = Math.min(...since.map((each) => each.done));
+    const done = Math.min(...recent.map((each) => each.done));
     const what = t('The cluster keeps up without {stores}.', { stores: nodeNames(missing) });
-    return before?.limit.type === 'keeps-up' && done < requested * DIP
-      ? withClaims(
-          narrateAs(
-            what,
-            t(
-              'It fell to {done} a second, and is back at about {wanted}. A majority of each Region’s replicas is enough.',
-              { done, wanted: requested },
-            ),
-          ),
-          [{ type: 'dip', from, to: bottleneck.at, done }],
-        )
-      : narrateAs(what, t('Every Region still has a majority.'));
+    const hasDipped = before?.limit.type === 'keeps-up' && done < requested * DIP;
+    if (!hasDipped) return narrateAs(what, t('Every Region still has a majority.'));
+    const then = t(
+      'It fell to {done} a second, and is back at about {wanted}. A majority of each Region’s replicas is enough.',
+      { done, wanted: requested },
+    );
+    return withClaims(narrateAs(what, then), [{ type: 'dip', from, to: bottleneck.at, done }]);
   }
-  const count = working(bottleneck);
+  const count = activeStoreCount(bottleneck);
   if (before === null || before.limit.type === 'keeps-up')
     return narrateAs(
       t('The cluster keeps up.'),
@@ -174,7 +156,7 @@ function keepingUp(world: World, { held: bottleneck, before }: LoadVerdict, load
       t('Followers share the reads.'),
       paragraph([t('Each replica has the key, so each can answer.'), gain]),
     );
-  const hasGrown = count > working(before);
+  const hasGrown = count > activeStoreCount(before);
   if (
     count < 2 ||
     bottleneck.regions.length < 2 ||
@@ -198,7 +180,7 @@ function keepingUp(world: World, { held: bottleneck, before }: LoadVerdict, load
   );
 }
 
-const working = ({ stores, idle }: Bottleneck): number => stores.length - idle.length;
+const activeStoreCount = ({ stores, idle }: Bottleneck): number => stores.length - idle.length;
 
 function headroomSentence({ settings }: World, { full }: Bottleneck): string {
   const cost = settings['cpu.request-time'];

@@ -31,28 +31,18 @@ export function writeWords(world: World, clientOp: Operation): Wording | null {
       what: t('{write}, for all to see.', { write }),
       then: t(
         'Without a transaction, each write commits at once. This one did at timestamp {ts}.',
-        {
-          ts: tsWord(world, commitTs ?? 0),
-        },
+        { ts: tsWord(world, commitTs ?? 0) },
       ),
     };
   if (writer.pessimistic && !clientOp.isUnlocked && !clientOp.isLockLost)
     return {
       what: t(
         '{txn} locked {key}, then {isDelete, select, true {deleted it} other {wrote {value}}}.',
-        {
-          txn,
-          key,
-          isDelete,
-          value,
-        },
+        { txn, key, isDelete, value },
       ),
       then: t(
         'The lock makes other writers wait. Only {client} knows the change until {txn} commits.',
-        {
-          client,
-          txn,
-        },
+        { client, txn },
       ),
     };
   return {

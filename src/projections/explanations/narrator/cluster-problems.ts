@@ -41,7 +41,7 @@ interface RegionProblems {
   }[];
 }
 
-/** Groups the Regions by the problem that the narrator has to report. */
+/** Groups the Regions by problem. */
 export const problemsOf = untilChange((world): RegionProblems => {
   const problems: RegionProblems = { stopped: [], forced: [], vacant: [] };
   for (const { id } of mapRegions(world)) {
@@ -58,8 +58,7 @@ export const problemsOf = untilChange((world): RegionProblems => {
         if (!isJustSplitOff(world, id)) problems.vacant.push({ id, status });
         break;
       case 'impaired':
-        // Count only a paused or isolated leader as missing. One with a bad disk still sends heartbeats, so no election
-        // starts.
+        // Only a paused or cut-off leader counts. One with a bad disk still sends heartbeats, so no election starts.
         if (status.impairment === 'paused' || status.impairment === 'cut-off')
           problems.vacant.push({ id, status });
         break;
@@ -98,10 +97,7 @@ export const missingStores = untilChange((world): NodeId[] => {
   return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
 });
 
-/**
- * Checks whether the usual safety guarantees hold: no rule is broken, no disk lies about syncing, and no unsafe recovery
- * has lost data.
- */
+/** Whether the safety guarantees hold: no safety rule is off, no disk lies about syncing, and no recovery lost data. */
 export const isSound = (world: World): boolean =>
   world.broken.length === 0 &&
   !world.hasStrayed &&
@@ -164,11 +160,8 @@ export function narrateForced(world: World): Narration | null {
   const regions = problemsOf(world).forced;
   const count = regions.length;
   if (count === 0) return null;
-  return narrating(
-    'forced',
-    'wait',
-    regionClaims(regions, 'forced'),
-  )(
+  const narrateAs = narrating('forced', 'wait', regionClaims(regions, 'forced'));
+  return narrateAs(
     t('{regions} {count, plural, one {has a forced leader} other {have forced leaders}}.', {
       regions: regionsName(regions),
       count,

@@ -69,7 +69,7 @@ export function conflictStory(
   const urgent = unusual.find((story) => busy.includes(story)) ?? busy[0] ?? unusual[0];
   if (urgent !== undefined && unusual.length > 0) return { narration: urgent.narration, until };
   const clash = firstConflict(both.flatMap((each) => attemptsOf(world, each)));
-  const repeaters = both
+  const retriers = both
     .filter((each) => attemptsOf(world, each).length > 1)
     .map(({ client }) => client);
   const claims: Claim[] = stories.flatMap(({ narration }) => narration.claims);
@@ -81,14 +81,11 @@ export function conflictStory(
       holder: clash.holder.startTs,
     });
   const key = shown(clash?.key ?? '');
-  const count = repeaters.length;
-  const clients = count > 0 ? listed(repeaters) : (clash?.loser.client ?? '');
+  const count = retriers.length;
+  const clients = count > 0 ? listed(retriers) : (clash?.loser.client ?? '');
   if (busy.length === 0) {
-    const narration = narrating(
-      'both-finished',
-      'rest',
-      claims,
-    )(
+    const narrateAs = narrating('both-finished', 'rest', claims);
+    const narration = narrateAs(
       t('Both transfers went through.'),
       paragraph([
         clash === undefined
@@ -103,42 +100,30 @@ export function conflictStory(
     return { narration, until };
   }
   const pace = busy.some(({ narration }) => narration.pace === 'watch') ? 'watch' : 'wait';
+  const ongoingAs = (kind: NarrationKind, what: string, then: string): Story =>
+    ongoing(narrating(kind, pace, claims)(what, then));
   if (clash === undefined)
-    return ongoing(
-      narrating(
-        'racing',
-        pace,
-        claims,
-      )(
-        t('Two transfers run at once.'),
-        t('{clients} both want to change {keys}, but a key can have only one lock.', {
-          clients: listed(both.map(({ client }) => client)),
-          keys: keysWord(shared),
-        }),
+    return ongoingAs(
+      'racing',
+      t('Two transfers run at once.'),
+      t('{clients} both want to change {keys}, but a key can have only one lock.', {
+        clients: listed(both.map(({ client }) => client)),
+        keys: keysWord(shared),
+      }),
+    );
+  if (count > 0)
+    return ongoingAs(
+      'starting-over',
+      t('{clients} {count, plural, one {starts} other {start}} over.', { clients, count }),
+      t(
+        'Going on with the old balances could undo the other transfer. The new attempt reads them again.',
       ),
     );
-  return ongoing(
-    count > 0
-      ? narrating(
-          'starting-over',
-          pace,
-          claims,
-        )(
-          t('{clients} {count, plural, one {starts} other {start}} over.', { clients, count }),
-          t(
-            'Going on with the old balances could undo the other transfer. The new attempt reads them again.',
-          ),
-        )
-      : narrating(
-          'lock-wait',
-          pace,
-          claims,
-        )(
-          t('{holder} locked {key} first.', { holder: clash.holder.name, key }),
-          t(
-            '{client} has to wait or start over, or it would overwrite a change that it has not seen.',
-            { client: clash.loser.name },
-          ),
-        ),
+  return ongoingAs(
+    'lock-wait',
+    t('{holder} locked {key} first.', { holder: clash.holder.name, key }),
+    t('{client} has to wait or start over, or it would overwrite a change that it has not seen.', {
+      client: clash.loser.name,
+    }),
   );
 }

@@ -20,10 +20,7 @@ import { narrating, type Narration } from './narration.ts';
 export const asyncReason = (): string =>
   t('With async commit, a transaction is committed once all its keys are locked.');
 
-/**
- * Returns the phrase for a client's death. After a page reload (a power cut), it says “lost power”, because the client is
- * already running again.
- */
+/** Says that a client died, or that it “lost power” if the page was reloaded, since it is then running again. */
 export const clientDied = (world: World, client: NodeId, since: Micros): string =>
   world.deeds.list.some(({ at, command }) => at >= since && command.type === 'power-cut')
     ? t('{client} lost power', { client })
@@ -36,12 +33,12 @@ export function leftBehind(world: World, at: Micros, txn: TrackedTxn): Narration
     { type: 'died', node: client, since: begunAt },
   ]);
   return narrateAs(
-    leftHeadline(txn, name, clientDied(world, client, begunAt)),
-    leftReason(world, at, txn, name),
+    abandonedHeadline(txn, name, clientDied(world, client, begunAt)),
+    abandonedReason(world, at, txn, name),
   );
 }
 
-function leftHeadline(txn: TrackedTxn, name: string, death: string): string {
+function abandonedHeadline(txn: TrackedTxn, name: string, death: string): string {
   const locked = lockedKeys(txn).toSorted();
   if (txn.committedAt !== null) {
     if (locked.length > 0) return t('{death} after the commit point.', { death });
@@ -61,20 +58,20 @@ function leftHeadline(txn: TrackedTxn, name: string, death: string): string {
     : t('{death} and left {keys} locked.', { death, keys: keysWord(locked) });
 }
 
-function leftReason(world: World, at: Micros, txn: TrackedTxn, name: string): string {
+function abandonedReason(world: World, at: Micros, txn: TrackedTxn, name: string): string {
   const { client, path } = txn;
   const primary = primaryOf(txn);
-  const [left] = lockedKeys(txn);
+  const [lockedKey] = lockedKeys(txn);
   const isCommitted = txn.committedAt !== null;
   if (txn.keys.length === 0)
     return txn.asked.length === 0 || txn.killedAt === 'before-locks'
       ? t('No store has locked anything, so there is nothing to undo.')
       : t('A request that has reached the leader may still take effect.');
-  if (left !== undefined && ignoresLocks(world, left))
+  if (lockedKey !== undefined && ignoresLocks(world, lockedKey))
     return t('Reads ignore locks now, so no reader will clean up after {client}.', { client });
   if (path === '1pc' && isCommitted)
     return t('One log entry committed all its keys, so nothing is left to clean up.');
-  if (path === 'async' && left !== undefined)
+  if (path === 'async' && lockedKey !== undefined)
     return asksPrimary(world)
       ? asyncReason()
       : t(
@@ -87,14 +84,14 @@ function leftReason(world: World, at: Micros, txn: TrackedTxn, name: string): st
           txn: name,
         });
   if (isCommitted)
-    return left === undefined
+    return lockedKey === undefined
       ? t('{primary} was committed, so the rest had to follow.', { primary })
       : t('{primary} is committed, so {key} must follow: the next reader finishes {txn}.', {
           primary,
-          key: shown(left),
+          key: shown(lockedKey),
           txn: name,
         });
-  if (left === undefined || keysEnded(txn, 'rolled-back').length > 0)
+  if (lockedKey === undefined || keysEnded(txn, 'rolled-back').length > 0)
     return t('{primary} was never committed, so {txn} never happened.', { primary, txn: name });
   if (txn.keys.every(({ isPrewritten }) => !isPrewritten))
     return t(

@@ -55,10 +55,7 @@ import {
   type CommandFault,
 } from '../../../sim/commands/fault.ts';
 
-/**
- * Checks whether a command is a fault or repair to narrate. Clock and rule changes are excluded, as they have no
- * immediate effect.
- */
+/** Whether a command is a fault or repair to narrate. Clock and rule changes are not: they have no immediate effect. */
 export function isFault({ command }: UserCommand): boolean {
   const kind = faultOf(command)?.kind;
   return kind !== undefined && kind !== 'clock' && kind !== 'rule';
@@ -66,17 +63,17 @@ export function isFault({ command }: UserCommand): boolean {
 
 export function narrateStartup(world: World): Narration {
   const claims: Claim[] = [{ type: 'regions', count: 0 }];
-  return (world.nodes[PD_NODE]?.incarnation ?? 0) > 0 && !canElect(world)
-    ? narrating(
-        'starting',
-        'rest',
-        claims,
-      )(t('The cluster can’t start without PD.'), t('Each store has to register with PD first.'))
-    : narrating(
-        'starting',
-        'wait',
-        claims,
-      )(t('The cluster is starting.'), t('Each store reads its disk and registers with PD.'));
+  const lacksPd = (world.nodes[PD_NODE]?.incarnation ?? 0) > 0 && !canElect(world);
+  const narrateAs = narrating('starting', lacksPd ? 'rest' : 'wait', claims);
+  return lacksPd
+    ? narrateAs(
+        t('The cluster can’t start without PD.'),
+        t('Each store has to register with PD first.'),
+      )
+    : narrateAs(
+        t('The cluster is starting.'),
+        t('Each store reads its disk and registers with PD.'),
+      );
 }
 
 export const replicaCount = (world: World, store: NodeId): number =>
@@ -117,13 +114,9 @@ export function faultStory(world: World, issued: UserCommand): Story | null {
 }
 
 /** Returns the single node that a fault targets, if any. Links cut or restored at the same instant count as one fault. */
-function targetOf(
-  { deeds: actions }: World,
-  { at }: UserCommand,
-  fault: CommandFault,
-): NodeId | null {
+function targetOf({ deeds }: World, { at }: UserCommand, fault: CommandFault): NodeId | null {
   if (fault.kind !== 'cut') return soleTargetOf(fault);
-  const links = actions.list.flatMap((issued) => {
+  const links = deeds.list.flatMap((issued) => {
     const other = issued.at === at ? faultOf(issued.command) : null;
     return other?.kind === 'cut' && other.does === fault.does ? other.links : [];
   });
@@ -213,17 +206,17 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   const running = replicasOf(world, region)
     .map(({ store }) => store)
     .filter((store) => world.nodes[store]?.status === 'up');
-  const hearing = running.filter((store) => store !== old && passes(world, old, store));
+  const reachable = running.filter((store) => store !== old && passes(world, old, store));
   if (
     !isMany &&
     running.includes(old) &&
-    hearing.length > 0 &&
+    reachable.length > 0 &&
     !reachesMajority(world, region, old)
   )
     return {
       what: t('{store} is cut off from the majority.', { store: nodeName(old) }),
       then: t('{stores} can still hear it, but a leader needs answers from a majority.', {
-        stores: nodeNames(hearing),
+        stores: nodeNames(reachable),
       }),
     };
   return {

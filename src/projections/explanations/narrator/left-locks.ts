@@ -45,14 +45,12 @@ export function leftLockStory(world: World, at: Micros, clientOp: Operation): St
   const encounter = encounters.findLast(({ status }) => status !== null) ?? encounters[0];
   if (txn === undefined || encounter === undefined) return null;
   const { status } = encounter;
-  // If the request ended although the lock was last seen alive, another client removed the lock, so there is nothing to
-  // add.
+  // If the request ended while the lock was last seen alive, another client removed it, so there is nothing to add.
   if (endedAt !== null && status === 'alive') return null;
   const name = requesterName(world, clientOp);
   const words = encounterWords(world, name, txn, encounter);
   const { what, then } = fitHeadline(words.what, t('{txn} met a lock.', { txn: name }), words.then);
-  // If a safety rule is disabled, the reader may not have checked the primary, so describe the keys' actual state
-  // instead.
+  // With a safety rule off, the reader may not have checked the primary, so describe the keys' actual state.
   const narration = isSound(world)
     ? narrating(status === null ? 'lock-met' : 'lock-settled', 'watch', [
         { type: 'asked', op, holder: txn.startTs, status },

@@ -18,10 +18,7 @@ export function requestKindOf(load: Load): 'write' | 'read' | 'request' {
   return reads === 0 ? 'write' : reads === 100 ? 'read' : 'request';
 }
 
-/**
- * Rounds a high rate to a multiple of five. A rate that is measured over a few seconds varies by one or two, and that
- * noise should not look like a change in the cluster's capacity.
- */
+/** Rounds a high rate to a multiple of five, so that measurement noise does not look like a change in capacity. */
 export const roundRate = (rate: number): number =>
   rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 

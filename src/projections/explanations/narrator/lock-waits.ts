@@ -1,5 +1,5 @@
-// Narrates a transaction that is blocked by another's lock: whom it waits for and what will end the wait, or the deadlock
-// that it ran into.
+// Narrates a transaction that is blocked by another transaction's lock: what it waits for and what will end the wait,
+// or the deadlock that it ran into.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';
@@ -51,10 +51,7 @@ export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
   if (hasLeftLocks(world, other))
     return t(
       '{holder} lost its client, so only time can help: {txn} clears the lock once it expires.',
-      {
-        holder,
-        txn,
-      },
+      { holder, txn },
     );
   return heldAt && !pessimistic
     ? t('The wait ends when {holder} finishes its commit, or when the lock expires.', { holder })

@@ -74,24 +74,15 @@ export function withLostWrite(world: World, issued: UserCommand, story: Story): 
   const firstTry = item
     ? t('{store} discarded the first try, which it could not commit.', { store })
     : t('{store} still has the first try in its log, but can’t commit it.', { store });
-  if (outcome === null && retry === undefined)
-    return ongoing(
-      item
-        ? { ...narrateItem(world, item), kind: 'discarded', pace: 'watch' }
-        : narrating(
-            'stranded',
-            'wait',
-            claims,
-          )(t('Another store leads now. {client} has no answer yet.', { client }), firstTry),
-    );
-  if (outcome === null && retry === issued.entry)
-    return ongoing(
-      narrating(
-        'retrying',
-        'watch',
-        claims,
-      )(t('{client} tries again with the new leader.', { client }), firstTry),
-    );
+  if (outcome === null && retry === undefined) {
+    if (item) return ongoing({ ...narrateItem(world, item), kind: 'discarded', pace: 'watch' });
+    const what = t('Another store leads now. {client} has no answer yet.', { client });
+    return ongoing(narrating('stranded', 'wait', claims)(what, firstTry));
+  }
+  if (outcome === null && retry === issued.entry) {
+    const what = t('{client} tries again with the new leader.', { client });
+    return ongoing(narrating('retrying', 'watch', claims)(what, firstTry));
+  }
   const isDone =
     story.narration.kind === 'finished' ||
     (story.narration.pace === 'rest' && outcome?.status === 'ok');

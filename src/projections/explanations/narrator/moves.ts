@@ -20,11 +20,8 @@ export function narrateMoves(operators: readonly OperatorState[]): Narration | n
   if (first === undefined) return null;
   const { regionId, steps, reason } = first.plan;
   const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
-  return narrating(
-    'moving',
-    'wait',
-    operators.map(claimOf),
-  )(
+  const narrateAs = narrating('moving', 'wait', operators.map(claimOf));
+  return narrateAs(
     changed > 1
       ? t('PD is changing {number} Regions.', { number: commas(changed) })
       : t('PD is changing Region {region}.', { region: regionId }),

@@ -73,8 +73,8 @@ function withAnswer(world: World, alarm: Narration, last: UserCommand | undefine
 }
 
 /**
- * Narrates the user's last request or split. Returns null if they have acted since, other than with faults or repairs
- * while it was running.
+ * Narrates the user's last request or split. Returns null if the user has done something else since, except for faults
+ * and repairs made while it was still running.
  */
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;

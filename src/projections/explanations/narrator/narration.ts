@@ -105,6 +105,7 @@ export type Claim = Readonly<
 >;
 
 export interface Wording {
+  /** The headline itself. */
   readonly what: string;
   /** The reason or the consequence, or null if there is nothing to add. */
   readonly then: string | null;
@@ -116,6 +117,7 @@ export interface Narration extends Wording {
   readonly claims: readonly Claim[];
 }
 
+/** The narration of one user action. */
 export interface Story {
   readonly narration: Narration;
   /** When the narrated action ended, or Infinity while it is ongoing. Faults before this time are narrated as part of it. */

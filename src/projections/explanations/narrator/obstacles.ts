@@ -50,12 +50,10 @@ export function clientBlocked(
   regions: readonly (RegionId | null)[],
 ): Narration | null {
   const claims = outClaims(world, [client]);
-  if (isPaused(world, client))
-    return narrating(
-      'blocked',
-      'rest',
-      claims,
-    )(missingVoterSentence(world, [client]), t('Its request goes on when it runs again.'));
+  if (isPaused(world, client)) {
+    const what = missingVoterSentence(world, [client]);
+    return narrating('blocked', 'rest', claims)(what, t('Its request goes on when it runs again.'));
+  }
   const leader = regions
     .flatMap((id) => leaderOf(world, id ?? 0) ?? [])
     .find(({ store, region }) => !isLeaderless(world, region) && !canTalk(world, client, store));
@@ -67,14 +65,11 @@ export function clientBlocked(
   );
 }
 
-export const pdCutOff = (world: World, client: NodeId): Narration | null =>
-  canTalk(world, client, pdNode(world))
-    ? null
-    : narrating(
-        'blocked',
-        'wait',
-        outClaims(world, [client]),
-      )(t('{client} can’t reach PD.', { client }));
+export function pdCutOff(world: World, client: NodeId): Narration | null {
+  if (canTalk(world, client, pdNode(world))) return null;
+  const claims = outClaims(world, [client]);
+  return narrating('blocked', 'wait', claims)(t('{client} can’t reach PD.', { client }));
+}
 
 /** Adds a note about any stores that the user took out after `since`, and whether the work can continue without them. */
 export function withFaultNote(world: World, since: Micros, narration: Narration): Narration {
@@ -168,12 +163,9 @@ export function leaderLost(world: World, work: TxnInProgress): Narration | null 
   const count = orphans.length;
   const old = nodeNames([...new Set(orphans.map((each) => each.old))]);
   const areLocked = orphans.every(({ wasLocked }) => wasLocked);
-  if (orphans.every(({ heir }) => heir !== null))
-    return narrating(
-      'resumed',
-      'wait',
-      claims,
-    )(
+  if (orphans.every(({ heir }) => heir !== null)) {
+    const narrateAs = narrating('resumed', 'wait', claims);
+    return narrateAs(
       orphans.some((each) => each.heir?.store === each.old)
         ? t('{keys} {count, plural, one {has} other {have}} a leader again.', { keys, count })
         : t('{stores} took over from {old}.', { stores: nodeNames(successorsOf(orphans)), old }),
@@ -184,12 +176,10 @@ export function leaderLost(world: World, work: TxnInProgress): Narration | null 
           )
         : t('{client} has to find the new leader, and ask again.', { client }),
     );
-  if (isDecided && isSound(world))
-    return narrating(
-      'safe',
-      'wait',
-      claims,
-    )(
+  }
+  if (isDecided && isSound(world)) {
+    const narrateAs = narrating('safe', 'wait', claims);
+    return narrateAs(
       t(
         'The {isTransfer, select, true {transfer} other {commit}} is safe. {keys} {count, plural, one {waits} other {wait}} for a leader.',
         { isTransfer, keys, count },
@@ -199,11 +189,10 @@ export function leaderLost(world: World, work: TxnInProgress): Narration | null 
         { old },
       ),
     );
-  return narrating(
-    'key-leader-out',
-    isDecided || orphans.some(({ key }) => key === txn?.primary) || !areLocked ? 'wait' : 'watch',
-    claims,
-  )(
+  }
+  const mustWait = isDecided || orphans.some(({ key }) => key === txn?.primary) || !areLocked;
+  const narrateAs = narrating('key-leader-out', mustWait ? 'wait' : 'watch', claims);
+  return narrateAs(
     count > 1
       ? t('{keys} lost their leader.', { keys })
       : t('{keys}’s leader {hasDied, select, true {died} other {is out of reach}}.', {

@@ -35,7 +35,7 @@ import { newestItem } from '../../state/activity.ts';
 const REACTION_TIME: Micros = 3_000_000;
 
 /** A longer wait for PD to spread the leaders, because its balancer backs off while it has nothing to do. */
-const SPREADS_WITHIN: Micros = 6_000_000;
+const SPREAD_TIME: Micros = 6_000_000;
 
 export const isSplit = ({ command }: UserCommand): boolean =>
   (command.type === 'pd' && command.request.type === 'split-region') ||
@@ -72,8 +72,8 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
       ? command.region
       : (order?.plan.regionId ?? regionNamed(world, issued));
   if (region === undefined) return null;
-  const mark = world.timeline.splits.find((each) => each.at > issued.at && each.region === region);
-  if (mark !== undefined) return afterSplit(world, issued, mark);
+  const split = world.timeline.splits.find((each) => each.at > issued.at && each.region === region);
+  if (split !== undefined) return afterSplit(world, issued, split);
   const commandClaims: Claim[] = [{ type: 'given', command: command.type, at: issued.at }];
   if (isLeaderless(world, region))
     return ongoing(leaderAwaited(world, region, t('The split waits for a leader.')));
@@ -99,11 +99,8 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
   const isFresh = at - issued.at < REACTION_TIME;
   if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')
     return null;
-  const narration = narrating(
-    'split-asked',
-    isFresh ? 'watch' : 'wait',
-    commandClaims,
-  )(
+  const narrateAs = narrating('split-asked', isFresh ? 'watch' : 'wait', commandClaims);
+  const narration = narrateAs(
     t('The leader is asked to split its keys.'),
     t('It first needs a number for the new part from PD, the cluster’s planner.'),
   );
@@ -125,24 +122,21 @@ function afterSplit(
     ...regionClaims([made], 'split-off'),
     { type: 'event', event: 'splits', at },
   ];
-  const counting = t('Now there are {number} Regions.', { number: counted(count) });
+  const countSentence = t('Now there are {number} Regions.', { number: counted(count) });
   const done = (what: string): Narration =>
     narrating(
       'split',
       'rest',
       claims,
     )(what, t('A Region is a range of keys with its own log and elections. No key had to move.'));
-  if (count > 2 && until !== Infinity) return { narration: done(counting), until };
+  if (count > 2 && until !== Infinity) return { narration: done(countSentence), until };
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
   // Keep the same headline after the split until PD has spread the two leaders or has had enough time to do so.
-  const spreading = narrating(
-    'moving',
-    'wait',
-    claims,
-  )(
-    counting,
+  const narrateAs = narrating('moving', 'wait', claims);
+  const spreading = narrateAs(
+    countSentence,
     t('Each needs a leader. PD, the planner, tries to spread the leaders over the stores.'),
   );
   if (move !== undefined) return { narration: spreading, until };
@@ -152,8 +146,7 @@ function afterSplit(
       narration: leaderAwaited(world, leaderless, t('The split is done, but a leader is missing.')),
       until,
     };
-  const maySpread =
-    left === right && storesOf(world).length > 1 && world.at - until < SPREADS_WITHIN;
+  const maySpread = left === right && storesOf(world).length > 1 && world.at - until < SPREAD_TIME;
   if (left === undefined || right === undefined || maySpread)
     return { narration: withFaultNote(world, issued.at, spreading), until };
   const what =
@@ -183,17 +176,11 @@ export function joinStory(
   const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + REACTION_TIME;
   const step = moveStep(world, since);
   if (step !== null) return ongoing(step);
-  if (isFilling || (count > 0 && at < until))
-    return ongoing(
-      narrating(
-        'moving',
-        isFilling ? 'watch' : 'wait',
-        claims,
-      )(
-        t('PD gives {store} a share of the data.', { store }),
-        t('A cluster grows this way: PD moves copies of whole Regions to the new store.'),
-      ),
-    );
+  if (isFilling || (count > 0 && at < until)) {
+    const what = t('PD gives {store} a share of the data.', { store });
+    const then = t('A cluster grows this way: PD moves copies of whole Regions to the new store.');
+    return ongoing(narrating('moving', isFilling ? 'watch' : 'wait', claims)(what, then));
+  }
   if (count > 0) {
     const narration = narrating('filled', 'rest', [
       ...claims,
@@ -241,11 +228,8 @@ export function narrateRepairs(world: World, at: Micros, since: Micros): Narrati
     )
     .find((store) => missingStores(world).includes(store));
   if (node === undefined) return null;
-  return narrating(
-    'moving',
-    'wait',
-    outClaims(world, [node]),
-  )(
+  const narrateAs = narrating('moving', 'wait', outClaims(world, [node]));
+  return narrateAs(
     t('PD has given up on {store}.', { store: nodeName(node) }),
     t('It was silent for too long, so other stores get new copies of its Regions.'),
   );

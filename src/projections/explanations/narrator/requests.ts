@@ -59,19 +59,10 @@ export function requestStory(world: World, at: Micros, issued: UserCommand): Sto
   };
   if (story === null) return null;
   const holder = txnOf(world, clientOp.txnTs ?? -1);
-  const { narration, until } = withUnblocked(
-    world,
-    holder,
-    issued,
-    withLostWrite(world, issued, story),
-  );
-  return {
-    narration: withClaims(narration, [
-      claim,
-      ...itemClaims(duplicateItem(world, clientOp, narration)),
-    ]),
-    until,
-  };
+  const adjusted = withLostWrite(world, issued, story);
+  const { narration, until } = withUnblocked(world, holder, issued, adjusted);
+  const claims = [claim, ...itemClaims(duplicateItem(world, clientOp, narration))];
+  return { narration: withClaims(narration, claims), until };
 }
 
 /** Narrates a fault between two transaction steps: the client is killed, or a paused commit loses a key's leader. */
@@ -138,8 +129,8 @@ function txnOfRequest(world: World, clientOp: Operation): TrackedTxn | undefined
   const txn = world.transactions.list.findLast(
     (each) => each.client === client && each.begunAt <= (endedAt ?? Infinity),
   );
-  const endsIt = endedAt !== null && (request.type === 'commit' || request.type === 'rollback');
-  return (txn?.endedAt ?? Infinity) > startedAt || (endsIt && txn?.endedAt === endedAt)
+  const endsTxn = endedAt !== null && (request.type === 'commit' || request.type === 'rollback');
+  return (txn?.endedAt ?? Infinity) > startedAt || (endsTxn && txn?.endedAt === endedAt)
     ? txn
     : undefined;
 }
@@ -227,11 +218,10 @@ function underWay(
   if (isLeaderless(world, region))
     return leaderAwaited(world, region, t('The write waits for a leader.'));
   const leader = leaderOf(world, region);
-  const silent = world.flights.some(
+  const hasMessages = world.flights.some(
     ({ from, to, message }) => (from === client || to === client) && !isBackground(message),
-  )
-    ? null
-    : clientOp.to;
+  );
+  const silent = hasMessages ? null : clientOp.to;
   if (
     silent !== null &&
     silent !== leader?.store &&

@@ -59,9 +59,7 @@ function underWay(world: World, clientOp: Operation): Narration | null {
       t('{store} is not ready for this read.', { store: nodeName(refusing) }),
       t(
         'Its safe-ts has not reached that moment, so {client} has to try the leader or another replica.',
-        {
-          client,
-        },
+        { client },
       ),
     );
   const store = nodeName(last.store);

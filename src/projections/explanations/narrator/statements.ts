@@ -42,8 +42,8 @@ export function statementStory(world: World, clientOp: Operation): Story | null 
   const { request, outcome, endedAt } = clientOp;
   if (endedAt === null) {
     const step = stepAround(world, clientOp.op);
-    const isOwn = request.type !== 'commit' && !txnOf(world, clientOp.txnTs ?? -1)?.waits;
-    return step && isOwn ? ongoing(underWay(world, step)) : null;
+    const isStatement = request.type !== 'commit' && !txnOf(world, clientOp.txnTs ?? -1)?.waits;
+    return step && isStatement ? ongoing(underWay(world, step)) : null;
   }
   const words = resultWords(world, clientOp);
   if (words === null) return null;
@@ -70,11 +70,10 @@ function underWay(world: World, step: IssuedStep): Narration {
   const needsPd = pdCall !== undefined || request.type === 'begin';
   const outage = needsPd ? (pdOutage(world) ?? pdCutOff(world, client)) : null;
   if (outage !== null) {
+    const wants = pdCall?.wants ?? 'timestamp';
     const need = t(
       'This step needs {wants, select, region {a route} other {a timestamp}} from PD.',
-      {
-        wants: pdCall?.wants ?? 'timestamp',
-      },
+      { wants },
     );
     return { ...outage, what, then: paragraph([outage.what, need]), pace: 'wait' };
   }
@@ -115,10 +114,7 @@ function doneWords(world: World, clientOp: Operation, step: IssuedStep | null): 
     isOptimistic && step?.mode !== 'none' && (request.type === 'lock' || step?.does === 'lock')
       ? t(
           'An optimistic lock keeps nobody out. {txn}’s commit fails if another transaction changes {keys} first.',
-          {
-            txn,
-            keys,
-          },
+          { txn, keys },
         )
       : null;
   if (reading !== undefined)
@@ -152,17 +148,17 @@ function failureWords(
           : t('{txn} fails with a conflict on {key}.', { txn, key: shown(conflict.key) }),
       then,
     };
-  const undoing = txnOf(world, clientOp.txnTs ?? -1)?.met.find(
+  const rollback = txnOf(world, clientOp.txnTs ?? -1)?.met.find(
     ({ status, at }) => (status === 'rolled-back' || status === 'unlocked') && at < (endedAt ?? 0),
   );
-  if (undoing && error && error.kind !== 'AlreadyExist' && request.type === 'commit') {
-    const undoer = operation(world, undoing.op);
-    const other = undoer === null ? undoing.client : requesterName(world, undoer);
+  if (rollback && error && error.kind !== 'AlreadyExist' && request.type === 'commit') {
+    const rollbackOp = operation(world, rollback.op);
+    const other = rollbackOp === null ? rollback.client : requesterName(world, rollbackOp);
     return {
       what: t('{txn} fails: {other} had rolled it back.', { txn, other }),
       then: t(
         'Its lock on {key} had expired, and a slow client looks just like a dead one. None of its writes took effect.',
-        { key: shown(undoing.key) },
+        { key: shown(rollback.key) },
       ),
     };
   }

@@ -40,12 +40,11 @@ export function narrateTraffic(
   const last = world.deeds.list.at(-1);
   if (traffic === null) return stopped(world, last) ?? usual;
   const { client } = traffic;
-  if (isPaused(world, client))
-    return narrating(
-      'traffic',
-      'rest',
-      outClaims(world, [client]),
-    )(missingVoterSentence(world, [client]), t('It sends no traffic until you resume it.'));
+  if (isPaused(world, client)) {
+    const narrateAs = narrating('traffic', 'rest', outClaims(world, [client]));
+    const what = missingVoterSentence(world, [client]);
+    return narrateAs(what, t('It sends no traffic until you resume it.'));
+  }
   const work = last && !isSplit(last) ? workStory(world, at) : null;
   const isOver =
     work?.narration.pace === 'rest' && at >= idleSince(world, work.until) + HEADLINE_TIME;
@@ -55,7 +54,7 @@ export function narrateTraffic(
     election(world) ??
     recentEvent(world, at, last, usual) ??
     (verdict && narrateDiagnosis(world, verdict, traffic.load)) ??
-    meanwhile(world, traffic, last)
+    beforeDiagnosis(world, traffic, last)
   );
 }
 
@@ -68,12 +67,12 @@ function stopped(world: World, last: UserCommand | undefined): Narration | null 
   if (!lastLoad || !last || Object.values(world.clients).some(({ load }) => load)) return null;
   const { client } = lastLoad;
   const { command } = last;
-  const isAboutIt =
+  const isRelated =
     command.type === 'load-stop' ||
     ('node' in command && command.node === client) ||
     last.at <= (seconds.findLast(({ wanted }) => wanted > 0)?.second ?? 0) * SECOND;
-  const ranLast = world.deeds.list.findLast((issued) => issued.command.type === 'load')?.command;
-  if (!isAboutIt || (ranLast?.type === 'load' && ranLast.load.kind !== 'traffic')) return null;
+  const latest = world.deeds.list.findLast((issued) => issued.command.type === 'load')?.command;
+  if (!isRelated || (latest?.type === 'load' && latest.load.kind !== 'traffic')) return null;
   const out = world.nodes[client]?.status === 'up' ? [] : [client];
   return narrating('traffic', 'rest', [
     { type: 'traffic', ...bottleneckOf(world) },
@@ -109,17 +108,15 @@ function recentEvent(
 ): Narration | null {
   const since = Math.max(at - HEADLINE_TIME, last?.at ?? 0);
   const split = world.timeline.splits.findLast((each) => each.byLoad && each.at > since);
-  if (split !== undefined)
-    return narrating(
-      'split',
-      'rest',
-      regionClaims([split.made], 'split-off'),
-    )(
+  if (split !== undefined) {
+    const narrateAs = narrating('split', 'rest', regionClaims([split.made], 'split-off'));
+    return narrateAs(
       t('A busy Region split by itself.'),
       t(
         'Its reads stayed above the threshold for ten seconds. Each part can now have a leader on a different store.',
       ),
     );
+  }
   if (last === undefined || last.command.type === 'load' || last.at < at - HEADLINE_TIME)
     return null;
   const refusal = newestItem(
@@ -157,14 +154,14 @@ function afterFault(world: World, issued: UserCommand): Narration | null {
 }
 
 /** Describes what is happening until there is enough data for a diagnosis. */
-function meanwhile(
+function beforeDiagnosis(
   world: World,
   { client, load }: TrafficLoad,
   last: UserCommand | undefined,
 ): Narration {
   const narrateAs = narrating('traffic', 'wait', [{ type: 'load', client }]);
-  const isJudged = (world.verdict?.last?.at ?? 0) > lastChange(world);
-  if (last !== undefined && !isJudged) {
+  const isDiagnosed = (world.verdict?.last?.at ?? 0) > lastChange(world);
+  if (last !== undefined && !isDiagnosed) {
     const { command } = last;
     if (isSplit(last))
       return narrateAs(

@@ -40,11 +40,11 @@ import { deadlocked, lockWait } from './lock-waits.ts';
 interface StartedTxn extends TxnInProgress {
   readonly txn: TrackedTxn;
   /** The client's open request, if any. While there is one, the transaction is not waiting for the user. */
-  readonly asked: Operation | undefined;
+  readonly openOp: Operation | undefined;
 }
 
 /** How long to wait for a client's background lock cleanup before assuming that it gave up. Giving up is not recorded. */
-const CLEANUP: Micros = 20_000_000;
+const CLEANUP_TIME: Micros = 20_000_000;
 
 export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
   const { client, startTs, begunAt, endedAt, move } = txn;
@@ -52,34 +52,28 @@ export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
   const keys = move
     ? [move.from, move.to]
     : [...new Set([...txn.buffer.map(([key]) => key), ...txn.keys.map(({ key }) => key)])];
-  const asked = last?.endedAt === null ? last : undefined;
+  const openOp = last?.endedAt === null ? last : undefined;
   const since = last?.startedAt ?? begunAt;
-  const work: StartedTxn = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
+  const work: StartedTxn = { client, since, keys, isTransfer: movesMoney(world, txn), txn, openOp };
   const isCleaning =
     endedAt !== null &&
     txn.phase !== 'undetermined' &&
     finishedAt(txn) === null &&
-    at < endedAt + CLEANUP;
+    at < endedAt + CLEANUP_TIME;
   const isDead = hasLeftLocks(world, txn);
-  const isBusy = !isDead && !txn.heldAt && (asked !== undefined || isCleaning);
+  const isBusy = !isDead && !txn.heldAt && (openOp !== undefined || isCleaning);
   let narration = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
   if (txn.heldAt) narration = leaderLostWhileHeld(world, work) ?? heldCommit(world, at, txn);
   else if (!isBusy) narration = { ...narration, pace: 'rest' };
   else if (narration.pace === 'rest') narration = { ...narration, pace: 'watch' };
-  else
-    narration = withBlocker(
-      world,
-      work,
-      asked?.waiting ? { ...narration, pace: 'wait' } : narration,
-    );
+  else {
+    if (openOp?.waiting) narration = { ...narration, pace: 'wait' };
+    narration = withBlocker(world, work, narration);
+  }
   const claims = keys.map((key): Claim => {
     const row = txn.keys.find((each) => each.key === key);
-    return {
-      type: 'key',
-      startTs,
-      key,
-      is: row === undefined ? 'untouched' : (row.end ?? 'locked'),
-    };
+    const is = row === undefined ? 'untouched' : (row.end ?? 'locked');
+    return { type: 'key', startTs, key, is };
   });
   claims.push({ type: 'txn', startTs, is: txn.committedAt === null ? 'undecided' : 'committed' });
   const words = fitHeadline(
@@ -96,8 +90,8 @@ export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
   };
 }
 
-const lastStepAt = ({ deeds: actions }: World): Micros =>
-  actions.list.findLast((issued) => !isFault(issued))?.at ?? 0;
+const lastStepAt = ({ deeds }: World): Micros =>
+  deeds.list.findLast((issued) => !isFault(issued))?.at ?? 0;
 
 function leaderLostWhileHeld(world: World, work: TxnInProgress): Narration | null {
   const last = world.deeds.list.at(-1);
@@ -153,12 +147,8 @@ function withBlocker(world: World, work: TxnInProgress, narration: Narration): N
   const pending = keys.filter(
     (key) => !txn?.keys.some((row) => row.key === key && row.end !== null),
   );
-  const obstacle =
-    clientBlocked(
-      world,
-      client,
-      pending.map((key) => regionOfKey(world, key)),
-    ) ?? leaderLost(world, work);
+  const regions = pending.map((key) => regionOfKey(world, key));
+  const obstacle = clientBlocked(world, client, regions) ?? leaderLost(world, work);
   return obstacle ?? withHarmlessFaults(world, since, narration);
 }
 
@@ -195,7 +185,7 @@ function step(world: World, work: StartedTxn): Narration {
     case 'committing': {
       // Another client has rolled the transaction back, and its own client does not know yet.
       if (keysEnded(txn, 'rolled-back').length > 0)
-        return undone(world, { ...work, asked: undefined });
+        return undone(world, { ...work, openOp: undefined });
       const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
       return stage === undefined ? opened(world, txn) : inStage(world, work, stage);
     }
@@ -279,7 +269,7 @@ function inStage(world: World, work: StartedTxn, stage: TxnStage): Narration {
         ? opening(work, true)
         : narrateAs(locks, t('Other writers have to wait until it ends.'));
     case 'rollback':
-      return undone(world, { ...work, asked: undefined });
+      return undone(world, { ...work, openOp: undefined });
     case 'one-phase':
       return narrateAs(
         t('{client} commits {keys} in one phase.', { client, keys }),
@@ -338,9 +328,8 @@ export function lockEncounterWords(world: World, { op, client }: Operation): str
   return null;
 }
 
-function undone(world: World, { txn, client, asked }: StartedTxn): Narration {
-  const { conflict, startTs } = txn;
-  const { name } = txn;
+function undone(world: World, { txn, client, openOp }: StartedTxn): Narration {
+  const { conflict, startTs, name } = txn;
   const claims: Claim[] =
     conflict === null
       ? []
@@ -356,30 +345,24 @@ function undone(world: World, { txn, client, asked }: StartedTxn): Narration {
       conflictStartTs: conflict.startTs,
       conflictCommitTs: conflict.commitTs ?? 0,
     });
-  if (asked !== undefined)
-    return narrating(
-      'starting-over',
-      'watch',
-      claims,
-    )(
-      t('{clients} {count, plural, one {starts} other {start}} over.', {
-        clients: client,
-        count: 1,
-      }),
-      why,
-    );
-  return conflict !== null && txn.phase === 'failed'
-    ? narrating(
-        'undone',
-        'rest',
-        claims,
-      )(t('{txn} fails with a conflict on {key}.', { txn: name, key: shown(conflict.key) }), why)
-    : narrating('undone', 'rest')(
-        t('{txn} is rolled back.', { txn: name }),
-        txn.buffer.length === 0
-          ? t('It had written nothing.')
-          : t('None of its writes took effect.'),
-      );
+  if (openOp !== undefined) {
+    const what = t('{clients} {count, plural, one {starts} other {start}} over.', {
+      clients: client,
+      count: 1,
+    });
+    return narrating('starting-over', 'watch', claims)(what, why);
+  }
+  if (conflict !== null && txn.phase === 'failed') {
+    const what = t('{txn} fails with a conflict on {key}.', {
+      txn: name,
+      key: shown(conflict.key),
+    });
+    return narrating('undone', 'rest', claims)(what, why);
+  }
+  return narrating('undone', 'rest')(
+    t('{txn} is rolled back.', { txn: name }),
+    txn.buffer.length === 0 ? t('It had written nothing.') : t('None of its writes took effect.'),
+  );
 }
 
 function finished(world: World, work: StartedTxn): Narration {

@@ -89,24 +89,20 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
     }
   }
   steps.sort((a, b) => a.record - b.record);
-  for (const action of new Set(steps.map((step) => step.action)))
-    rows.push(
-      ...actionRow(
-        world,
-        mainCommandsOf(steps.filter((step) => step.action === action)),
-        perspectiveAt,
-      ),
-    );
+  for (const action of new Set(steps.map((step) => step.action))) {
+    const commands = mainCommandsOf(steps.filter((step) => step.action === action));
+    rows.push(...actionRow(world, commands, perspectiveAt));
+  }
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
-  const isUnseen = betweenEarlyCuts(world, steps[0]?.record ?? Infinity);
-  return withJoinedSetup(rows.filter((row) => !isUnseen(row)));
+  const isHidden = reloadNoiseFilter(world, steps[0]?.record ?? Infinity);
+  return withJoinedSetup(rows.filter((row) => !isHidden(row)));
 }
 
 /**
  * Returns a predicate for the rows to hide as page reload noise. Each reload counts as a power cut, even on pages that
  * hide the cluster. Before the user's first action, only the last power cut and what followed it are shown.
  */
-function betweenEarlyCuts(world: World, firstAction: number): (row: StoryRow) => boolean {
+function reloadNoiseFilter(world: World, firstAction: number): (row: StoryRow) => boolean {
   const cuts = world.deeds.list
     .filter(({ command, record }) => command.type === 'power-cut' && record < firstAction)
     .map(({ record }) => record);

@@ -17,11 +17,11 @@ export class RecordNumbers {
 
   /** Forgets the records before `first`, which the journal has dropped. */
   forgetBefore(first: number): void {
-    for (const known of this.#numbers.values())
-      known.first += known.n.splice(
-        0,
-        countWhile(known.n, (n) => n < first),
-      ).length;
+    for (const known of this.#numbers.values()) {
+      const dropped = countWhile(known.n, (n) => n < first);
+      known.n.splice(0, dropped);
+      known.first += dropped;
+    }
   }
 
   /** Forgets all but the first `count` records, because the history branches there. */

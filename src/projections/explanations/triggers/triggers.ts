@@ -47,23 +47,23 @@ function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecor
 }
 
 /**
- * Returns the line that represents a record: its own or, failing that, one that the same node produced while handling the
- * same input. For example, a vote response maps to the vote.
+ * Returns the record's line. If it has none, returns a line that the same node produced while handling the same input.
+ * For example, a vote response maps to the vote.
  */
 function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): ListLine | null {
   const own = lineOfRecord(lines, record.n);
   if (own !== null || record.cause === null) return own;
   const events: ListLine[] = [];
   for (const step of [-1, 1])
-    for (let away = 1; away <= MAX_SIBLINGS; away++) {
-      const other = recordOf(kept, record.n + step * away);
+    for (let offset = 1; offset <= MAX_SIBLINGS; offset++) {
+      const other = recordOf(kept, record.n + step * offset);
       if (other?.at !== record.at) break;
       const line = areSiblings(kept, other, record) ? lineOfRecord(lines, other.n) : null;
       if (line !== null) events.push(line);
     }
-  const last = events.toSorted((a, b) => a.n - b.n);
+  const sorted = events.toSorted((a, b) => a.n - b.n);
   // Prefer an election line, because a message sent after a vote or an election is a result of that event.
-  return last.findLast(({ family }) => family === 'elections') ?? last.at(-1) ?? null;
+  return sorted.findLast(({ family }) => family === 'elections') ?? sorted.at(-1) ?? null;
 }
 
 /** Returns the previous line that the same node produced for the same input, which counts as this line's trigger. */

@@ -126,7 +126,7 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
     until: record.at,
     ...(isDecided ? { isDecided } : reaction(query, record, causes)),
-    ...ownQuestion(query, record),
+    ...customWording(query, record),
   });
 }
 
@@ -138,7 +138,7 @@ function rootOf(query: Query, record: JournalRecord, causes: readonly Cause[]): 
   // Leave the sentence empty, because the question already names the event.
   if (causes.length > 0) return answer(record, '');
   // No cause was found. Say that the node acted on its own schedule only if the trigger was a local event, not a message.
-  const isOwn =
+  const isSelfTriggered =
     id.node !== WORLD &&
     trigger?.node === id.node &&
     !withId(query, 'network/sent', record, trigger);
@@ -146,7 +146,7 @@ function rootOf(query: Query, record: JournalRecord, causes: readonly Cause[]): 
   const sentence = t('{node} did this on its own schedule, and not for a message or a command.', {
     node,
   });
-  return isOwn ? answer(record, sentence) : { ...unexplained(query, null), record };
+  return isSelfTriggered ? answer(record, sentence) : { ...unexplained(query, null), record };
 }
 
 /**
@@ -180,7 +180,7 @@ function reaction(
 }
 
 /** Returns custom wording for the question or the outcome, for event types where the generic text is too vague. */
-function ownQuestion(query: Query, { id, event }: JournalRecord): Partial<WhyTopic> {
+function customWording(query: Query, { id, event }: JournalRecord): Partial<WhyTopic> {
   const node = nameIn(query.world, id.node);
   switch (event.type) {
     case 'network/sent': {
@@ -288,15 +288,11 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
       '{why, select, merge {A replica that gains keys keeps only the safe-ts that holds for all of them.} snapshot {A replica has no safe-ts while it installs a snapshot.} other {The replica had its leader’s resolved timestamp, and had applied the entry that goes with it.}}',
       { why: record.event.why },
     );
-    const decision = ruleStatus(
-      query,
-      SAFE_TS_RULES[record.event.why] ?? 'resolved-ts/wait-for-index',
-      record,
-    );
-    if (decision.override !== null) return triggerCauses(query, record);
-    return [
-      { ...cause('routine', record, sentence, () => triggerCauses(query, record)), decision },
-    ];
+    const rule = SAFE_TS_RULES[record.event.why] ?? 'resolved-ts/wait-for-index';
+    const decision = ruleStatus(query, rule, record);
+    const because = (): Cause[] => triggerCauses(query, record);
+    if (decision.override !== null) return because();
+    return [{ ...cause('routine', record, sentence, because), decision }];
   },
 
   'raft/snapshot-sent': snapshotFor,
@@ -448,14 +444,9 @@ function whySent(query: Query, sent: SendRecord): Cause[] {
     { store },
   );
   const won = lastElection(query, region, sent);
-  return [
-    withClaims(
-      cause('routine', sent, sentence, () =>
-        won?.id.node === from ? [electionCause(query, won)] : [],
-      ),
-      ledClaim({ store: from, region }, sent.at),
-    ),
-  ];
+  const because = (): Cause[] => (won?.id.node === from ? [electionCause(query, won)] : []);
+  const routine = cause('routine', sent, sentence, because);
+  return [withClaims(routine, ledClaim({ store: from, region }, sent.at))];
 }
 
 function deliveryCauses(

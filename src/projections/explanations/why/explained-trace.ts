@@ -27,17 +27,16 @@ export interface ExplainedTrace {
 
 /** Returns null if there is no such operation or transaction, or if the journal has dropped its start. */
 export function explainTrace(question: Query, subject: TraceSubject): ExplainedTrace | null {
-  const asked = atNow(question);
-  const journey = journeyFor(asked, subject);
-  if (!journey) return null;
-  const isOneRequest =
-    subject.type === 'operation' || journey.started.event.request.type === 'move';
-  const hasFailed = journey.ended?.event.outcome.status === 'failed';
-  const { brief } = isOneRequest ? whyJourney(asked, journey, !hasFailed) : whyTook(asked, journey);
-  return { trace: brief.trace ?? journey.trace, brief };
+  const query = atNow(question);
+  const traced = traceOf(query, subject);
+  if (!traced) return null;
+  const isOneRequest = subject.type === 'operation' || traced.started.event.request.type === 'move';
+  const hasFailed = traced.ended?.event.outcome.status === 'failed';
+  const { brief } = isOneRequest ? whyJourney(query, traced, !hasFailed) : whyTook(query, traced);
+  return { trace: brief.trace ?? traced.trace, brief };
 }
 
-function journeyFor(query: Query, subject: TraceSubject) {
+function traceOf(query: Query, subject: TraceSubject) {
   if (subject.type === 'operation') return journeyOf(query, subject.op);
   const startTs = subject.startTs ?? transactionNamed(query, subject.name)?.startTs;
   return startTs === undefined ? null : transactionJourney(query, startTs)?.whole;

@@ -149,10 +149,10 @@ export const answer = (
 /** Builds an answer that states what is known, and admits that the journal gives no reason for it. */
 export function unexplained(query: Query, known: string | null): AnswerRoot {
   const isKept = hasFullHistory(query);
-  const limit = isKept
+  const caveat = isKept
     ? t('The records give no reason, so Loom cannot tell more.')
     : t('The older records are no longer kept, so Loom cannot tell more.');
-  return { ...answer(null, paragraph([known, limit])), claims: [{ type: 'cannot-tell', isKept }] };
+  return { ...answer(null, paragraph([known, caveat])), claims: [{ type: 'cannot-tell', isKept }] };
 }
 
 /** Whether the records reach back to the start of the cluster. */
@@ -186,17 +186,13 @@ export function verdictAnswer(
   return { ...root, decision };
 }
 
-/**
- * Describes what a verdict in this record found. Each timestamp is replaced with its position among those that PD has
- * issued, as elsewhere in Loom.
- */
+/** Describes what a verdict found. As elsewhere, timestamps are shown by their position among those that PD issued. */
 export function findingWords(world: World, { event }: JournalRecord, verdict: Verdict): string {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
-  // Tell `verdictWords` whether the check used start_ts or a lock statement's for_update_ts. Only the event type shows
-  // this.
+  // Only the event type shows whether the check used start_ts or a lock statement's for_update_ts.
   const isLocking = event.type === 'txn/lock-rejected' || event.type === 'txn/keys-locked';
   return verdictWords({ ...verdict, facts: { ...Object.fromEntries(facts), isLocking } });
 }
@@ -219,7 +215,6 @@ export const withDecision = <Item extends AnswerRoot>(query: Query, item: Item):
   decision: item.record && impliedDecision(query, item.record),
 });
 
-/** Returns a copy of the answer with more causes appended. */
 export const withCauses = (root: AnswerRoot, more: Cause['because']): AnswerRoot => ({
   ...root,
   because: () => [...root.because(), ...more()],

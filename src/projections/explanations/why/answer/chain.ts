@@ -9,19 +9,13 @@ import type { Decision } from '../../../topics/rules/decision.ts';
 import type { Query } from '../../../topics/journal/search.ts';
 import { headingOf } from './statements.ts';
 
-/**
- * One line in the indented list of causes under an answer. It explains the nearest line above it that has a smaller
- * `depth`.
- */
+/** One line in the list of causes under an answer. It explains the nearest line above it with a smaller `depth`. */
 export interface ChainStep {
   readonly depth: number;
   readonly sentence: string;
   /** Marks a root cause as either a person's action or a random event. It is null for any other step. */
   readonly origin: 'action' | 'chance' | null;
-  /**
-   * The action, if the step describes one. `stepInPerspective` uses it to rebuild the sentence with another name for the
-   * actor.
-   */
+  /** The action that the step describes, if any, so that `stepInPerspective` can name a different actor. */
   readonly act?: RecordedAct;
   /** The rule check that led to this step, if there was one. */
   readonly decision: Decision | null;
@@ -91,7 +85,7 @@ export function chainOf(
 export function treeOf(causes: readonly Cause[]): PlacedCause[] {
   const seen = new Set<string>();
   const queue: (PlacedCause & { readonly parent: number })[] = [];
-  const grow = (more: readonly Cause[], path: readonly Cause[], parent: number): void => {
+  const enqueue = (more: readonly Cause[], path: readonly Cause[], parent: number): void => {
     for (const cause of more) {
       const { kind, record, details } = cause;
       const key = JSON.stringify([kind, record.n, kind === 'action' ? parent : details]);
@@ -99,10 +93,10 @@ export function treeOf(causes: readonly Cause[]): PlacedCause[] {
       seen.add(key);
     }
   };
-  grow(causes, [], -1);
-  // This is a breadth-first traversal: the loop also visits the entries that `grow` appends.
-  for (const [i, { cause, path }] of queue.entries()) grow(cause.because(), [...path, cause], i);
-  const below = (parent: number): PlacedCause[] =>
-    queue.flatMap((each, i) => (each.parent === parent ? [each, ...below(i)] : []));
-  return below(-1);
+  enqueue(causes, [], -1);
+  // Breadth-first: the loop also visits the entries that `enqueue` appends.
+  for (const [i, { cause, path }] of queue.entries()) enqueue(cause.because(), [...path, cause], i);
+  const descendants = (parent: number): PlacedCause[] =>
+    queue.flatMap((each, i) => (each.parent === parent ? [each, ...descendants(i)] : []));
+  return descendants(-1);
 }

@@ -40,10 +40,7 @@ export type WhyClaim =
       readonly count: number;
       readonly load: RequestShare | null;
     }
-  /**
-   * The store's CPU spent these fractions of the interval serving and replicating, and `region` was its most expensive
-   * Region.
-   */
+  /** The fractions of the interval that the store's CPU spent serving and replicating, and its costliest Region. */
   | ({
       readonly type: 'busy';
       readonly store: NodeId;

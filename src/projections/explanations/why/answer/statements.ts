@@ -24,8 +24,8 @@ export function headingOf(query: Query, { decision, heading, sentence }: AnswerR
 export function statementOf(query: Query, { id, event }: JournalRecord): string {
   const { world } = query;
   const store = nameIn(world, id.node);
-  const state = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
-  if (state !== undefined) return state(event, store, query);
+  const describe = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
+  if (describe !== undefined) return describe(event, store, query);
   if ('errors' in event) return rejection(event, store, world);
   return 'startTs' in event && event.startTs !== null
     ? t('{store} handled a request about transaction {txn}', {

@@ -120,16 +120,13 @@ export const reasonOf = (root: RootCause, effect: string | null = null): Summary
 
 function rootWords(root: RootCause, perspectiveAt: PerspectiveAt): string {
   switch (root.kind) {
-    case 'command':
-      return root.killed === undefined
-        ? withRole(
-            commandClause(root.given, perspectiveAt(root.at, root.given.command)),
-            root.given,
-          )
-        : t('{actor} killed {nodes}', {
-            actor: actorSubject(perspectiveAt(root.at).actor),
-            nodes: namesIn(root.given, root.killed),
-          });
+    case 'command': {
+      const { given, at, killed } = root;
+      if (killed === undefined)
+        return withRole(commandClause(given, perspectiveAt(at, given.command)), given);
+      const actor = actorSubject(perspectiveAt(at).actor);
+      return t('{actor} killed {nodes}', { actor, nodes: namesIn(given, killed) });
+    }
     case 'written':
       return t('{actor} rewrote the rule “{rule}”, which said {said} where TiKV says {tikvSays}', {
         actor: actorSubject(perspectiveAt(root.at, root.given.command).actor),

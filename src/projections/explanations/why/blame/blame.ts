@@ -35,7 +35,7 @@ export interface Blame {
   /** The other root causes that share the blame. */
   readonly others: readonly Cause[];
   /** Whether the root cause is a complete explanation by itself. See `completeReason`. */
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 /** Picks the root cause from a tree of causes. Returns null if the tree has nothing to blame. */
@@ -68,7 +68,7 @@ export function blameOn(
   region: RegionId | null,
 ): Blame {
   const { cause, path } = suspect;
-  const base = { suspect, step: stepOf(cause), others: [], isWhole: false };
+  const base = { suspect, step: stepOf(cause), others: [], isComplete: false };
   const effect = effectAlong(query, path);
   if (cause.kind === 'action') {
     const causes = others.map((each) => each.cause);
@@ -86,21 +86,17 @@ export function blameOn(
     return { ...base, step, reason: { root, effect, because, more }, others: causes };
   }
   const complete = completeReason(query, cause);
-  if (complete !== null) return { ...base, reason: complete, isWhole: true };
-  const equal = cause.kind === 'split-vote' && switchedOff(query, cause.record.at, 'mut:D3');
-  if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
+  if (complete !== null) return { ...base, reason: complete, isComplete: true };
+  const off = cause.kind === 'split-vote' && switchedOff(query, cause.record.at, 'mut:D3');
+  if (off) return { ...base, reason: reasonOf(off.root, effect), step: off.steps[0] ?? null };
   const clause = chanceWords(query, cause);
-  // The default text for the election's result mentions the split vote, and so does `clause`. Use a different text
-  // here, so that the sentence does not say it twice.
+  // The default effect of an election mentions the split vote, and so does `clause`. Avoid saying it twice.
   const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
-  const sequel = won && t('{node} won a later election', { node: nodeName(won.id.node) });
-  return { ...base, reason: reasonOf({ kind: 'chance', clause }, sequel ?? effect) };
+  const laterWin = won && t('{node} won a later election', { node: nodeName(won.id.node) });
+  return { ...base, reason: reasonOf({ kind: 'chance', clause }, laterWin ?? effect) };
 }
 
-/**
- * If `cause` is a kill command, returns all nodes that were killed at the same instant. The user sees those kills as a
- * single action.
- */
+/** Returns all nodes killed at the same instant as `cause`, if it is a kill. The user sees them as one action. */
 function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
   const kills = [cause, ...others]
     .filter((each) => commandOfCause(each)?.type === 'kill' && each.record.at === cause.record.at)
@@ -152,8 +148,8 @@ function preVoteClause(query: Query, { cause, path }: Suspect): string | null {
  * Returns the blame's reason with `effect`, the clause that says what the root cause led to. If the reason is already a
  * complete explanation with such a clause, the two clauses are joined with "so".
  */
-export function withEffect({ reason, isWhole }: Blame, effect: string | null): SummaryReason {
-  const own = isWhole ? reason.effect : null;
+export function withEffect({ reason, isComplete }: Blame, effect: string | null): SummaryReason {
+  const own = isComplete ? reason.effect : null;
   if (own === null || effect === null) return { ...reason, effect: effect ?? own };
   return { ...reason, effect: t('{own}, so {effect}', { own, effect }) };
 }
@@ -170,10 +166,7 @@ export function withLongTimeout(query: Query, reason: SummaryReason, at: number)
     : { ...reason, because: timeoutClause(query) };
 }
 
-/**
- * Returns a clause that says what a root cause led to. `path` runs from the question down to the root cause. The result
- * is the first such clause along it, or null if there is none.
- */
+/** Returns a clause that says what the root cause led to: the first one on `path`, from the question downward. */
 export function effectAlong({ world }: Query, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
   for (const [i, cause] of path.entries()) {
@@ -197,7 +190,7 @@ const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
 /** Describes a cause as a clause, such as "S1 stepped down". `node` names the node that recorded the event. */
 type Effect = (cause: Cause, node: string) => string | null;
 
-/** The default clause for each kind of cause. It is used when a cause has no `effect` text of its own. */
+/** The default clause for each kind of cause, used when the cause has no `effect`. */
 const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'disk-wait': (cause, node) =>
     t('{store} had to wait for its disk', { store: storeIn(cause, node) }),

@@ -85,11 +85,11 @@ export function explainTopic(query: Query, topic: WhyTopic): Explanation {
 function reasonFor(query: Query, topic: WhyTopic, blame: Blame | null): SummaryReason {
   const { answer, isDecided = false } = topic;
   if (blame !== null && !isDecided) {
-    if (!blame.isWhole) return withEffect(blame, topic.effect ?? blame.reason.effect);
+    if (!blame.isComplete) return withEffect(blame, topic.effect ?? blame.reason.effect);
     // A root cause such as a split or a PD operator explains itself. Add an effect only if it led to an election or to
     // another operator.
-    const sequels = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
-    return withEffect(blame, effectAlong(query, sequels));
+    const followUps = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
+    return withEffect(blame, effectAlong(query, followUps));
   }
   // Prefer the causes that the caller chose for this question over a description of the present state.
   const chosen = isDecided ? undefined : topic.causes?.[0];
@@ -98,14 +98,14 @@ function reasonFor(query: Query, topic: WhyTopic, blame: Blame | null): SummaryR
   return reasonOf({ kind: 'none', clause });
 }
 
-/** The kinds of causes that describe a period. They have no record of their own, so they are not shown as steps. */
-const TIMELESS: readonly CauseKind[] = ['vacancy', 'no-majority', 'behind', 'held-up', 'waited'];
+/** The kinds of cause that describe a period rather than one record, and so are not shown as steps. */
+const PERIODS: readonly CauseKind[] = ['vacancy', 'no-majority', 'behind', 'held-up', 'waited'];
 
 /** Returns the steps for the root cause and the events that followed from it, oldest first. */
 function historyOf({ answer, isDecided = false }: WhyTopic, blame: Blame | null): SummaryStep[] {
   const { record, sentence, kind } = answer;
   const root = blame?.step ?? null;
-  const path = blame?.suspect.path.filter((each) => !TIMELESS.includes(each.kind)) ?? [];
+  const path = blame?.suspect.path.filter((each) => !PERIODS.includes(each.kind)) ?? [];
   const hasOwnStep = record !== null && sentence !== '' && (isDecided || kind === 'sent');
   const later = [...path, ...ofKind(answer.because(), 'committed')]
     .map(stepOf)
@@ -138,11 +138,11 @@ function ruleBehind(
   // Use `effect` for the last step, because the answer's sentence would quote TiKV's rule, which was overridden.
   const result = judged ? harm : !blocking && record && effect ? { record, effect } : null;
   const end = result && harmStep(result);
-  const [root = null, ...strays] = culprit.steps;
-  const turns = [...strays, ...history.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
+  const [root = null, ...deviations] = culprit.steps;
+  const turns = [...deviations, ...history.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
   return {
     question: judged ? t('What went wrong here?') : question,
     reason: { ...reasonOf(culprit.root, result?.effect ?? effect), more: culprit.more },
-    ...chosenSteps({ root, symptom: strays[0] ?? end, turns, end }),
+    ...chosenSteps({ root, symptom: deviations[0] ?? end, turns, end }),
   };
 }

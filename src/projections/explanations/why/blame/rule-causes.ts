@@ -144,10 +144,10 @@ export function overwriteOf(query: Query, proposed: RecordOf<'raftstore/proposed
 export function writtenAnswers(query: Query, store: NodeId | null): AnswerRoot[] {
   const { world } = query;
   if (!world.hasStrayed && Object.keys(world.written).length === 0) return [];
-  const isOurs = ({ id }: RuleAsked): boolean => store === null || id.node === store;
+  const isOnStore = ({ id }: RuleAsked): boolean => store === null || id.node === store;
   const record =
-    newest(query, 'node/rule-asked', (each) => isOurs(each) && isDeviation(each)) ??
-    newest(query, 'node/rule-asked', isOurs);
+    newest(query, 'node/rule-asked', (each) => isOnStore(each) && isDeviation(each)) ??
+    newest(query, 'node/rule-asked', isOnStore);
   return record === null ? [] : [writtenAnswer(record)];
 }
 

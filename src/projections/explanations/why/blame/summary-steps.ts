@@ -54,10 +54,7 @@ export interface StepCandidates {
   readonly end: SummaryStep | null;
 }
 
-/**
- * Picks the summary's steps: the root cause, first symptom and outcome, plus as many turning points as fit, without
- * duplicates.
- */
+/** Picks the summary's steps: the root cause, first symptom and outcome, plus as many turning points as fit. */
 export function chosenSteps(candidates: StepCandidates): Pick<WhySummary, 'steps' | 'symptom'> {
   const { root, symptom, turns, end } = candidates;
   const inTime = turns.filter((turn) => (turn?.n ?? 0) <= (end?.n ?? Infinity));

@@ -70,12 +70,12 @@ export function commandRoot(query: Query, cause: Cause, region: RegionId | null)
   return { kind: 'command', given: issued, at: record.at, n: record.n };
 }
 
-const TAKES_OUT: readonly FaultKind[] = ['power', 'pause', 'cut'];
+const OUTAGES: readonly FaultKind[] = ['power', 'pause', 'cut'];
 
 function roleAt(query: Query, cause: Cause, region: RegionId | null): StoppedRole | null {
   const command = commandOfCause(cause);
   const fault = command && faultOf(command);
-  if (command === null || fault?.does !== 'break' || !TAKES_OUT.includes(fault.kind)) return null;
+  if (command === null || fault?.does !== 'break' || !OUTAGES.includes(fault.kind)) return null;
   // Require a single target node, because “, the leader” is appended to the command's text and must be unambiguous.
   const [node, ...others] = nodesOf(command);
   if (node === undefined || others.length > 0) return null;
@@ -106,7 +106,7 @@ export function repairOf(query: Query, cause: Cause): RecordOf<'command/given'> 
     return healed === undefined ? null : withId(query, 'command/given', healed, healed.cause);
   }
   const isRepair = ({ n, event }: RecordOf<'command/given'>): boolean =>
-    n > cause.record.n && ends(fault, faultOf(event.command));
+    n > cause.record.n && endsFault(fault, faultOf(event.command));
   return during(query, 'command/given', since, isRepair)[0] ?? null;
 }
 
@@ -119,7 +119,7 @@ const OVERWRITTEN_BY: Readonly<Partial<Record<FaultKind, readonly FaultKind[]>>>
   link: ['link', 'latency', 'loss'],
 };
 
-function ends(fault: CommandFault, later: CommandFault | null): boolean {
+function endsFault(fault: CommandFault, later: CommandFault | null): boolean {
   // Never treat a rule fault as ended, because `CommandFault` does not say which rule was restored.
   if (later === null || fault.kind === 'rule') return false;
   const isRepair = later.kind === fault.kind && later.does !== 'break';

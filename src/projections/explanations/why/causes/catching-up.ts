@@ -55,8 +55,8 @@ export function appliedAt(query: Query, member: ReplicaRef, at: Micros): number 
 }
 
 /**
- * Returns a cause if the leader was waiting for this follower to catch up during `span`. The result is empty if the
- * follower is down or cut off at the end of the span.
+ * Returns a cause if the leader was waiting for this follower to catch up during `span`, unless the follower is down or
+ * cut off at the end.
  */
 export function catchingUp(
   query: Query,
@@ -66,11 +66,11 @@ export function catchingUp(
 ): Cause[] {
   const { peer } = follower;
   const member = { store: follower.store, region: leader.region };
-  const isOurs = (each: RecordOf<'raft/progress-changed'>): boolean =>
+  const isForPeer = (each: RecordOf<'raft/progress-changed'>): boolean =>
     isOf(leader)(each) && each.event.peer === peer;
   const stalled = [
-    last(query, 'raft/progress-changed', span.from, isOurs),
-    ...during(query, 'raft/progress-changed', span, isOurs),
+    last(query, 'raft/progress-changed', span.from, isForPeer),
+    ...during(query, 'raft/progress-changed', span, isForPeer),
   ].find((each) => each !== null && (each.event.state !== 'Replicate' || each.event.paused));
   const end = instantAt(span.to);
   if (!stalled || outages(query, member.store, end).length > 0) return [];
@@ -114,14 +114,15 @@ function delayCauses(
   wait: Interval & { readonly isSnapshot: boolean },
 ): Cause[] {
   const awaited = wait.isSnapshot ? ofSnapshot(member) : ofRegion(member);
-  const made = last(
+  const build = last(
     query,
     'raftstore/snapshot-generating',
     wait.to,
     isOf({ ...member, store: leader }),
   );
   // Blame the snapshot rate limit only if building the snapshot took more than a tenth of the wait.
-  const isThrottled = wait.isSnapshot && 10 * (made?.event.microseconds ?? 0) > wait.to - wait.from;
+  const isThrottled =
+    wait.isSnapshot && 10 * (build?.event.microseconds ?? 0) > wait.to - wait.from;
   return [
     ...whySilent(query, leader, member.store, { ...wait, awaited }),
     ...diskFaults(query, member.store, wait, [...SLOW_DISK, ...FULL_DISK]),
@@ -169,8 +170,9 @@ export function whyBehind(
   at: Micros,
 ): Cause[] {
   const { store } = member;
-  const had = lastGrowth(query, member, at - 1);
-  const isNew = had === null || ['empty', 'absent'].includes(stateAt(query, member, at - 1).state);
+  const grown = lastGrowth(query, member, at - 1);
+  const isNew =
+    grown === null || ['empty', 'absent'].includes(stateAt(query, member, at - 1).state);
   const [added] = isNew ? whyMembership(query, member, at) : [];
   if (leader === null || leader === store) return added ? [added] : [];
   if (added !== undefined) {
@@ -185,7 +187,7 @@ export function whyBehind(
       : [cause(['behind', store], record, waited, () => delays), added];
   }
   // If the store never had the Region, search back only to when the leader's own replica started.
-  const since = had ?? lastStart(query, { ...member, store: leader }, at);
+  const since = grown ?? lastStart(query, { ...member, store: leader }, at);
   const span = { from: since?.at ?? 0, to: at };
   const missed = [
     ...whySilent(query, leader, store, { ...span, awaited: ofRegion(member) }),
@@ -210,16 +212,16 @@ export function whyMembership(query: Query, member: ReplicaRef, at: Micros): Cau
   const roles = changes.map(
     ({ event }) => event.to.peers.find(({ storeId }) => storeNode(storeId) === store)?.role,
   );
-  const has = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
-  const turn = has.lastIndexOf(!has.at(-1)) + 1;
-  const change = changes[turn];
+  const matches = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
+  const changeIndex = matches.lastIndexOf(!matches.at(-1)) + 1;
+  const change = changes[changeIndex];
   if (change === undefined) return [];
   // The oldest change on record cannot be compared with an earlier member list. It counts only if it lists the store as
   // a learner, which is how new replicas start, or if it omits a store that had a log.
-  const role = roles[turn];
+  const role = roles[changeIndex];
   const hadLog = lastGrowth(query, member, change.at - 1) !== null;
-  if (turn === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];
-  const hadReplica = turn === 0 ? hadLog : roles[turn - 1] !== undefined;
+  if (changeIndex === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];
+  const hadReplica = changeIndex === 0 ? hadLog : roles[changeIndex - 1] !== undefined;
   if (role && hadReplica && roles.at(-1) !== 'Learner') return [];
   const effect = t(
     '{store} {has, select, true {got a replica} demoted {became a learner} other {lost its replica}} of Region {region}',

@@ -23,7 +23,7 @@ import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts'
 import { expiryOf, decisionAnswer } from './rule-decisions.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
-/** Returns a cause that names the transaction that wrote the key first. The result is empty for other kinds of errors. */
+/** Returns a cause that names the transaction that wrote the key first, or nothing if the error is not a conflict. */
 export function cameFirst(query: Query, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];
@@ -98,10 +98,7 @@ function newerLock(query: Query, startTs: PlainTs, before: JournalRecord): Cause
   const { key, lockVersion: lockTs } = lock;
   const sentence = t(
     'The newer transaction {txn} had locked {key}, which counts as a write conflict.',
-    {
-      txn: txnLabel(query.world, lockTs),
-      key: shown(key),
-    },
+    { txn: txnLabel(query.world, lockTs), key: shown(key) },
   );
   // The prewrite may have hit several locks, so show the values of the one that caused the conflict.
   const implied = impliedDecision(query, rejected);

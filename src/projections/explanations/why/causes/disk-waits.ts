@@ -50,8 +50,8 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
   const endOf = (index: number): number =>
     Math.min(...ends.filter(({ event }) => event.index >= index).map(({ at }) => at));
   // Ignore changes proposed before the replica was created, because it receives those through its snapshot.
-  const born = last(query, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
-  const proposed = during(query, 'raftstore/admin-proposed', ever, ({ n }) => n > born).find(
+  const createdN = last(query, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
+  const proposed = during(query, 'raftstore/admin-proposed', ever, ({ n }) => n > createdN).find(
     ({ event }) =>
       event.region === region && event.command in CHANGES && endOf(event.index) > span.from,
   );
@@ -73,27 +73,19 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
     },
   );
   const because = (): Cause[] => [...causes, ...whyOrdered(query, region, proposed)];
-  return causes.length === 0
-    ? []
-    : [
-        cause(
-          diskCauses.length > 0 ? ['disk-wait', store] : 'no-majority',
-          proposed,
-          sentence,
-          because,
-        ),
-      ];
+  if (causes.length === 0) return [];
+  if (diskCauses.length === 0) return [cause('no-majority', proposed, sentence, because)];
+  return [cause(['disk-wait', store], proposed, sentence, because)];
 }
 
 function snapshotWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const { store, region } = member;
   const installed = last(query, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
-  // An initialized replica is not waiting for its first snapshot, even if it never got one, since a split can initialize
-  // it too.
-  const isFilled = query.world.replicas[store]?.[region]?.initialized === true;
+  // A split also initializes a replica, so one that never got a snapshot is not necessarily waiting for one.
+  const isInitialized = query.world.replicas[store]?.[region]?.initialized === true;
   const began =
     last(query, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
-    (isFilled ? null : last(query, 'raftstore/peer-created', span.to, isOf(member)));
+    (isInitialized ? null : last(query, 'raftstore/peer-created', span.to, isOf(member)));
   if (began === null || began.n < installed) return [];
   const wait = { from: Math.max(span.from, began.at), to: span.to };
   const disk = diskFaults(query, store, wait, SLOW_DISK);
@@ -118,9 +110,9 @@ export function regionWaits(query: Query, region: RegionId, span: Interval): Cau
  * source replica on its own store is frozen.
  */
 function mergeWaits(query: Query, source: RegionId, span: Interval): Cause[] {
-  const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
-  const frozen = last(query, 'raftstore/merge-prepared', span.to, isOurs);
-  const thawed = last(query, 'raftstore/merge-rolled-back', span.from, isOurs);
+  const isSource = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
+  const frozen = last(query, 'raftstore/merge-prepared', span.to, isSource);
+  const thawed = last(query, 'raftstore/merge-rolled-back', span.from, isSource);
   if (frozen === null || (thawed?.event.index ?? -1) > frozen.event.index) return [];
   const target = frozen.event.target.id;
   const store = lastElection(query, target, span.to)?.id.node;

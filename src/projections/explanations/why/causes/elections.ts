@@ -46,11 +46,9 @@ import { impliedDecision, ruleStatus } from '../../../topics/rules/decisions.ts'
 
 export type ElectionWin = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
+type StepDown = RecordOf<'raft/became-follower'>;
 
-const memberOf = ({
-  id,
-  event,
-}: ElectionWin | Campaign | RecordOf<'raft/became-follower'>): ReplicaRef => ({
+const memberOf = ({ id, event }: ElectionWin | Campaign | StepDown): ReplicaRef => ({
   store: id.node,
   region: event.region,
 });
@@ -134,89 +132,90 @@ export function raftTrigger(query: Query, record: JournalRecord): string | null 
 }
 
 /** Returns the pre-vote that led to this campaign, or the campaign itself if there was none. */
-function firstRound(query: Query, asking: Campaign): Campaign {
+function firstRound(query: Query, campaign: Campaign): Campaign {
   const isSecond =
-    asking.event.type === 'raft/became-candidate' &&
-    raftTrigger(query, asking) === 'MsgRequestPreVoteResponse';
-  const first = last(query, 'raft/became-pre-candidate', asking, isOf(memberOf(asking)));
-  return isSecond && first !== null ? first : asking;
+    campaign.event.type === 'raft/became-candidate' &&
+    raftTrigger(query, campaign) === 'MsgRequestPreVoteResponse';
+  const first = last(query, 'raft/became-pre-candidate', campaign, isOf(memberOf(campaign)));
+  return isSecond && first !== null ? first : campaign;
 }
 
 /** The command that forced a store to start this election immediately, if any. */
-function orderFor(query: Query, asking: Campaign): Cause[] {
-  const issued = withId(query, 'command/given', asking, asking.cause);
-  const isOrder = issued?.event.command.type === 'campaign' && issued.at === asking.at;
+function orderFor(query: Query, campaign: Campaign): Cause[] {
+  const issued = withId(query, 'command/given', campaign, campaign.cause);
+  const isOrder = issued?.event.command.type === 'campaign' && issued.at === campaign.at;
   return isOrder ? commandCause(issued) : [];
 }
 
 export function campaignCause(query: Query, round: Campaign): Cause {
-  const asking = firstRound(query, round);
-  const store = nodeName(asking.id.node);
-  const [reason, because, ...claims] = specialTrigger(query, asking) ?? timedOut(query, asking);
+  const campaign = firstRound(query, round);
+  const store = nodeName(campaign.id.node);
+  const [reason, because, ...claims] = specialTrigger(query, campaign) ?? timedOut(query, campaign);
   const sentence = t('{store} started an election, because {reason}.', { store, reason });
-  return withClaims(withDecision(query, cause('campaign', asking, sentence, because)), ...claims);
+  return withClaims(withDecision(query, cause('campaign', campaign, sentence, because)), ...claims);
 }
 
 /** The reason for an event as a clause, followed by its causes and claims. */
 type ReasonAndCauses = readonly [reason: string, because: Cause['because'], ...claims: WhyClaim[]];
 
 /** Explains an election that had a special trigger, such as a leader transfer. Returns null for an ordinary timeout. */
-function specialTrigger(query: Query, asking: Campaign): ReasonAndCauses | null {
-  const member = memberOf(asking);
+function specialTrigger(query: Query, campaign: Campaign): ReasonAndCauses | null {
+  const member = memberOf(campaign);
   const { store, region } = member;
-  if (raftTrigger(query, asking) === 'MsgTimeoutNow') {
-    const leader = asking.cause?.node ?? store;
-    const started = last(query, 'raft/transfer-started', asking, isOf({ store: leader, region }));
+  if (raftTrigger(query, campaign) === 'MsgTimeoutNow') {
+    const leader = campaign.cause?.node ?? store;
+    const started = last(query, 'raft/transfer-started', campaign, isOf({ store: leader, region }));
     const reason = t('{leader} was transferring its leadership', { leader: nodeName(leader) });
     if (started === null) return [reason, () => []];
     return [reason, () => whyTransfer(query, started), wasClaim(stateAtRecord(query, started))];
   }
-  const ordered = orderFor(query, asking);
+  const ordered = orderFor(query, campaign);
   if (ordered.length > 0) return [t('it was told to'), () => ordered];
-  const released = forceEndedAt(query, member, asking.at);
+  const released = forceEndedAt(query, member, campaign.at);
   if (released !== null) return [t('its forced leadership had ended'), () => [released]];
   // Don't attribute a pre-vote to an unsafe recovery, because a forced election skips the pre-vote.
   const order =
-    asking.event.type === 'raft/became-candidate' && forceOrder(query, member, asking.at);
+    campaign.event.type === 'raft/became-candidate' && forceOrder(query, member, campaign.at);
   if (order) return [t('an unsafe recovery told it to lead'), () => [stageCause(query, order)]];
-  if (lastElection(query, region, asking) !== null) return null;
+  if (lastElection(query, region, campaign) !== null) return null;
 
-  const split = splitOff(query, region, asking.at);
-  const birth = (): Cause[] => (split === null ? [] : whyOrdered(query, split.event.region, split));
+  const split = splitOff(query, region, campaign.at);
+  const origin = (): Cause[] =>
+    split === null ? [] : whyOrdered(query, split.event.region, split);
   const parent = { store, region: split?.event.region ?? 0 };
-  if (last(query, 'raftstore/region-split', asking, isOf(parent))?.at === asking.at)
-    return [t('a split had just made the Region'), birth];
-  const unled = t('the Region had no leader yet');
-  const plan = lastPlanFor(query, region, asking);
-  if (plan !== null) return [unled, () => [stageCause(query, plan)]];
+  if (last(query, 'raftstore/region-split', campaign, isOf(parent))?.at === campaign.at)
+    return [t('a split had just made the Region'), origin];
+  const noLeaderYet = t('the Region had no leader yet');
+  const plan = lastPlanFor(query, region, campaign);
+  if (plan !== null) return [noLeaderYet, () => [stageCause(query, plan)]];
   // If old records were dropped, do not claim that the Region never had a leader.
   if (split === null && !hasFullHistory(query)) return null;
-  return [unled, () => [...birth(), ...whyNow(query, asking, split?.at ?? 0)]];
+  return [noLeaderYet, () => [...origin(), ...whyNow(query, campaign, split?.at ?? 0)]];
 }
 
-function timedOut(query: Query, asking: Campaign): ReasonAndCauses {
-  const member = memberOf(asking);
-  const heard = lastHeard(query, member, asking);
-  const won = lastElection(query, member.region, asking);
+function timedOut(query: Query, campaign: Campaign): ReasonAndCauses {
+  const member = memberOf(campaign);
+  const heard = lastHeard(query, member, campaign);
+  const won = lastElection(query, member.region, campaign);
   const isOwn = won?.id.node === member.store;
   const since = Math.max(won?.at ?? 0, isOwn ? 0 : (heard?.at ?? 0));
-  const span = { from: since, to: asking.at };
+  const span = { from: since, to: campaign.at };
   const because = (): Cause[] => {
     const old = won?.id.node ?? heard?.event.sent.node;
-    const lost = won === null ? [] : leaderLost(query, won, isOwn ? instantAt(asking.at) : span);
+    const lost = won === null ? [] : leaderLost(query, won, isOwn ? instantAt(campaign.at) : span);
     const silent = lost.length > 0 || !old ? lost : whyUnheard(query, old, member, span);
-    return [...silent, ...whyNow(query, asking, since)];
+    return [...silent, ...whyNow(query, campaign, since)];
   };
   if (heard === null || heard.at < since) return [t('it had heard from no leader'), because];
-  const time = duration(asking.at - heard.at);
+  const time = duration(campaign.at - heard.at);
   const leader = nodeName(heard.event.sent.node);
   const store = nodeName(member.store);
-  const lastWord = t('The last heartbeat or entry from {leader} reached {store}.', {
+  const lastContact = t('The last heartbeat or entry from {leader} reached {store}.', {
     leader,
     store,
   });
   const reason = t('it had heard from no leader for {time}', { time });
-  return [reason, () => [cause('fact', heard, lastWord), ...because()]];
+  return [reason, () => [cause('fact', heard, lastContact), ...because()]];
 }
 
 export function whyTransfer(query: Query, started: RecordOf<'raft/transfer-started'>): Cause[] {
@@ -240,22 +239,14 @@ export function whyTransfer(query: Query, started: RecordOf<'raft/transfer-start
     const sentence = t('{store} gave up its leadership, because PD had evicted it as slow.', {
       store,
     });
-    return [
-      withClaims(
-        cause('stepped-down', slow, sentence, () => whySlow(query, slow.event.store, slow)),
-        leads,
-      ),
-    ];
+    const because = (): Cause[] => whySlow(query, slow.event.store, slow);
+    return [withClaims(cause('stepped-down', slow, sentence, because), leads)];
   }
   const full = diskFaults(query, started.id.node, instantAt(started.at), FULL_DISK);
   if (full.length > 0 && newest === elected) {
     const sentence = t('{store} gave up its leadership, because its disk had no room.', { store });
-    return [
-      withClaims(
-        cause('stepped-down', started, sentence, () => full),
-        leads,
-      ),
-    ];
+    const steppedDown = cause('stepped-down', started, sentence, () => full);
+    return [withClaims(steppedDown, leads)];
   }
   return (order?.n ?? -1) > (issued?.n ?? -1)
     ? whyOrdered(query, region, order)
@@ -297,20 +288,16 @@ function whyUnheard(
 }
 
 /** Explains why the earlier campaigns after `since` failed, and why this store was the next to campaign. */
-function whyNow(query: Query, asking: Campaign, since: Micros): Cause[] {
-  const member = memberOf(asking);
-  const span = { from: since, to: asking.at };
-  const [first = asking] = during(query, asking.event.type, span, isOf(member));
+function whyNow(query: Query, campaign: Campaign, since: Micros): Cause[] {
+  const member = memberOf(campaign);
+  const span = { from: since, to: campaign.at };
+  const [first = campaign] = during(query, campaign.event.type, span, isOf(member));
   const lost =
-    first.n < asking.n ? noMajority(query, member, { ...span, from: first.at }, 'votes') : [];
-  const { type, term } = asking.event;
-  const rounds = unwonRounds(
-    query,
-    member.region,
-    type === 'raft/became-pre-candidate' ? term + 1 : term,
-    span,
-  );
-  return [...lost, ...splitVotes(query, rounds, span), ...whyFirst(query, asking, since)];
+    first.n < campaign.n ? noMajority(query, member, { ...span, from: first.at }, 'votes') : [];
+  const { type, term } = campaign.event;
+  const nextTerm = type === 'raft/became-pre-candidate' ? term + 1 : term;
+  const rounds = unwonRounds(query, member.region, nextTerm, span);
+  return [...lost, ...splitVotes(query, rounds, span), ...whyFirst(query, campaign, since)];
 }
 
 type Candidacy = RecordOf<'raft/became-candidate'>;
@@ -373,13 +360,13 @@ function splitVotes(query: Query, rounds: readonly Round[], span: Interval): Cau
 }
 
 /** Explains why this store started an election before any other store did. */
-function whyFirst(query: Query, asking: Campaign, since: Micros): Cause[] {
-  const { store, region } = memberOf(asking);
-  const set = last(query, 'raft/timeout-set', asking.at - 1, isOf({ store, region }));
+function whyFirst(query: Query, campaign: Campaign, since: Micros): Cause[] {
+  const { store, region } = memberOf(campaign);
+  const set = last(query, 'raft/timeout-set', campaign.at - 1, isOf({ store, region }));
   if (set === null) return [];
   const issued = lastCommand(
     query,
-    asking,
+    campaign,
     (each) =>
       each.type === 'set-timer' &&
       each.region === region &&
@@ -391,7 +378,7 @@ function whyFirst(query: Query, asking: Campaign, since: Micros): Cause[] {
     store: nodeName(store),
     ticks: set.event.randomizedElectionTimeout,
   });
-  return [cause('timeout-drawn', set.at < since ? asking : set, sentence)];
+  return [cause('timeout-drawn', set.at < since ? campaign : set, sentence)];
 }
 
 /** Finds the record that ended the leadership gained in `won`. Returns undefined if it had not ended by `to`. */
@@ -432,7 +419,7 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
 }
 
 /** Explains why a leader or a candidate became a follower. */
-export function stepDown(query: Query, record: RecordOf<'raft/became-follower'>): Cause {
+export function stepDown(query: Query, record: StepDown): Cause {
   const store = nodeName(record.id.node);
   const released = forceEndedAt(query, memberOf(record), record.at);
   if (released !== null) return released;
@@ -465,7 +452,7 @@ export function stepDown(query: Query, record: RecordOf<'raft/became-follower'>)
  */
 function whyFollower(
   query: Query,
-  record: RecordOf<'raft/became-follower'>,
+  record: StepDown,
 ): readonly [reason: string, because: Cause['because'], rule?: string] | null {
   const member = memberOf(record);
   const { region, term, leader } = record.event;
@@ -474,11 +461,11 @@ function whyFollower(
   const trigger = withId(query, 'network/sent', record, record.cause)?.event;
   if (!isSameTerm && trigger?.message.type === 'raft' && trigger.message.message.term >= term) {
     const won = last(query, 'raft/became-leader', record, having({ region, term }));
-    const asking = last(query, 'raft/became-candidate', record, having({ region, term }));
+    const campaign = last(query, 'raft/became-candidate', record, having({ region, term }));
     const reason = t('{sender} told it of term {term}', { sender: nodeName(trigger.from), term });
     return [
       reason,
-      () => (won ? [electionCause(query, won)] : asking ? [campaignCause(query, asking)] : []),
+      () => (won ? [electionCause(query, won)] : campaign ? [campaignCause(query, campaign)] : []),
     ];
   }
   const instant = instantAt(record.at);
@@ -507,20 +494,17 @@ export function whyLeader(query: Query, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(query, region, at);
   const lost = won === null ? [] : leaderLost(query, won, instantAt(at));
   if (won !== null && lost.length === 0) return [electionCause(query, won)];
-  const asking = latest<Campaign>(
+  const campaign = latest<Campaign>(
     CAMPAIGNS.map((type) => last(query, type, at, having({ region }))),
   );
   const recovery = recoveryOf(query, region, instantAt(at));
-  if (asking === null || asking.n < (won?.n ?? -1)) return [...lost, ...recovery];
-  const round = withReferencePeriod(query, { from: asking.at, to: at });
-  const failing = noMajority(query, memberOf(asking), round, 'votes');
-  return [...(won === null ? [campaignCause(query, asking)] : lost), ...failing, ...recovery];
+  if (campaign === null || campaign.n < (won?.n ?? -1)) return [...lost, ...recovery];
+  const round = withReferencePeriod(query, { from: campaign.at, to: at });
+  const failing = noMajority(query, memberOf(campaign), round, 'votes');
+  return [...(won === null ? [campaignCause(query, campaign)] : lost), ...failing, ...recovery];
 }
 
-/**
- * Like `whyLeader`, but with hindsight. If the Region had no leader at `at` and has elected one since, that election is
- * the explanation.
- */
+/** Like `whyLeader`, but with hindsight: if the Region had no leader at `at`, the next election is the explanation. */
 export function whyLeaderless(query: Query, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(query, region, at);
   const later = { from: at + 1, to: query.world.at };

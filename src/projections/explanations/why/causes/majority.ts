@@ -28,12 +28,8 @@ import { forceOrder, stageCause, type StageRecord } from './recovery.ts';
 import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
-/**
- * The response that a store needs from a majority: the log up to an index, answers to its Raft messages, confirmations of
- * its CheckLeader, or votes.
- */
+/** What a store needs from a majority: the log up to an index, Raft responses, CheckLeader confirmations, or votes. */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
-/** The need for the log to be stored up to `index`. */
 type Logged = Readonly<Record<'index', number>>;
 
 /** Returns a predicate that matches the requests and responses for `need`, such as a Region's vote messages. */
@@ -50,12 +46,12 @@ export const messagesFor =
 
 /** Infers from a store's records what it was waiting for at the end of `span`. */
 function needOf(query: Query, member: ReplicaRef, span: Interval): Need {
-  const isOurs = isOf(member);
+  const isMember = isOf(member);
   const before = Math.max(span.from, span.to - 1);
   if (stateAt(query, member, before).state === 'candidate') return 'votes';
   const instant = { from: span.to, to: span.to };
-  if (during(query, 'raft/read-index-confirmed', instant, isOurs).length > 0) return 'answers';
-  const committed = last(query, 'raft/committed', span.to, isOurs);
+  if (during(query, 'raft/read-index-confirmed', instant, isMember).length > 0) return 'answers';
+  const committed = last(query, 'raft/committed', span.to, isMember);
   if (committed?.at === span.to && span.from < span.to) return { index: committed.event.index };
   const index = lastIndexAt(query, member, span.to);
   return index > (committed?.event.index ?? Infinity) ? { index } : 'answers';
@@ -97,10 +93,10 @@ export function acknowledgment(
   peer: Peer,
   span: Interval & Logged,
 ) {
-  const isOurs = isOf(leader);
+  const isMember = isOf(leader);
   return storeNode(peer.storeId) === leader.store
-    ? during(query, 'raft/persisted', span, isOurs).find(({ event }) => event.index >= span.index)
-    : during(query, 'raft/progress-changed', span, isOurs).find(
+    ? during(query, 'raft/persisted', span, isMember).find(({ event }) => event.index >= span.index)
+    : during(query, 'raft/progress-changed', span, isMember).find(
         ({ event }) => event.peer === peer.id && event.matched >= span.index,
       );
 }
@@ -146,19 +142,11 @@ export function noMajority(
   const end = latest([record, last(query, 'network/sent', span.to)]);
   const heading = t('{store} had to wait for a majority.', { store: nodeName(store) });
   const decision = rule === null ? null : ruleStatus(query, rule, end);
-  return [
-    {
-      ...cause(['no-majority', store, ...others], record, sentence, () => causes),
-      decision,
-      heading,
-    },
-  ];
+  const blocked = cause(['no-majority', store, ...others], record, sentence, () => causes);
+  return [{ ...blocked, decision, heading }];
 }
 
-/**
- * The rule to show for each kind of wait for a majority. `answers` has no single rule, because both reads and the
- * leader's quorum check wait for the followers' answers.
- */
+/** The rule to show for each need. `answers` has no single rule, since both reads and quorum checks need them. */
 const MAJORITY_RULES = {
   votes: 'raft/vote-majority',
   confirmations: 'resolved-ts/confirm-leader',

@@ -49,10 +49,7 @@ export const commandBehind = (query: Query, record: JournalRecord): Cause[] =>
 
 export type NodeStop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | 'node/panicked'>;
 
-/**
- * Whether a fault began early enough to affect a wait. One that begins just as the wait ends does not count, unless the
- * span is a single instant.
- */
+/** Whether a fault began before a wait ended. For a span of a single instant, a fault at that instant counts. */
 const isInTime = ({ at }: JournalRecord, { from, to }: Interval): boolean => at < to || from === to;
 
 /** Explains why a node was not running at some point in `span`. */
@@ -63,15 +60,15 @@ export const outages = (query: Query, node: NodeId, span: Interval): Cause[] =>
 
 /** Returns the records of a node's stops during `span`, oldest first, including an earlier stop still in effect. */
 export function stopsOf(query: Query, node: NodeId, span: Interval): NodeStop[] {
-  const isOurs = having({ node });
-  const back = latest([
-    last(query, 'node/booted', span.from, isOurs),
-    last(query, 'node/resumed', span.from, isOurs),
+  const isOnNode = having({ node });
+  const started = latest([
+    last(query, 'node/booted', span.from, isOnNode),
+    last(query, 'node/resumed', span.from, isOnNode),
   ]);
-  const since = { from: back?.at ?? 0, to: span.to };
+  const since = { from: started?.at ?? 0, to: span.to };
   return (['node/killed', 'node/destroyed', 'node/paused', 'node/panicked'] as const)
-    .flatMap((type) => during(query, type, since, isOurs))
-    .filter(({ n }) => n > (back?.n ?? -1))
+    .flatMap((type) => during(query, type, since, isOnNode))
+    .filter(({ n }) => n > (started?.n ?? -1))
     .toSorted((a, b) => a.n - b.n);
 }
 
@@ -280,17 +277,16 @@ export function activeLinkFaults(query: Query, direction: LinkDirection): Cause[
 }
 
 /** A link counts as slow if its latency is at least this many times the usual one. */
-const SLOW = 2;
+const SLOW_FACTOR = 2;
 
 function slowness(query: Query, direction: LinkDirection, span: WaitSpan): Cause[] {
   const usual = newLink(withZonesAt(query, span.from), direction.from, direction.to).latency;
   const changes = during(query, 'network/link-set', span, isOn(direction)).map(({ at }) => at);
-  return [
-    ...new Set(
-      [span.from, ...changes].flatMap((at) => settingOf(query, direction, at, 'latency') ?? []),
-    ),
-  ]
-    .filter(({ event: { latency } }) => latency >= SLOW * usual && matters(latency, span))
+  const sets = [span.from, ...changes].flatMap(
+    (at) => settingOf(query, direction, at, 'latency') ?? [],
+  );
+  return [...new Set(sets)]
+    .filter(({ event: { latency } }) => latency >= SLOW_FACTOR * usual && matters(latency, span))
     .flatMap((set) => (isInTime(set, span) ? commandBehind(query, set) : []));
 }
 
@@ -319,10 +315,10 @@ export function diskFaults(
   span: WaitSpan,
   kinds: readonly DiskFault['type'][],
 ): Cause[] {
-  const isOurs = having({ node });
+  const isOnNode = having({ node });
   return [
-    last(query, 'disk/fault-set', span.from, isOurs),
-    ...during(query, 'disk/fault-set', { ...span, from: span.from + 1 }, isOurs),
+    last(query, 'disk/fault-set', span.from, isOnNode),
+    ...during(query, 'disk/fault-set', { ...span, from: span.from + 1 }, isOnNode),
   ].flatMap((set) =>
     set !== null &&
     isInTime(set, span) &&

@@ -11,11 +11,11 @@ import type { World } from '../../../state/world.ts';
 /** Returns the `World` with the zones and latencies as of `at`. Commands at exactly `at` count only if before record `n`. */
 export function withZonesAt(query: Query, at: Micros, n = Infinity): World {
   const { world } = query;
-  const after = (first: Geography, span: Interval, before: number): Geography =>
+  const replay = (first: Geography, span: Interval, before: number): Geography =>
     during(query, 'command/given', span, (given) => given.n < before)
       .map(({ event }) => event.command)
       .reduce(geographyAfter, first);
   const blank = { labels: {}, distances: [] };
-  if (after(blank, { from: at, to: world.at }, Infinity) === blank) return world;
-  return { ...world, geography: after(firstGeography(world.cluster), { from: 0, to: at }, n) };
+  if (replay(blank, { from: at, to: world.at }, Infinity) === blank) return world;
+  return { ...world, geography: replay(firstGeography(world.cluster), { from: 0, to: at }, n) };
 }

@@ -109,26 +109,21 @@ function requestsAhead(query: Query, record: JournalRecord, count: number): Caus
       {
         count,
         store: nodeName(store),
-        share:
-          region === null
-            ? 'unknown'
-            : count === 1
-              ? 'one'
-              : region.count === count
-                ? 'all'
-                : 'some',
+        share: extentOf(region, count),
         region: region?.id ?? 0,
         part: region?.count ?? 0,
       },
     ),
     senders,
   ]);
-  return [
-    withClaims(
-      cause(['crowd', 'queue'], record, sentence, () => commands),
-      { type: 'queued', n: record.n, count, region, load },
-    ),
-  ];
+  const crowd = cause(['crowd', 'queue'], record, sentence, () => commands);
+  return [withClaims(crowd, { type: 'queued', n: record.n, count, region, load })];
+}
+
+function extentOf(share: RequestShare | null, total: number): string {
+  if (share === null) return 'unknown';
+  if (total === 1) return 'one';
+  return share.count === total ? 'all' : 'some';
 }
 
 /** Describes the requests that filled a store's queue when the store rejected another request. */
@@ -136,10 +131,10 @@ export function fullQueue(query: Query, refused: JournalRecord): Cause[] {
   const store = refused.id.node;
   const newest = last(query, 'cpu/queued', refused, having({}, store));
   if (newest === null) return [];
-  const isSince = ({ id, n }: JournalRecord): boolean =>
+  const isLater = ({ id, n }: JournalRecord): boolean =>
     id.node === store && newest.n < n && n < refused.n;
   const gone = (['cpu/served', 'cpu/dropped'] as const).flatMap((type) =>
-    during(query, type, { from: newest.at, to: refused.at }, isSince),
+    during(query, type, { from: newest.at, to: refused.at }, isLater),
   );
   return requestsAhead(query, refused, newest.event.length - gone.length);
 }
@@ -193,10 +188,7 @@ export function timedOutInQueue(query: Query, place: number): Cause[] {
   if (queued === null) return [];
   const sentence = t(
     '{client} stopped waiting for a request that was held up in {store}’s queue.',
-    {
-      client: nodeName(queued.event.client),
-      store: nodeName(queued.id.node),
-    },
+    { client: nodeName(queued.event.client), store: nodeName(queued.id.node) },
   );
   const to = serviceStartOf(query, queued) ?? query.world.at;
   return [cause('fact', queued, sentence, () => whyQueued(query, queued, { from: queued.at, to }))];
@@ -238,10 +230,7 @@ export function writersOf(query: Query, copied: RecordOf<'cpu/copied'>): Cause[]
   return requestOf(query, operationOfCall(query, client, request, proposed), proposed);
 }
 
-/**
- * Describes the writes that were ahead of a raw write at its key's latch, at the time of `record`. The result is empty
- * if fewer than two were ahead.
- */
+/** Describes the writes ahead of a raw write at its key's latch when `record` was written, if there were two or more. */
 export function latchQueue(
   query: Query,
   sent: SendRecord | null,
@@ -260,10 +249,6 @@ export function latchQueue(
     ),
     senders,
   ]);
-  return [
-    withClaims(
-      cause(['crowd', 'latch'], record, sentence, () => commands),
-      { type: 'latched', sent: sent.n, at: record.at, count, load },
-    ),
-  ];
+  const crowd = cause(['crowd', 'latch'], record, sentence, () => commands);
+  return [withClaims(crowd, { type: 'latched', sent: sent.n, at: record.at, count, load })];
 }

@@ -56,10 +56,8 @@ export function forcedLeadership(query: Query, forced: RecordOf<'raftstore/leade
     '{store} forced its leadership of Region {region} without {failed}, for an unsafe recovery.',
     { store: nodeName(forced.id.node), region, failed: nodeNames(failed.map(storeNode)) },
   );
-  return withClaims(
-    cause('elected', forced, sentence, () => whyRecovering(query, forced)),
-    ledClaim({ store: forced.id.node, region }, forced.at),
-  );
+  const elected = cause('elected', forced, sentence, () => whyRecovering(query, forced));
+  return withClaims(elected, ledClaim({ store: forced.id.node, region }, forced.at));
 }
 
 /** Explains why this store stopped being a force leader at exactly `at`, or returns null if it did not. */
@@ -95,8 +93,8 @@ export function forceOrder(
 export const lastPlanFor = (query: Query, region: RegionId, limit: Limit): StageRecord | null =>
   last(query, 'pd/recovery-stage', limit, ({ event }) =>
     event.plans.some(({ force = [], demote = [], bury = [], create = [], salvage = [] }) => {
-      const made = [...create, ...salvage.flatMap(({ regions }) => regions)];
-      return [...force, ...demote, ...bury, ...made.map(({ id }) => id)].includes(region);
+      const created = [...create, ...salvage.flatMap(({ regions }) => regions)];
+      return [...force, ...demote, ...bury, ...created.map(({ id }) => id)].includes(region);
     }),
   );
 

@@ -52,12 +52,10 @@ export function refusalCauses(query: Query, calls: readonly TraceSpan[]): Cause[
   const keys = all.map(
     (each) => `${each.id.node} ${factsOf(query, each).hidden ?? each.event.error.type}`,
   );
-  return [...new Set(keys)].map((key) =>
-    refusalCause(
-      query,
-      all.filter((_, i) => keys[i] === key),
-    ),
-  );
+  return [...new Set(keys)].map((key) => {
+    const alike = all.filter((_, i) => keys[i] === key);
+    return refusalCause(query, alike);
+  });
 }
 
 /**

@@ -49,12 +49,8 @@ function whyGap(query: Query, key: Bytes, before: JournalRecord): Cause[] {
   const sentence = t(
     'PD had forgotten the key’s Region during an unsafe recovery, and no survivor had reported in its place.',
   );
-  return [
-    cause('recovery-effect', forgotten, sentence, () => [
-      ...whyRecovering(query, forgotten),
-      ...silent,
-    ]),
-  ];
+  const because = (): Cause[] => [...whyRecovering(query, forgotten), ...silent];
+  return [cause('recovery-effect', forgotten, sentence, because)];
 }
 
 /** Explains why a Region's leader had not yet reported the Region's current state to PD. */
@@ -81,12 +77,8 @@ export function whyUnreported(query: Query, region: RegionId, before: JournalRec
     store: nodeName(store),
     region,
   });
-  return [
-    withClaims(
-      cause(['unreported', region], before, sentence, () => causes),
-      ledClaim({ store, region }, at),
-    ),
-  ];
+  const unreported = cause(['unreported', region], before, sentence, () => causes);
+  return [withClaims(unreported, ledClaim({ store, region }, at))];
 }
 
 /** Returns a cause if PD was still routing clients to a Region that had already been merged away. */

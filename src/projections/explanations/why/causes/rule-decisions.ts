@@ -37,10 +37,7 @@ import type { OpLifetime } from '../../../topics/trace/critical-path.ts';
 import { statementOf } from '../answer/statements.ts';
 import { hasFinding } from '../../../topics/rules/rule-words.ts';
 
-/**
- * The rule verdicts that make a store reject a request. Those that abort a transaction are listed before those that
- * only delay it.
- */
+/** The verdicts that make a store reject a request. Those that abort a transaction come before those that delay it. */
 const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
   ['txn/write-conflict', true],
   ['txn/self-rolled-back', true],
@@ -115,18 +112,11 @@ export function voteDecision(
   record: RecordOf<'raft/voted' | 'raft/vote-ignored'>,
 ): AnswerRoot {
   const isGranted = record.event.type === 'raft/voted' && record.event.granted;
-  return verdictAnswer(
-    query,
-    record,
-    statementOf(query, record),
-    decisiveVerdict(verdictsIn(record), isGranted),
-  );
+  const verdict = decisiveVerdict(verdictsIn(record), isGranted);
+  return verdictAnswer(query, record, statementOf(query, record), verdict);
 }
 
-/**
- * Describes the rule decision behind an event. If the event is the sending or arrival of a reply, this looks for the
- * decision of the node that replied.
- */
+/** Describes the rule decision behind an event. For a reply's sending or arrival, that is the replier's decision. */
 export function decisionBehind(query: Query, record: JournalRecord): AnswerRoot | null {
   const { event } = record;
   if (event.type === 'network/sent') return decisionInReply(query, { ...record, event });
@@ -145,7 +135,7 @@ export function decisionBehind(query: Query, record: JournalRecord): AnswerRoot 
  */
 function decisionInReply(query: Query, reply: SendRecord): AnswerRoot | null {
   const { to, message } = reply.event;
-  const isAboutIt = ({ event }: JournalRecord): boolean => {
+  const matchesReply = ({ event }: JournalRecord): boolean => {
     if (message.type === 'raft') {
       const { msgType, to: peer } = message.message;
       if (event.type === 'raft/voted')
@@ -170,7 +160,7 @@ function decisionInReply(query: Query, reply: SendRecord): AnswerRoot | null {
       (!('key' in request) || request.key === event.key)
     );
   };
-  const record = inputOf(query, reply).find(isAboutIt);
+  const record = inputOf(query, reply).find(matchesReply);
   return record === undefined ? null : decisionAnswer(query, record);
 }
 

@@ -40,10 +40,7 @@ import { lastPlanFor, stageCause } from './recovery.ts';
 import { changeOf } from '../../../topics/cluster/past-settings.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
-/**
- * Finds the newest command that PD accepted and that matches `wanted`. If a command omits a field, such as the store,
- * it matches any value of that field.
- */
+/** Finds the newest command that PD accepted and that matches `wanted`. Omitted fields match any value. */
 export function whyConfigured(
   query: Query,
   limit: Limit,
@@ -75,17 +72,14 @@ export function whyLabeled(query: Query, limit: Limit, store: StoreId): Cause[] 
   return set.length > 0 ? set : commandCause(joinOf(query, limit, store));
 }
 
-/**
- * Finds what ordered the Region change that `record` belongs to: a PD operator, an unsafe recovery, or a user's command
- * to the store.
- */
+/** Finds what ordered the Region change behind `record`: a PD operator, an unsafe recovery or a user's command. */
 export function whyOrdered(query: Query, region: RegionId, record: JournalRecord | null): Cause[] {
   if (record === null) return [];
   const { event } = record;
   const planned = (test: (plan: OperatorPlan) => boolean): Cause[] => {
-    const isOurs = (plan: OperatorPlan): boolean => plan.regionId === region && test(plan);
+    const matches = (plan: OperatorPlan): boolean => plan.regionId === region && test(plan);
     const created = last(query, 'pd/operator-created', record, (each) =>
-      isOurs(each.event.operator),
+      matches(each.event.operator),
     );
     return created === null ? [] : [operatorCause(query, created)];
   };
@@ -135,7 +129,7 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
     during(query, 'pd/region-learned', { from: 0, to: at })
       .map(({ event }) => event.region)
       .filter(({ id }) => id === region);
-  const ruled = (test: (rule: PlacementRule) => boolean): Cause[] => {
+  const ruleCommands = (test: (rule: PlacementRule) => boolean): Cause[] => {
     const keys = reports().at(-1);
     return (last(query, 'pd/config-changed', at)?.event.rules ?? query.world.pd.rules)
       .filter((group) => keys !== undefined && overlap(group, keys) && group.rules.some(test))
@@ -160,7 +154,7 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
     case 'slow-store':
       return whySlow(query, reason.store, at);
     case 'role':
-      return ruled(({ role }) => role === reason.role);
+      return ruleCommands(({ role }) => role === reason.role);
     case 'rule-bounds':
       return reason.groups.flatMap((id) =>
         name === 'rule-split-region'
@@ -176,14 +170,14 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
     case 'too-many': {
       // Either the configured replica count changed, or a membership change left the Region with a different count. Blame
       // whichever came later.
-      const isDefault = ruled(({ role }) => role !== 'learner').length === 0;
+      const isDefault = ruleCommands(({ role }) => role !== 'learner').length === 0;
       const set = isDefault ? whySet(query, at, 'replication.max-replicas') : [];
-      const wanted = [...ruled(() => true), ...set];
+      const wanted = [...ruleCommands(() => true), ...set];
       const healthy = reports().findLast(({ peers }) => peers.length === reason.want);
-      const turn =
+      const change =
         healthy && changes().find(({ event }) => event.to.epoch.confVer > healthy.epoch.confVer);
-      const isTurn = turn !== undefined && wanted.every(({ record }) => record.n < turn.n);
-      return isTurn ? whyOrdered(query, region, turn) : wanted;
+      const isLater = change !== undefined && wanted.every(({ record }) => record.n < change.n);
+      return isLater ? whyOrdered(query, region, change) : wanted;
     }
     case 'small':
       return whySet(query, at, 'schedule.max-merge-region-keys');
@@ -275,8 +269,8 @@ export function whySplitRequested(
 
 /** Explains why the source Region of a merge froze: its last PrepareMerge before `before`, and who ordered it. */
 export function whyFrozen(query: Query, source: RegionId, before: JournalRecord): Cause[] {
-  const isOurs = having({ region: source, command: 'prepare-merge' });
-  const proposed = last(query, 'raftstore/admin-proposed', before, isOurs);
+  const matches = having({ region: source, command: 'prepare-merge' });
+  const proposed = last(query, 'raftstore/admin-proposed', before, matches);
   if (proposed === null) return [];
   const sentence = t(
     '{store} proposed PrepareMerge as entry {index}, which freezes Region {source}.',
@@ -287,8 +281,8 @@ export function whyFrozen(query: Query, source: RegionId, before: JournalRecord)
 
 /** Explains a merge by citing the CommitMerge that absorbed `source` and the PrepareMerge that preceded it. */
 export function whyMerged(query: Query, source: RegionId, before: JournalRecord): Cause[] {
-  const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
-  const proposed = last(query, 'raftstore/admin-proposed', before, isOurs);
+  const matches = having({ command: 'commit-merge', detail: `r${source}` });
+  const proposed = last(query, 'raftstore/admin-proposed', before, matches);
   if (proposed === null) return whyFrozen(query, source, before);
   const { id, event } = proposed;
   const sentence = t(
@@ -300,27 +294,26 @@ export function whyMerged(query: Query, source: RegionId, before: JournalRecord)
 
 /** Explains the rollback of a merge, which happens when the target Region changed after the source froze. */
 export function whyRolledBack(query: Query, source: RegionId, before: JournalRecord): Cause[] {
-  const doubted = last(query, 'raftstore/merge-doubted', before, having({ region: source }));
-  if (doubted === null) return [];
-  const { target } = doubted.event;
+  const mismatch = last(query, 'raftstore/merge-doubted', before, having({ region: source }));
+  if (mismatch === null) return [];
+  const { target } = mismatch.event;
   const effect = t('{store} saw that Region {target} had changed since Region {source} froze', {
-    store: nodeName(doubted.id.node),
+    store: nodeName(mismatch.id.node),
     target,
     source,
   });
-  const decision = ruleStatus(query, 'raftstore/merge-target-unchanged', doubted);
-  return [
-    { ...effectCause('fact', doubted, effect, () => whyChanged(query, target, doubted)), decision },
-  ];
+  const decision = ruleStatus(query, 'raftstore/merge-target-unchanged', mismatch);
+  const because = (): Cause[] => whyChanged(query, target, mismatch);
+  return [{ ...effectCause('fact', mismatch, effect, because), decision }];
 }
 
 /** Explains the last change to a Region before `before`: a split, a membership change, or a step of a merge. */
 export function whyChanged(query: Query, region: RegionId, before: JournalRecord): Cause[] {
-  const isOurs = having({ region });
-  const split = last(query, 'raftstore/region-split', before, isOurs);
-  const changed = last(query, 'raftstore/region-changed', before, isOurs);
-  const frozen = last(query, 'raftstore/merge-prepared', before, isOurs);
-  const thawed = last(query, 'raftstore/merge-rolled-back', before, isOurs);
+  const matches = having({ region });
+  const split = last(query, 'raftstore/region-split', before, matches);
+  const changed = last(query, 'raftstore/region-changed', before, matches);
+  const frozen = last(query, 'raftstore/merge-prepared', before, matches);
+  const thawed = last(query, 'raftstore/merge-rolled-back', before, matches);
   const merged = last(query, 'raftstore/region-merged', before, ({ event }) =>
     [event.region, event.source.id].includes(region),
   );
@@ -351,12 +344,8 @@ function frozenCause(query: Query, frozen: RecordOf<'raftstore/merge-prepared'>)
   const { region } = frozen.event;
   const effect = t('Region {region} was frozen for a merge', { region });
   const decision = ruleStatus(query, 'raftstore/merge-freezes-source', frozen);
-  return {
-    ...effectCause('frozen', firstOf(query, frozen), effect, () =>
-      whyFrozen(query, region, frozen),
-    ),
-    decision,
-  };
+  const because = (): Cause[] => whyFrozen(query, region, frozen);
+  return { ...effectCause('frozen', firstOf(query, frozen), effect, because), decision };
 }
 
 /** Explains why a Region is currently frozen for a merge. */

@@ -42,10 +42,6 @@ export function transferAt(query: Query, leader: ReplicaRef, record: JournalReco
     store: nodeName(leader.store),
     heir: nodeName(successor),
   });
-  return [
-    withClaims(
-      cause('transfer', started, sentence, because),
-      wasClaim(stateAtRecord(query, started)),
-    ),
-  ];
+  const transfer = cause('transfer', started, sentence, because);
+  return [withClaims(transfer, wasClaim(stateAtRecord(query, started)))];
 }

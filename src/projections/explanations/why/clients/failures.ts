@@ -22,11 +22,11 @@ type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
 
 /** Collects the causes of an operation's outcome: what it waited for, why it failed, and who requested it. */
-export function journeyCauses(query: Query, journey: TracedOp | null): Cause[] {
-  if (journey === null) return [];
-  const waits = longestFirst(journey.delays).map((each) => each.cause);
-  const found = [...whyFailed(query, journey), ...waits, ...journey.causes];
-  return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(query, journey.op)];
+export function journeyCauses(query: Query, traced: TracedOp | null): Cause[] {
+  if (traced === null) return [];
+  const waits = longestFirst(traced.delays).map((each) => each.cause);
+  const found = [...whyFailed(query, traced), ...waits, ...traced.causes];
+  return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(query, traced.op)];
 }
 
 /** Finds the causes of a failure other than a timeout, such as a conflict or a lost write. */
@@ -63,11 +63,11 @@ export function whyFailed(query: Query, { op, ended, causes, delays }: TracedOp)
 
 /** Finds the request that advanced the GC safe point to `safePoint`. */
 function whyCollected(query: Query, safePoint: number, before: JournalRecord): Cause[] {
-  const asking = last(query, 'network/sent', before, ({ event: { message } }) => {
+  const request = last(query, 'network/sent', before, ({ event: { message } }) => {
     const call = message.type === 'pd-request' ? message.call : null;
     return call?.type === 'advance-txn-safe-point' && call.target === safePoint;
   });
-  return requestOf(query, asking && operationOfMessage(query, asking));
+  return requestOf(query, request && operationOfMessage(query, request));
 }
 
 /**
@@ -94,7 +94,7 @@ function heldSafePoint(query: Query, ended: Ended): Cause[] {
 /** Explains why a statement found no open transaction: either its client crashed, or the preceding `begin` failed. */
 function whyNoTransaction(query: Query, ended: Ended): Cause[] {
   const client = ended.id.node;
-  const edge = last(
+  const boundary = last(
     query,
     'client/op-ended',
     ended,
@@ -103,12 +103,12 @@ function whyNoTransaction(query: Query, ended: Ended): Cause[] {
       ['begin', 'commit', 'rollback', 'move'].includes(request.type) &&
       (outcome.status !== 'failed' || outcome.why.type !== 'no-transaction'),
   );
-  if (edge?.event.request.type !== 'begin') return [];
-  const { op, outcome } = edge.event;
-  if (outcome.status === 'ok') return deathOf(query, client, { from: edge.at, to: ended.at });
+  if (boundary?.event.request.type !== 'begin') return [];
+  const { op, outcome } = boundary.event;
+  if (outcome.status === 'ok') return deathOf(query, client, { from: boundary.at, to: ended.at });
   const sentence = t('Operation {op} had failed before it.', { op });
   return [
-    cause('earlier-failure', edge, sentence, () => journeyCauses(query, journeyOf(query, op))),
+    cause('earlier-failure', boundary, sentence, () => journeyCauses(query, journeyOf(query, op))),
   ];
 }
 
@@ -180,13 +180,7 @@ function removalOf(query: Query, startTs: number, before: JournalRecord) {
   const record = settled ?? expiryOf(query, startTs, before)?.record ?? null;
   const encounter =
     settled ?? (record && last(query, 'client/lock-met', record, having({ lockTs: startTs })));
-  return (
-    record &&
-    encounter && {
-      record,
-      client: encounter.id.node,
-      key: encounter.event.key,
-      op: encounter.event.op,
-    }
-  );
+  if (!record || !encounter) return null;
+  const { key, op } = encounter.event;
+  return { record, client: encounter.id.node, key, op };
 }

@@ -56,14 +56,11 @@ interface KeyHistory {
   readonly locks: readonly LockChange[];
 }
 
-/**
- * Explains a key's value or lock. Without `space`, the transactional key is preferred. If a raw key of the same name
- * has a value too, it is described afterward.
- */
+/** Explains a key's value or lock. Without `space`, the transactional key comes first, then any raw key of that name. */
 export function whyKey(query: Query, key: Bytes, space?: 'raw'): Explanation {
   const raw = keyHistoryOf(query, 'raw', key);
   const txn = space === 'raw' ? null : keyHistoryOf(query, 'txn', key);
-  const main = txn !== null && weightOf(query, txn) >= weightOf(query, raw) ? txn : raw;
+  const main = txn !== null && activityOf(query, txn) >= activityOf(query, raw) ? txn : raw;
   const lock = lockIn(main);
   const topic = lock === null ? valueTopic(query, main) : lockTopic(query, main, lock);
   const hasRawDuplicate = main !== raw && typeof raw.stored?.value === 'string';
@@ -88,7 +85,7 @@ const keyHistoryOf = (query: Query, space: KeySpace, key: Bytes): KeyHistory => 
  * Scores a key's activity, so that `whyKey` can choose between the raw and the transactional key of that name. The
  * score is 2 if the key was written or is locked, 1 if a write was only attempted, and 0 otherwise.
  */
-function weightOf(query: Query, found: KeyHistory): number {
+function activityOf(query: Query, found: KeyHistory): number {
   if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
   return attemptOn(query, found) === null ? 0 : 1;
 }
@@ -166,21 +163,18 @@ function valueWords({ space, key: bytes, stored }: KeyHistory, value: Bytes | nu
 /** Reports the versions of the key that garbage collection removed. Nothing else removes individual versions. */
 function gcAnswers(query: Query, { space, key }: KeyHistory): AnswerRoot[] {
   if (space === 'raw') return [];
-  const versions = soFar(query, 'mvcc/write-written', having({ key })).filter(({ event }) =>
+  const versions = allOf(query, 'mvcc/write-written', having({ key })).filter(({ event }) =>
     isVersion(event),
   );
-  const stamps = new Set(versions.map(({ event }) => Number(event.commitTs)));
-  const removals = soFar(query, 'mvcc/write-removed', having({ key })).filter(({ event }) =>
-    stamps.has(Number(event.commitTs)),
+  const timestamps = new Set(versions.map(({ event }) => Number(event.commitTs)));
+  const removals = allOf(query, 'mvcc/write-removed', having({ key })).filter(({ event }) =>
+    timestamps.has(Number(event.commitTs)),
   );
   const removed = new Set(removals.map(({ event }) => Number(event.commitTs)));
-  const applied = changesOf(
-    query,
-    boundOf(space, key),
-    withEntries(query, removals, () => ({})),
-  ).at(-1)?.applied;
+  const entries = withEntries(query, removals, () => ({}));
+  const applied = changesOf(query, boundOf(space, key), entries).at(-1)?.applied;
   if (applied === undefined) return [];
-  const hasNewest = removed.has(Math.max(...stamps));
+  const hasNewest = removed.has(Math.max(...timestamps));
   const sentence = t(
     'Garbage collection has removed {hasNewest, select, true {its tombstone{older, plural, =0 {} one { and # older version} other { and # older versions}}} other {{older, plural, one {# older version} other {# older versions}}}}.',
     { hasNewest, older: removed.size - Number(hasNewest) },
@@ -223,11 +217,8 @@ function unwritten(query: Query, found: KeyHistory): Origin {
         request: requestWords(attempt.request),
       })
     : t('No write to it has taken effect.');
-  return {
-    causes: [],
-    claims: [{ type: 'unwritten', space: found.space, key: found.key }],
-    remark,
-  };
+  const { space, key } = found;
+  return { causes: [], claims: [{ type: 'unwritten', space, key }], remark };
 }
 
 function loggedOrigin(query: Query, found: KeyHistory, write: KeyWrite): Origin {
@@ -289,7 +280,7 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
 function destroyedOrigin(query: Query, found: KeyHistory, write?: KeyWrite): Origin | null {
   const { space, key, stored } = found;
   if (space === 'raw' || typeof stored?.value === 'string') return null;
-  const since = soFar(query, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
+  const since = allOf(query, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
   const all = since.filter(({ event }) => isInRange(key, event));
   // The range may have been destroyed on another store, whose snapshot then spread the loss to this one.
   const record = all.find(({ id }) => id.node === stored?.store) ?? all[0];
@@ -371,7 +362,7 @@ function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
   const changes = lockingEntries(surviving(found.locks), startTs);
   const taken = changes.filter((change) => lockingOpOf(query, change) !== null);
   const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
-  const lockRequests = soFar(query, type, having({ startTs })).filter(({ event }) =>
+  const lockRequests = allOf(query, type, having({ startTs })).filter(({ event }) =>
     event.keys.includes(key),
   );
   const op = taken[0] === undefined ? onlyOperation(lockRequests) : lockingOpOf(query, taken[0]);
@@ -428,7 +419,7 @@ function blockedRead(query: Query, found: KeyHistory): AnswerRoot[] {
   const { key, locks } = found;
   const lockTs = (lockIn(found) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
   if (lockTs === undefined) return [];
-  const blocked = soFar(query, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
+  const blocked = allOf(query, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
   return [
     blocked && decisionAnswer(query, blocked),
     expiryOf(query, lockTs, query.world.at),
@@ -447,10 +438,7 @@ interface Change {
 }
 
 interface KeyWrite extends Change {
-  /**
-   * The value written, or null for a delete. A long value has a separate journal record, and this is undefined if that
-   * record has been dropped.
-   */
+  /** The value written: null for a delete, or undefined if it is a long value whose separate record was dropped. */
   readonly value: Bytes | null | undefined;
   /** The start timestamp of the transaction that wrote this version. It is null for a raw write or a range delete. */
   readonly startTs: PlainTs | null;
@@ -463,7 +451,7 @@ interface LockChange extends Change {
 }
 
 /** Returns the records of the given type up to the moment in question, oldest first. */
-function soFar<T extends LoomEvent['type']>(
+function allOf<T extends LoomEvent['type']>(
   query: Query,
   type: T,
   test?: (record: RecordOf<T>) => boolean,
@@ -472,10 +460,7 @@ function soFar<T extends LoomEvent['type']>(
   return during(query, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
 }
 
-/**
- * Returns the writes to a key, oldest first. Writing the same value again counts as a write. A range delete counts only
- * if the key had a value.
- */
+/** Returns a key's writes, oldest first, including no-op rewrites. A range delete counts only if it removed a value. */
 function writesOf(query: Query, space: KeySpace, key: Bytes): KeyWrite[] {
   let hasValue = false;
   const all = space === 'raw' ? rawWrites(query, key) : txnWrites(query, key);
@@ -487,9 +472,9 @@ function writesOf(query: Query, space: KeySpace, key: Bytes): KeyWrite[] {
 }
 
 function rawWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
-  const entries = soFar(query, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
+  const entries = allOf(query, 'raftstore/entries-taken').flatMap(({ event }) => event.entries);
   const contents = new Map(entries.map(({ digest, content }) => [digest, content]));
-  return soFar(query, 'raftstore/applied').flatMap((applied) => {
+  return allOf(query, 'raftstore/applied').flatMap((applied) => {
     const content = applied.event.refused ? undefined : contents.get(applied.event.digest);
     const value = content && rawValueIn(content, key);
     const isRange = content?.type === 'delete-range';
@@ -510,9 +495,9 @@ function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined
 function txnWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
   // Skip rows with a GC fence, which are not new versions. A rollback sets the fence when it rewrites an old version
   // that has the same timestamp.
-  const rows = soFar(query, 'mvcc/write-written', having({ key, gcFence: null }));
+  const rows = allOf(query, 'mvcc/write-written', having({ key, gcFence: null }));
   const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
-  const values = soFar(query, 'mvcc/value-written', having({ key }));
+  const values = allOf(query, 'mvcc/value-written', having({ key }));
   const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
   return withEntries(query, [...versions, ...rangeDeletes(query, key)], ({ event }) => {
     if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
@@ -528,8 +513,8 @@ function txnWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
  */
 function lockChangesOf(query: Query, key: Bytes): LockChange[] {
   const records = [
-    ...soFar(query, 'mvcc/lock-written', having({ key })),
-    ...soFar(query, 'mvcc/lock-removed', having({ key })),
+    ...allOf(query, 'mvcc/lock-written', having({ key })),
+    ...allOf(query, 'mvcc/lock-removed', having({ key })),
     ...rangeDeletes(query, key),
   ];
   const changes = withEntries(query, records, ({ event }) => ({
@@ -539,7 +524,7 @@ function lockChangesOf(query: Query, key: Bytes): LockChange[] {
 }
 
 const rangeDeletes = (query: Query, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
-  soFar(query, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
+  allOf(query, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
 
 /**
  * Pairs each MVCC record with the log entry that caused it. A store reports an entry's rows just before it reports the
@@ -611,9 +596,7 @@ function onlyOperation(records: readonly { event: { op: number } }[]): number | 
   return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
 }
 
-/**
- * Returns the value that a request would write to the key: null for a delete, or undefined if it writes nothing there.
- */
+/** Returns the value that a request would write to the key: null for a delete, or undefined for no write. */
 function valueWrittenBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
   if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
   if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
@@ -622,19 +605,16 @@ function valueWrittenBy(request: ClientRequest, key: Bytes): Bytes | null | unde
   return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
 }
 
-/**
- * Infers which operation made a write after the journal has dropped the write's messages. Returns null unless exactly
- * one operation matches.
- */
+/** Infers which operation made a write whose messages were dropped. Returns null unless exactly one matches. */
 function inferOperation(
   query: Query,
   key: Bytes,
   { applied, value, startTs }: KeyWrite,
 ): number | null {
   if (startTs !== null)
-    return onlyOperation(soFar(query, 'client/txn-prewriting', having({ startTs })));
+    return onlyOperation(allOf(query, 'client/txn-prewriting', having({ startTs })));
   const client = proposalOf(query, applied)?.event.client;
-  const started = soFar(
+  const started = allOf(
     query,
     'client/op-started',
     ({ n, id }) => id.node === client && n < applied.n,
@@ -647,12 +627,12 @@ function inferOperation(
  * no write prove that the key was never written.
  */
 function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
-  if (!hasFullHistory(query) || soFar(query, 'raftstore/store-bootstrapped').length === 0)
+  if (!hasFullHistory(query) || allOf(query, 'raftstore/store-bootstrapped').length === 0)
     return false;
   // The journal drops old records type by type, starting with the most frequent. So check that the `entries-taken`
   // records still go back to the first election.
-  const taken = soFar(query, 'raftstore/entries-taken');
-  if (taken[0]?.at !== soFar(query, 'raft/became-leader')[0]?.at) return false;
+  const taken = allOf(query, 'raftstore/entries-taken');
+  if (taken[0]?.at !== allOf(query, 'raft/became-leader')[0]?.at) return false;
   const named = taken
     .flatMap(({ event }) => event.entries)
     .filter(({ content }) =>
@@ -660,7 +640,7 @@ function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
         ? writesIn(content).some(([each]) => each === key)
         : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
     );
-  const applied = soFar(query, 'raftstore/applied').filter(({ event }) => event.refused !== true);
+  const applied = allOf(query, 'raftstore/applied').filter(({ event }) => event.refused !== true);
   const [first] = applied;
   const isFromStart =
     !first ||
@@ -668,7 +648,7 @@ function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
       first.event.index === RAFT_INIT_LOG_INDEX + 1);
   // A commit may write just a Lock record, which leaves the value unchanged. Count write records of every type, so that
   // such a commit is not mistaken for a gap in the journal.
-  const rows = soFar(query, 'mvcc/write-written', having({ key }));
+  const rows = allOf(query, 'mvcc/write-written', having({ key }));
   const seen = withEntries(query, rows, () => ({})).map((row) => row.applied.event.digest);
   const ran = new Set(applied.map(({ event }) => event.digest));
   return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));

@@ -30,10 +30,7 @@ import { awaitedKey, longestFirst } from '../waits/path-segments.ts';
 /** Heartbeats are sent every half TTL, so a much shorter delay cannot make a lock expire. */
 const MIN_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
 
-/**
- * Explains why a transaction's primary lock had expired by the time of the record `found`. Causes involving its
- * heartbeats come first.
- */
+/** Explains why a transaction's primary lock had expired by the record `found`. Heartbeat problems come first. */
 export function whyExpired(query: Query, startTs: number, found: JournalRecord): Cause[] {
   const heldUp = (span: Interval): Cause[] => ofKind(whyLocked(query, startTs, span), 'held-up');
   const until = { from: 0, to: found.at };
@@ -48,7 +45,7 @@ export function whyExpired(query: Query, startTs: number, found: JournalRecord):
     return heldUp(instantAt(found.at));
   // Check heartbeats only for a pessimistic transaction, because a small optimistic one sends none.
   const unrenewed = locking
-    ? [...lateHeartbeats(query, locking, span), ...oldAge(query, startTs, found)]
+    ? [...lateHeartbeats(query, locking, span), ...tooOld(query, startTs, found)]
     : [];
   const findings = [
     () => (unrenewed.length > 0 ? [...unrenewed, ...longPauses(query, client, span)] : []),
@@ -65,9 +62,9 @@ function renewalOf(query: Query, startTs: number, found: JournalRecord): Journal
   const extended = last(query, 'txn/ttl-extended', found, having({ startTs }));
   if (extended === null) return null;
   const since = { from: txnOf(query.world, startTs)?.begunAt ?? 0, to: extended.at };
-  const isIt = (sent: RecordOf<'network/sent'>): boolean =>
+  const isRenewal = (sent: RecordOf<'network/sent'>): boolean =>
     requestedTtl(sent, startTs) === extended.event.ttl;
-  return during(query, 'network/sent', since, isIt)[0] ?? extended;
+  return during(query, 'network/sent', since, isRenewal)[0] ?? extended;
 }
 
 /** Returns a cause for each kind of delay that significantly held up the lock's heartbeats, longest first. */
@@ -78,21 +75,17 @@ function lateHeartbeats(
 ): Cause[] {
   const spans = heartbeatSpans(query, { client, startTs }, span);
   const kinds = groupByTime(delaysIn(query, op, { client, spans }), awaitedKey);
-  const least = Math.max(MIN_DELAY, timeOf(kinds[0] ?? []) / 2);
+  const minTime = Math.max(MIN_DELAY, timeOf(kinds[0] ?? []) / 2);
   return kinds
-    .filter((delays) => timeOf(delays) >= least)
+    .filter((delays) => timeOf(delays) >= minTime)
     .map((delays) => {
       const [delay] = delays;
       const because = (): Cause[] =>
         longestFirst(delays)
           .slice(0, 2)
           .flatMap(({ cause }) => cause.because());
-      return effectCause(
-        ['unrenewed', delay.cost],
-        delay.cause.record,
-        obstacleWords(delay),
-        because,
-      );
+      const effect = obstacleWords(delay);
+      return effectCause(['unrenewed', delay.cost], delay.cause.record, effect, because);
     });
 }
 
@@ -126,7 +119,7 @@ function longPauses(query: Query, client: NodeId, span: Interval): Cause[] {
   });
 }
 
-function oldAge({ world }: Query, startTs: number, found: JournalRecord): Cause[] {
+function tooOld({ world }: Query, startTs: number, found: JournalRecord): Cause[] {
   const limit = microsOf(MAX_TXN_TTL);
   if (found.at - (txnOf(world, startTs)?.begunAt ?? found.at) <= limit) return [];
   const effect = t('a client stops renewing its locks once its transaction is {age} old', {

@@ -26,16 +26,16 @@ import { electionDecision } from '../causes/election-decision.ts';
 import { obstaclesTo } from '../causes/rule-decisions.ts';
 import { isHop } from '../waits/path-segments.ts';
 
-export function operationDetails(query: Query, journey: TracedOp): AnswerRoot[] {
-  const { op, client, ended, trace } = journey;
+export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
+  const { op, client, ended, trace } = traced;
   const found = operation(query.world, op);
   const sentence =
     ended === null
-      ? openWords(query, journey, found)
+      ? openWords(query, traced, found)
       : endedSentence(found ?? { ...ended.event, client, unseen: [] });
   const time = ended === null ? 0 : lengthOf(trace);
   const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
-  const root = answer(ended, sentence, () => journeyCauses(query, journey));
+  const root = answer(ended, sentence, () => journeyCauses(query, traced));
   const { fallback } = found ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
   const claims = servers.map((store): WhyClaim => ({ type: 'served', op, store, way: null }));
@@ -46,9 +46,9 @@ export function operationDetails(query: Query, journey: TracedOp): AnswerRoot[] 
     claims.push(wasClaim(stateAtRecord(query, refused)));
   return [
     { ...root, claims },
-    ...obstaclesTo(query, journey),
-    ...awaitedElection(query, journey),
-    ...howServed(query, journey),
+    ...obstaclesTo(query, traced),
+    ...awaitedElection(query, traced),
+    ...howServed(query, traced),
     ...(time === 0 ? [] : [took]),
   ];
 }
@@ -57,13 +57,13 @@ export function operationDetails(query: Query, journey: TracedOp): AnswerRoot[] 
  * Returns the causes in which to look for the rule responsible for a delay. If the delay was a wait for replication, they
  * also include how the store served the operation.
  */
-export function reasonsOf(query: Query, journey: TracedOp, delay: Delay): AnswerRoot[] {
+export function reasonsOf(query: Query, traced: TracedOp, delay: Delay): AnswerRoot[] {
   const { cost, cause, node, nodes, client, facts } = delay;
-  if (cost === 'leader') return [...awaitedElection(query, journey), cause];
+  if (cost === 'leader') return [...awaitedElection(query, traced), cause];
   const isAmongReplicas = isHop(delay) && facts.region !== undefined && !nodes.includes(client);
   const isFollowerPaused = cost === 'paused' && nodes[0] !== client && nodes[0] !== node;
   const isReplicating = cost === 'majority' || isAmongReplicas || isFollowerPaused;
-  return isReplicating ? [...howServed(query, journey), cause] : [cause];
+  return isReplicating ? [...howServed(query, traced), cause] : [cause];
 }
 
 /** Explains the election that an unfinished operation is waiting for, if its Region has no leader. */
@@ -74,14 +74,14 @@ function awaitedElection(query: Query, { op, ended }: TracedOp): AnswerRoot[] {
   return ruleAnswer === null ? [] : [ruleAnswer];
 }
 
-const named = ({ label, where }: TraceSpan): string =>
+const spanLabel = ({ label, where }: TraceSpan): string =>
   where === '' ? label : t('{label} ({where})', { label, where });
 
-function openWords({ world }: Query, journey: TracedOp, found: Operation | null): string {
-  const { op, started, death, trace, calls } = journey;
+function openWords({ world }: Query, traced: TracedOp, found: Operation | null): string {
+  const { op, started, death, trace, calls } = traced;
   const backoff = found?.waiting ?? null;
   const steps = [...calls.slice(-1).filter(({ isOpen }) => isOpen), ...leavesOf(trace).slice(-1)];
-  const client = nodeName(journey.client);
+  const client = nodeName(traced.client);
   const asking = t('Operation {op}: {client} asked to {request}', {
     op,
     client,
@@ -97,7 +97,7 @@ function openWords({ world }: Query, journey: TracedOp, found: Operation | null)
         })
       : steps.length === 0
         ? asking
-        : t('{asking}. It is now at: {step}', { asking, step: series(steps.map(named)) });
+        : t('{asking}. It is now at: {step}', { asking, step: series(steps.map(spanLabel)) });
   return asSentence(
     withHiddenCause(statement, found && blockingCauseOf(world, found, backoff?.error ?? null)),
   );
@@ -110,26 +110,26 @@ export function endedSentence(found: Ended): string {
   if (outcome === null) return '';
   // If the operation failed because its transaction lost a lock, report the lost lock instead of the error. Any other
   // problem that the operation ran into is described in a separate sentence.
-  const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
+  const isSeparate = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
   const result = endedWords(nodeName(found.client), {
     ...found,
     outcome,
-    setback: isApart ? null : setback,
+    setback: isSeparate ? null : setback,
   });
   const statement = t('Operation {op}: {result}', { op, result });
-  return asSentence(withHiddenCause(statement, isApart ? setback : null));
+  return asSentence(withHiddenCause(statement, isSeparate ? setback : null));
 }
 
 /** Describes how a store handled the operation: the log entry that a write became, or how a read was served. */
-function howServed(query: Query, journey: TracedOp): AnswerRoot[] {
-  const { op, ended, calls } = journey;
-  const servings = servingsOf(query, journey);
+function howServed(query: Query, traced: TracedOp): AnswerRoot[] {
+  const { op, ended, calls } = traced;
+  const servings = servingsOf(query, traced);
   const reads = servings.map((serving) => howRead(query, serving, servings.length > 1));
   if (operation(query.world, op)?.used !== undefined) return reads;
   const call = calls.at(-1);
   // Describe the entry only if the call succeeded or is still waiting. Otherwise, another leader's entry may have taken
   // its index by now.
-  if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
+  if (call === undefined || call.kind === 'failed' || traced.started.event.request.type === 'gc')
     return [];
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
   const proposed = handlingRecords(query, [call], 'raftstore/proposed').at(-1);

@@ -22,12 +22,12 @@ interface OperationHarm extends Harm {
   readonly question: string | null;
 }
 
-export function harmTo(query: Query, journey: TracedOp): OperationHarm | null {
-  const { ended } = journey;
+export function harmTo(query: Query, traced: TracedOp): OperationHarm | null {
+  const { ended } = traced;
   const own =
-    ended === null ? null : (lostWrite(query, journey, ended) ?? oldValue(query, journey, ended));
+    ended === null ? null : (lostWrite(query, traced, ended) ?? oldValue(query, traced, ended));
   if (own !== null) return own;
-  const judged = judgedFor(query, journey) ?? servedWrongly(query, journey);
+  const judged = violationFor(query, traced) ?? servedWrongly(query, traced);
   return judged && { ...judged, question: null };
 }
 
@@ -81,12 +81,12 @@ function oldValue(query: Query, { trace: span }: TracedOp, ended: Ended): Operat
 const readsOf = (query: Query, { calls }: TracedOp): RecordOf<'raftstore/read-served'>[] =>
   handlingRecords(query, calls, 'raftstore/read-served');
 
-function judgedFor(query: Query, journey: TracedOp): Harm | null {
+function violationFor(query: Query, traced: TracedOp): Harm | null {
   if (query.violations === undefined || query.violations.length === 0) return null;
-  const { op, client, trace: span, ended, calls } = journey;
+  const { op, client, trace: span, ended, calls } = traced;
   const entries = handlingRecords(query, calls, 'raftstore/proposed');
-  const records = [ended, ...entries, ...readsOf(query, journey)];
-  const startTs = transactionOf(query, journey);
+  const records = [ended, ...entries, ...readsOf(query, traced)];
+  const startTs = transactionOf(query, traced);
   return judgedHarm(query, (violation) => {
     const event = query.records.numbered(violation.record)?.event;
     const isOwn = event !== undefined && 'op' in event && event.op === op;
@@ -113,8 +113,8 @@ function transactionOf(
   return begun !== null && (begun.event.op === op || isInside) ? begun.event.startTs : null;
 }
 
-function servedWrongly(query: Query, journey: TracedOp): Harm | null {
-  const record = readsOf(query, journey).find(isOverturned);
+function servedWrongly(query: Query, traced: TracedOp): Harm | null {
+  const record = readsOf(query, traced).find(isOverturned);
   if (record === undefined) return null;
   const store = nodeName(record.id.node);
   return { record, effect: t('{store} answered a read that it should have refused', { store }) };

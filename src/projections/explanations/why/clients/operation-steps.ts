@@ -1,5 +1,4 @@
-// Builds the steps in the “Why?” summary of an operation: the first sign of trouble, the key events, and the outcome. A
-// `journey` is an operation together with its trace.
+// Builds the steps in the “Why?” summary of an operation: the first sign of trouble, the key events, and the outcome.
 
 import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
@@ -79,8 +78,8 @@ export function symptomOf(
   };
 }
 
-export function servedStep(query: Query, journey: TracedOp): SummaryStep | null {
-  const serving = servingsOf(query, journey).at(-1);
+export function servedStep(query: Query, traced: TracedOp): SummaryStep | null {
+  const serving = servingsOf(query, traced).at(-1);
   if (serving === undefined) return null;
   const { read, way, claim } = serving;
   const sentence = t(
@@ -110,17 +109,17 @@ const TURNING_POINTS: readonly CauseKind[] = [
 /** Returns the steps for a wait's key events, such as an election or a crash, most informative first. */
 export function turningPointsOf(
   query: Query,
-  journey: TracedOp,
+  traced: TracedOp,
   delay: Delay | null,
 ): SummaryStep[] {
   const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
-  const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
+  const others = [...traced.delays.map((each) => each.cause), ...traced.causes].filter(
     ({ kind }) => kind !== 'committed' || !delay?.gap,
   );
   const turns = [own, others].flatMap((causes) =>
     TURNING_POINTS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
   );
-  return [...turns.map(stepOf), ...lockEnd(query, journey, delay)];
+  return [...turns.map(stepOf), ...lockEnd(query, traced, delay)];
 }
 
 function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): SummaryStep[] {
@@ -133,15 +132,13 @@ function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): S
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
   // A read of the latest value has no start timestamp, so the lock is unchanged even though the status is `pushed`.
-  if (settled.event.status === 'pushed' && settled.event.startTs === 0)
-    return [
-      stepAt(
-        settled,
-        t('{client} learned that the lock’s owner had not committed, and read past the lock.', {
-          client: nodeName(client),
-        }),
-      ),
-    ];
+  if (settled.event.status === 'pushed' && settled.event.startTs === 0) {
+    const readPast = t(
+      '{client} learned that the lock’s owner had not committed, and read past the lock.',
+      { client: nodeName(client) },
+    );
+    return [stepAt(settled, readPast)];
+  }
   const sentence = t(
     '{status, select, committed {{client} learned that the lock’s owner had committed.} pushed {{client} pushed the lock’s owner to a later timestamp, and read on.} other {{client} found the lock expired or given up, and removed it.}}',
     { status: settled.event.status, client: nodeName(client) },
@@ -150,12 +147,12 @@ function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): S
 }
 
 /** Returns the summary's last step. With `isAboutTime`, a success after retries says which attempt worked. */
-export function endStepOf(query: Query, journey: TracedOp, isAboutTime = false): SummaryStep {
-  const { ended, death, calls } = journey;
-  const client = nodeName(journey.client);
+export function endStepOf(query: Query, traced: TracedOp, isAboutTime = false): SummaryStep {
+  const { ended, death, calls } = traced;
+  const client = nodeName(traced.client);
   if (death !== null) return stepAt(death, t('{client} died without an answer.', { client }));
   if (ended === null)
-    return stepNow(query, t('{client} is still waiting.', { client }), journey.client);
+    return stepNow(query, t('{client} is still waiting.', { client }), traced.client);
   const { request, outcome } = ended.event;
   const attempt = calls.filter(({ facts }) => facts.region !== undefined).length;
   const isSingle = ['put', 'get', 'delete', 'cas'].includes(request.type);

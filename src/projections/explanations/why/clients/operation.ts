@@ -92,52 +92,49 @@ interface OpFinding extends Partial<StepCandidates> {
 }
 
 export function whyOperation(query: Query, op: number): Explanation {
-  const journey = journeyOf(query, op);
-  return journey === null ? explainUnknown(query, op) : whyJourney(query, journey);
+  const traced = journeyOf(query, op);
+  return traced === null ? explainUnknown(query, op) : whyJourney(query, traced);
 }
 
 /** Explains a traced operation. With `isAboutTime`, the explanation leaves out what the operation read or wrote. */
-export function whyJourney(query: Query, journey: TracedOp, isAboutTime = false): Explanation {
-  const harm = explainHarm(query, journey);
+export function whyJourney(query: Query, traced: TracedOp, isAboutTime = false): Explanation {
+  const harm = explainHarm(query, traced);
   const finding =
     harm ??
-    explainFailure(query, journey) ??
-    explainMissedSafeTs(query, journey) ??
-    explainDelay(query, journey) ??
-    explainDetour(query, journey);
-  const usual = explanationOf(
-    query,
-    journey,
-    withShift(query, journey, finding) ?? explainUndelayed(query, journey),
-  );
-  return harm === null && !isAboutTime ? withValue(query, journey, usual) : usual;
+    explainFailure(query, traced) ??
+    explainMissedSafeTs(query, traced) ??
+    explainDelay(query, traced) ??
+    explainDetour(query, traced);
+  const shifted = withShift(query, traced, finding);
+  const usual = explanationOf(query, traced, shifted ?? explainUndelayed(query, traced));
+  return harm === null && !isAboutTime ? withValue(query, traced, usual) : usual;
 }
 
 /**
  * Extends the explanation of a stale read if clock skew changed its read timestamp. The skew becomes the main answer if
  * `finding` is null, and is otherwise added as a remark.
  */
-function withShift(query: Query, journey: TracedOp, finding: OpFinding | null): OpFinding | null {
-  const shift = shiftOf(query, journey, journey.to)?.cause;
+function withShift(query: Query, traced: TracedOp, finding: OpFinding | null): OpFinding | null {
+  const shift = shiftOf(query, traced, traced.to)?.cause;
   if (shift === undefined || finding?.turns?.some((turn) => turn?.n === shift.record.n))
     return finding;
   const roots = [...(finding?.roots ?? []), answer(null, '', () => [shift])];
   if (finding !== null)
     return { ...finding, roots, remarks: [...(finding.remarks ?? []), shift.sentence] };
   return {
-    ...decidedBy(query, journey, shift),
+    ...decidedBy(query, traced, shift),
     question: t('Which moment did this read see?'),
     roots,
   };
 }
 
 /** Explains a read that was not delayed, but had to go to another replica. */
-function explainDetour(query: Query, journey: TracedOp): OpFinding | null {
-  const detour = detourOf(query, journey);
+function explainDetour(query: Query, traced: TracedOp): OpFinding | null {
+  const detour = detourOf(query, traced);
   return (
     detour && {
-      ...decidedBy(query, journey, detour),
-      turns: [servedStep(query, journey)],
+      ...decidedBy(query, traced, detour),
+      turns: [servedStep(query, traced)],
       roots: [answer(null, '', () => [detour])],
     }
   );
@@ -156,24 +153,22 @@ function decidedBy(query: Query, { to }: TracedOp, cause: Cause): OpFinding {
 }
 
 /** Explains what a transaction spent its time on, from start to finish. */
-export function whyTook(query: Query, journey: TracedOp): Explanation {
-  const finding = explainDelay(query, journey) ?? timeShares(query, journey);
-  return explanationOf(query, journey, {
-    ...finding,
-    question: t('Where did this transaction’s time go?'),
-  });
+export function whyTook(query: Query, traced: TracedOp): Explanation {
+  const finding = explainDelay(query, traced) ?? timeShares(query, traced);
+  const question = t('Where did this transaction’s time go?');
+  return explanationOf(query, traced, { ...finding, question });
 }
 
-function explanationOf(query: Query, journey: TracedOp, finding: OpFinding): Explanation {
-  const { op, started, ended, to, delays } = journey;
-  const trace = { ...journey.trace, delayedUntil: Math.max(0, ...delays.map((each) => each.to)) };
-  const { question = questionOf(journey), reason, roots = [], claims = [] } = finding;
+function explanationOf(query: Query, traced: TracedOp, finding: OpFinding): Explanation {
+  const { op, started, ended, to, delays } = traced;
+  const trace = { ...traced.trace, delayedUntil: Math.max(0, ...delays.map((each) => each.to)) };
+  const { question = questionOf(traced), reason, roots = [], claims = [] } = finding;
   const remarks = [...distanceWords(query, trace), ...(finding.remarks ?? [])];
-  const { root = null, symptom = null, turns = [], end = endStepOf(query, journey) } = finding;
+  const { root = null, symptom = null, turns = [], end = endStepOf(query, traced) } = finding;
   const steps = chosenSteps({ root, symptom, turns, end });
   return {
     brief: { question, reason, trace: lengthOf(trace) > 0 ? trace : null, remarks, ...steps },
-    roots: [...operationDetails(query, journey), ...roots],
+    roots: [...operationDetails(query, traced), ...roots],
     grounds: finding.grounds,
     claims: [
       { type: 'took', op, from: started.at, to },
@@ -238,13 +233,13 @@ function requestStep(query: Query, { op, started, client }: TracedOp): SummarySt
 }
 
 /** Explains an operation that was affected by a violated guarantee, such as the loss of a confirmed write. */
-function explainHarm(query: Query, journey: TracedOp): OpFinding | null {
-  const harm = harmTo(query, journey);
+function explainHarm(query: Query, traced: TracedOp): OpFinding | null {
+  const harm = harmTo(query, traced);
   const culprit = harm && culpritFor(query, harm);
   if (harm === null || culprit === null) return null;
-  if (ofKind(whyFailed(query, journey), 'lost-entry').length > 0) return null;
+  if (ofKind(whyFailed(query, traced), 'lost-entry').length > 0) return null;
   const [root = null, ...deviation] = culprit.steps;
-  const end = endStepOf(query, journey);
+  const end = endStepOf(query, traced);
   const isLater = harm.record.n > end.n;
   const elected = last(query, 'raft/became-leader', harm.record, ({ n }) => n > (root?.n ?? -1));
   const election =
@@ -262,8 +257,8 @@ function explainHarm(query: Query, journey: TracedOp): OpFinding | null {
       ...deviation,
       isLater ? end : null,
       election,
-      servedStep(query, journey),
-      requestStep(query, journey),
+      servedStep(query, traced),
+      requestStep(query, traced),
     ],
     end: isLater ? null : end,
   };
@@ -273,18 +268,18 @@ function explainHarm(query: Query, journey: TracedOp): OpFinding | null {
  * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if the
  * operation merely timed out.
  */
-function explainFailure(query: Query, journey: TracedOp): OpFinding | null {
-  const { ended, death, client } = journey;
-  const causes = death === null ? whyFailed(query, journey) : whyStopped(query, death, client);
+function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
+  const { ended, death, client } = traced;
+  const causes = death === null ? whyFailed(query, traced) : whyStopped(query, death, client);
   const outcome = ended?.event.outcome;
   const failure = outcome?.status === 'failed' ? outcome.why.type : null;
   if (causes.length === 0 && (failure === null || failure === 'gave-up')) return null;
-  const found = blameAmong(query, causes, regionOf(journey));
+  const found = blameAmong(query, causes, regionOf(traced));
   // If no fault delayed the lock's owner, blame the request that took the lock.
   const [lock] =
     found && !isFault(commandOfCause(found.suspect.cause)) ? ofKind(causes, 'locked') : [];
-  const blame = lock ? ordinaryBlame(query, lock, regionOf(journey)) : found;
-  const request = requestStep(query, journey);
+  const blame = lock ? ordinaryBlame(query, lock, regionOf(traced)) : found;
+  const request = requestStep(query, traced);
   if (blame === null) return ended && { reason: ownFailure(query, ended), root: request };
   const { suspect, others, step } = blame;
   const path = suspect.path.filter(({ kind }) => kind !== 'held-up' && kind !== 'waited');
@@ -304,8 +299,8 @@ function explainFailure(query: Query, journey: TracedOp): OpFinding | null {
   return {
     ...(outcome?.status === 'ok' && { question }),
     reason: withEffect(blame, effect),
-    grounds: [...causes, ...obstaclesTo(query, journey)],
-    claims: suspect.cause.kind === 'action' ? [causedBy(suspect, journey.trace)] : [],
+    grounds: [...causes, ...obstaclesTo(query, traced)],
+    claims: suspect.cause.kind === 'action' ? [causedBy(suspect, traced.trace)] : [],
     root: step,
     symptom: death === null ? (turns[0] ?? null) : request,
     turns: [...turns, request],
@@ -324,9 +319,9 @@ function ownFailure(query: Query, { id, at, event }: RecordOf<'client/op-ended'>
 }
 
 /** Explains a stale read that needed the leader, because its timestamp was newer than the replica's safe-ts. */
-function explainMissedSafeTs(query: Query, journey: TracedOp): OpFinding | null {
-  const miss = missedSafeTs(query, journey);
-  const wait = miss && costliestDelay(query, journey.delays, null);
+function explainMissedSafeTs(query: Query, traced: TracedOp): OpFinding | null {
+  const miss = missedSafeTs(query, traced);
+  const wait = miss && costliestDelay(query, traced.delays, null);
   if (miss === null || wait === null) return miss;
   const remark = asSentence(delayEffect(query, wait.delay, seconds(wait.time)));
   return { ...miss, remarks: [remark, ...miss.remarks] };
@@ -336,9 +331,9 @@ function explainMissedSafeTs(query: Query, journey: TracedOp): OpFinding | null 
  * Attributes an operation's duration to its costliest wait. Returns null if it never waited, or if it succeeded and its
  * waits took less than a tenth of its time.
  */
-function explainDelay(query: Query, journey: TracedOp): OpFinding | null {
-  const { trace, delays, ended } = journey;
-  const costliest = costliestDelay(query, delays, regionOf(journey));
+function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
+  const { trace, delays, ended } = traced;
+  const costliest = costliestDelay(query, delays, regionOf(traced));
   const isOk = ended?.event.outcome.status === 'ok';
   if (costliest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
   const { delay, suspects, blame, fault, time } = costliest;
@@ -348,7 +343,7 @@ function explainDelay(query: Query, journey: TracedOp): OpFinding | null {
   const deviation = deviationIn(query, span, ({ event }) => !event.said);
   const reason =
     deviation === null
-      ? delayReason(query, journey, delay, { blame, effect })
+      ? delayReason(query, traced, delay, { blame, effect })
       : { ...reasonOf(deviation.root, effect), more: suspects.length };
   const own = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
   const root = deviation?.steps[0] ?? own;
@@ -360,7 +355,7 @@ function explainDelay(query: Query, journey: TracedOp): OpFinding | null {
     ...(deviation === null ? [] : [...deviation.steps, own]),
     ...(gap === null ? [] : tieSteps([delay.cause])),
     ...[...suspects.slice(1, 2).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
-    ...turningPointsOf(query, journey, delay).filter(({ n }) => n > (root?.n ?? -1)),
+    ...turningPointsOf(query, traced, delay).filter(({ n }) => n > (root?.n ?? -1)),
   ];
   const claims = fault ? [causedBy(fault, span)] : [];
   if (gap !== null) {
@@ -376,16 +371,16 @@ function explainDelay(query: Query, journey: TracedOp): OpFinding | null {
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
   return {
     reason: reason ?? simpleReason(t('{effect}, and Loom cannot tell why', { effect })),
-    grounds: deviation === null ? reasonsOf(query, journey, delay) : undefined,
+    grounds: deviation === null ? reasonsOf(query, traced, delay) : undefined,
     remarks: [
-      upcomingLockWords(query, journey) ?? [],
+      upcomingLockWords(query, traced) ?? [],
       backlogs.map(({ sentence }) => sentence),
     ].flat(),
     claims,
     root,
-    symptom: symptomOf(query, journey, delay),
+    symptom: symptomOf(query, traced, delay),
     turns,
-    end: endStepOf(query, journey, true),
+    end: endStepOf(query, traced, true),
   };
 }
 
@@ -410,12 +405,10 @@ function delayReason(
   const isByChance = blame === null || blame.reason.root.kind === 'chance';
   const isNew =
     last(query, 'raft/became-leader', from, () => true) === null && hasFullHistory(query);
-  if (isNew && isByChance && cost !== 'backoff')
-    return withLongTimeout(
-      query,
-      { ...simpleReason(t('The cluster had only just started')), effect },
-      at,
-    );
+  if (isNew && isByChance && cost !== 'backoff') {
+    const startup = simpleReason(t('The cluster had only just started'));
+    return withLongTimeout(query, { ...startup, effect }, at);
+  }
   if (blame === null || (gap === null && blame.suspect.cause.kind === 'timeout-drawn'))
     return SELF_EVIDENT.includes(cost) || cause.because().length > 0 ? simpleReason(effect) : null;
   const isForVoters = facts.region !== undefined && (cost === 'leader' || cost === 'majority');
@@ -436,30 +429,30 @@ function delayReason(
 }
 
 /** Explains an operation that had no significant delay. */
-function explainUndelayed(query: Query, journey: TracedOp): OpFinding {
-  const { op, client, ended, trace, delays, causes } = journey;
+function explainUndelayed(query: Query, traced: TracedOp): OpFinding {
+  const { op, client, ended, trace, delays, causes } = traced;
   const deviation = deviationIn(query, trace, ({ event }) => !event.said && ended === null);
   if (deviation !== null) {
     const effect = t('{client} is still waiting', { client: nodeName(client) });
     const [root = null, symptom = null] = deviation.steps;
     return { reason: reasonOf(deviation.root, effect), root, symptom };
   }
-  const shares = timeShares(query, journey);
+  const shares = timeShares(query, traced);
   if (ended !== null && ended.event.outcome.status !== 'ok')
     return { ...shares, reason: ownFailure(query, ended), remarks: [] };
   const isClean =
     shares.reason.root.kind === 'none' &&
     delays.length === 0 &&
-    journey.death === null &&
+    traced.death === null &&
     ofKind(causes, 'locked').length === 0 &&
     !hasFailedCall(query, client, op, trace);
-  const clause = isClean ? undelayedWords(query, journey) : null;
+  const clause = isClean ? undelayedWords(query, traced) : null;
   if (clause === null) return shares;
   const claims: WhyClaim[] = [
     { type: 'calm', op },
-    ...servingsOf(query, journey).map(({ claim }) => claim),
+    ...servingsOf(query, traced).map(({ claim }) => claim),
   ];
-  if (ended !== null) claims.push({ type: 'replicated', op, isSo: hasReplicated(journey) });
+  if (ended !== null) claims.push({ type: 'replicated', op, isSo: hasReplicated(traced) });
   return { ...shares, reason: simpleReason(clause), remarks: [], claims };
 }
 
@@ -468,25 +461,25 @@ const SETTING_OF: Readonly<
 > = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
 
 /** Explains an operation by what took the most time. If an unusually high setting made that part slow, blames the setting. */
-function timeShares(query: Query, journey: TracedOp): OpFinding {
-  const { client, trace } = journey;
-  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
-  const setting = most && SETTING_OF[most.cost];
+function timeShares(query: Query, traced: TracedOp): OpFinding {
+  const { client, trace } = traced;
+  const [largest] = partsOf(trace).toSorted((a, b) => b.time - a.time);
+  const setting = largest && SETTING_OF[largest.cost];
   const isSet =
     setting !== undefined &&
     settingAt(query, setting, trace.from) > 0 &&
     isRaised(query, setting, trace.from) &&
-    (most?.cost !== 'network' || distanceWords(query, trace).length === 0);
+    (largest?.cost !== 'network' || distanceWords(query, trace).length === 0);
   const effect = t(
     '{client} spent {time} {cost, select, disk {waiting for disks} cpu {being served} other {on round trips}}',
-    { client: nodeName(client), time: seconds(most?.time ?? 0), cost: most?.cost ?? '' },
+    { client: nodeName(client), time: seconds(largest?.time ?? 0), cost: largest?.cost ?? '' },
   );
   return {
     reason: isSet
       ? reasonOf(settingRoot(query, setting, trace.from), effect)
       : simpleReason(shareWords(trace)),
     remarks: roundTripWords(trace),
-    root: requestStep(query, journey),
-    turns: turningPointsOf(query, journey, null),
+    root: requestStep(query, traced),
+    turns: turningPointsOf(query, traced, null),
   };
 }

@@ -35,13 +35,10 @@ export interface ServedRead {
  */
 export function servingsOf(query: Query, { op, client, calls, trace }: TracedOp): ServedRead[] {
   const used = operation(query.world, op)?.used?.map(({ call }) => call);
+  const lastCall = calls.filter(({ kind }) => kind !== 'lookup').slice(-1);
   const reads =
     used === undefined
-      ? handlingRecords(
-          query,
-          calls.filter(({ kind }) => kind !== 'lookup').slice(-1),
-          'raftstore/read-served',
-        )
+      ? handlingRecords(query, lastCall, 'raftstore/read-served')
       : during(query, 'raftstore/read-served', trace, having({ client })).filter(({ event }) =>
           used.includes(event.request),
         );
@@ -83,8 +80,8 @@ export function howRead(
 }
 
 /** Explains why a replica read skipped a replica: either the replica was not ready, or the client was avoiding its store. */
-export function detourOf(query: Query, journey: TracedOp): Cause | null {
-  const { client, started, calls, causes } = journey;
+export function detourOf(query: Query, traced: TracedOp): Cause | null {
+  const { client, started, calls, causes } = traced;
   const { request } = started.event;
   if (!('read' in request) || !request.read || !('store' in request.read)) return null;
   const early = calls.find(({ facts }) => facts.hidden || facts.was?.state === 'empty')?.facts.was;
@@ -96,9 +93,8 @@ export function detourOf(query: Query, journey: TracedOp): Cause | null {
   const [, chosen = ''] = call.nodes;
   if (zoneOf(world, client) === null || isNear(chosen)) return null;
   const booted = last(query, 'node/booted', started, having({ node: client }));
-  const avoided = (
-    regionAt(query, { store: chosen, region: call.facts.region }, call.from)?.peers ?? []
-  )
+  const region = regionAt(query, { store: chosen, region: call.facts.region }, call.from);
+  const avoided = (region?.peers ?? [])
     .filter(({ storeId }) => isNear(storeNode(storeId)))
     .map(({ storeId }) =>
       last(query, 'client/store-avoided', call.from, having({ store: storeId }, client)),

@@ -19,12 +19,12 @@ export function shareWords(trace: Trace): string {
     trace.end === 'open'
       ? t('It has taken {time} so far', { time })
       : t('It took {time}', { time });
-  const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
-  if (most === undefined || 2 * most.time <= total) return took;
-  const share = most.time === total ? 'all' : 10 * most.time >= 9 * total ? 'nearly' : 'most';
+  const [largest] = partsOf(trace).toSorted((a, b) => b.time - a.time);
+  if (largest === undefined || 2 * largest.time <= total) return took;
+  const share = largest.time === total ? 'all' : 10 * largest.time >= 9 * total ? 'nearly' : 'most';
   return t(
     '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} cpu {on processors} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
-    { took, share, cost: most.cost, part: most.label },
+    { took, share, cost: largest.cost, part: largest.label },
   );
 }
 
@@ -77,9 +77,9 @@ export const hasReplicated = ({ trace }: TracedOp): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);
 
 /** Describes an operation that had no delays. Returns null if it made several store calls, or if any call failed. */
-export function undelayedWords(query: Query, journey: TracedOp): string | null {
-  const { ended, calls } = journey;
-  const client = nodeName(journey.client);
+export function undelayedWords(query: Query, traced: TracedOp): string | null {
+  const { ended, calls } = traced;
+  const client = nodeName(traced.client);
   if (calls.some(({ kind }) => kind === 'failed')) return null;
   if (ended === null)
     return t('Nothing has gone wrong so far: {client} is waiting for an answer', { client });
@@ -92,9 +92,9 @@ export function undelayedWords(query: Query, journey: TracedOp): string | null {
       : t('Nothing went wrong: {client} only had to ask PD', { client });
   if (more.length > 0 || only.children.some(({ isDeciding }) => !isDeciding)) return null;
   const store = nodeName(only.nodes[1] ?? '');
-  if (hasReplicated(journey))
+  if (hasReplicated(traced))
     return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
-  const way = servingsOf(query, journey).at(-1)?.way;
+  const way = servingsOf(query, traced).at(-1)?.way;
   if (way === undefined) return null;
   return t(
     'Nothing went wrong: {store} {way, select, stale {answered alone, from its own data} local {answered at once, under its lease} confirmed {had to confirm that it is still the leader} other {had to ask its leader how far to apply}}',

@@ -26,9 +26,9 @@ import type { Explanation } from '../blame/explanation.ts';
 import { obstaclesTo } from '../causes/rule-decisions.ts';
 import type { TracedOp } from '../waits/delays.ts';
 
-export function withValue(query: Query, journey: TracedOp, usual: Explanation): Explanation {
+export function withValue(query: Query, traced: TracedOp, usual: Explanation): Explanation {
   const { world } = query;
-  const found = operation(world, journey.op);
+  const found = operation(world, traced.op);
   if (found === null || found.setback || found.request.type === 'move') return usual;
   const refusal = refusalWords(world, found, usual.brief.reason);
   if (refusal !== null) return withRefusal(usual, refusal);
@@ -36,23 +36,22 @@ export function withValue(query: Query, journey: TracedOp, usual: Explanation): 
   const reason = step !== null && isWriteStep(step) ? null : readReason(world, found);
   if (reason === null) {
     const words = stepWords(world, found);
-    return words ? withLead(usual, journey, t('What came of this step?'), textOf(words)) : usual;
+    return words ? withLead(usual, traced, t('What came of this step?'), textOf(words)) : usual;
   }
   // A stale read returns old data by design, so keep the usual explanation, which says which replica could serve it.
   if (isStaleRead(found.request))
     return { ...usual, roots: [...usual.roots, answer(null, reason)] };
   const lead = paragraph([readSentence(world, found), reason]);
-  const withLeadText = withLead(usual, journey, t('Why did this read get that answer?'), lead);
+  const withLeadText = withLead(usual, traced, t('Why did this read get that answer?'), lead);
   const heading = t('A read gets the newest version that was committed by its timestamp.');
   const root: AnswerRoot = {
     ...answer(null, ''),
     heading,
-    decision: visibility(query, journey, found),
+    decision: visibility(query, traced, found),
   };
   // If the read returned the newest version, skip the visibility rule in favor of the lock or fault that delayed the
   // read.
-  const isHeldUp =
-    obstaclesTo(query, journey).length > 0 || !withLeadText.brief.reason.isLeadEnough;
+  const isHeldUp = obstaclesTo(query, traced).length > 0 || !withLeadText.brief.reason.isLeadEnough;
   return isHeldUp && !found.reading?.keys[0]?.newer
     ? withLeadText
     : { ...withLeadText, roots: [root, ...usual.roots], grounds: [root] };
@@ -108,29 +107,26 @@ function withRefusal(usual: Explanation, lead: string): Explanation {
   return { ...usual, brief: { ...usual.brief, reason: { ...reason, lead, isLeadEnough } } };
 }
 
-/**
- * Opens the explanation with the `lead` text. The usual reason is demoted to a remark, unless an outside cause delayed
- * the client.
- */
+/** Opens the explanation with `lead`. The usual reason becomes a remark, unless an outside cause delayed the client. */
 function withLead(
   usual: Explanation,
-  journey: TracedOp,
+  traced: TracedOp,
   question: string,
   lead: string,
 ): Explanation {
   const { brief } = usual;
   const isLeadEnough =
-    brief.reason.root.kind === 'none' || blamedClient(brief.reason) === journey.client;
+    brief.reason.root.kind === 'none' || blamedClient(brief.reason) === traced.client;
   const reason = { ...brief.reason, lead, isLeadEnough };
   const remarks = isLeadEnough ? [reasonSentence(brief.reason), ...brief.remarks] : brief.remarks;
-  const time = seconds(lengthOf(journey.trace));
+  const time = seconds(lengthOf(traced.trace));
   const both = paragraph([
     question,
     isLeadEnough ? null : t('And why did it take {time}?', { time }),
   ]);
   return {
     ...usual,
-    brief: { ...brief, reason, remarks, question: journey.ended === null ? brief.question : both },
+    brief: { ...brief, reason, remarks, question: traced.ended === null ? brief.question : both },
   };
 }
 

@@ -180,9 +180,9 @@ function halted(query: Query, region: RegionId): PdFinding | null {
     const effect = t('no leader has reported Region {region} to PD yet', { region });
     return blockedFinding(effect, whyUnreported(query, region, final));
   }
-  const unled = t('Region {region} has no leader to take PD’s orders', { region });
+  const noLeader = t('Region {region} has no leader to take PD’s orders', { region });
   if (leaderOf(world, region) === null)
-    return blockedFinding(unled, whyLeader(query, region, world.at));
+    return blockedFinding(noLeader, whyLeader(query, region, world.at));
   // A Region change can still be in progress after PD has abandoned the operator that ordered it.
   const waits = operatorOn(world.pd, region) ? [] : regionWaits(query, region, now);
   return waits.length > 0

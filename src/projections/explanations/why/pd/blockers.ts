@@ -50,9 +50,9 @@ export function blockersOf(
   return [...byKind].map(([kind, set]) => {
     const stores = [...set].toSorted((a, b) => a - b);
     const storeCauses = stores.flatMap((store) => causesOf(probe, kind, store));
-    const ruled =
+    const groupRules =
       kind === 'labels' || kind === 'nearer' ? rules.filter((rule) => groupOf(probe, rule)) : [];
-    const causes = [...ruled.flatMap((rule) => namedRule(probe, rule).causes), ...storeCauses];
+    const causes = [...groupRules.flatMap((rule) => namedRule(probe, rule).causes), ...storeCauses];
     return blocker(CLAUSES[kind](storeNames(stores), stores.length), causes);
   });
 }
@@ -102,37 +102,37 @@ const CLAUSES: Readonly<Record<Kind, (stores: string, count: number) => string>>
   pinned: () => t('the Region’s keys are pinned'),
 };
 
-function causesOf({ asked, view, known }: PdProbe, kind: Kind, store: StoreId): Cause[] {
-  const { at, pd } = asked.world;
+function causesOf({ query, view, known }: PdProbe, kind: Kind, store: StoreId): Cause[] {
+  const { at, pd } = query.world;
   const node = storeNode(store);
-  const now = present(asked);
-  const labeled = view.stores.get(store)?.labels.length ? whyLabeled(asked, at, store) : [];
+  const now = present(query);
+  const labeled = view.stores.get(store)?.labels.length ? whyLabeled(query, at, store) : [];
   const added = (name: SchedulerName): Cause[] =>
-    whyConfigured(asked, at, { type: 'add-scheduler', name, store });
+    whyConfigured(query, at, { type: 'add-scheduler', name, store });
   switch (kind) {
     case 'absent':
-      return unheardByPd(asked, store, { at });
+      return unheardByPd(query, store, { at });
     case 'deleted':
-      return whyConfigured(asked, at, { type: 'delete-store', store });
+      return whyConfigured(query, at, { type: 'delete-store', store });
     case 'full': {
       // Search for disk faults since the store's last report, because PD relies on that report and it may be out of date.
-      const reportedAt = last(asked, 'pd/store-measured', at, having({ store }))?.at ?? at;
-      const filled = diskFaults(asked, node, { from: reportedAt, to: at }, ['full', 'almost-full']);
-      return filled.length > 0 ? filled : whySet(asked, at, 'raftstore.capacity');
+      const reportedAt = last(query, 'pd/store-measured', at, having({ store }))?.at ?? at;
+      const filled = diskFaults(query, node, { from: reportedAt, to: at }, ['full', 'almost-full']);
+      return filled.length > 0 ? filled : whySet(query, at, 'raftstore.capacity');
     }
     case 'evicted':
       return added('evict-leader-scheduler');
     case 'granted':
       return added('grant-leader-scheduler');
     case 'slow':
-      return whySlow(asked, store, at);
+      return whySlow(query, store, at);
     case 'unwell':
       return [
-        ...whySilent(asked, storeNode(known.leader?.storeId ?? store), node, now),
-        ...diskFaults(asked, node, now, SLOW_DISK),
+        ...whySilent(query, storeNode(known.leader?.storeId ?? store), node, now),
+        ...diskFaults(query, node, now, SLOW_DISK),
       ];
     case 'isolation':
-      return [...whyConfigured(asked, at, { type: 'isolation-level' }), ...labeled];
+      return [...whyConfigured(query, at, { type: 'isolation-level' }), ...labeled];
     case 'labels':
     case 'nearer':
     case 'second-best':
@@ -140,34 +140,34 @@ function causesOf({ asked, view, known }: PdProbe, kind: Kind, store: StoreId): 
     case 'pinned':
       return pd.pinned
         .filter((range) => overlap(range, known.region))
-        .flatMap(({ id }) => whyConfigured(asked, at, { type: 'pin-regions', id }));
+        .flatMap(({ id }) => whyConfigured(query, at, { type: 'pin-regions', id }));
     default:
       return [];
   }
 }
 
 /** Returns the ID of the rule's group, or undefined for the default rule, which has no group. */
-const groupOf = ({ asked }: PdProbe, rule: PlacementRule): string | undefined =>
-  asked.world.pd.rules.find(({ rules }) => rules.includes(rule))?.id;
+const groupOf = ({ query }: PdProbe, rule: PlacementRule): string | undefined =>
+  query.world.pd.rules.find(({ rules }) => rules.includes(rule))?.id;
 
 /** Returns a noun phrase for a placement rule, and the command that set the rule. */
 export function namedRule(probe: PdProbe, rule: PlacementRule): { name: string; causes: Cause[] } {
-  const { asked, view } = probe;
+  const { query, view } = probe;
   const group = groupOf(probe, rule);
   if (group === undefined) {
     const name = t('the default rule ({rule})', { rule: `max-replicas=${rule.count}` });
-    return { name, causes: whySet(asked, view.now, 'replication.max-replicas') };
+    return { name, causes: whySet(query, view.now, 'replication.max-replicas') };
   }
   const name = t('the placement rule {group} ({rule})', {
     group,
     rule: ruleGroupWords({ rules: [rule] }),
   });
-  return { name, causes: whyConfigured(asked, view.now, { type: 'set-rules', group }) };
+  return { name, causes: whyConfigured(query, view.now, { type: 'set-rules', group }) };
 }
 
-export const settingBlocker = ({ asked, view }: PdProbe, name: SettingName): PdBlocker => ({
+export const settingBlocker = ({ query, view }: PdProbe, name: SettingName): PdBlocker => ({
   clause: t('{name} is {value}', { name, value: String(view.settings[name]) }),
-  causes: whySet(asked, view.now, name),
+  causes: whySet(query, view.now, name),
 });
 
 /** Returns a blocker if the schedule limit for this kind of operator has been reached. */
@@ -179,16 +179,13 @@ export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
   return [limit === 0 ? settingBlocker(probe, setting) : blocker(taken)];
 }
 
-/**
- * Returns a blocker if the scheduler is paused or removed. The pause's end time needs no check, because PD reports when a
- * pause ends.
- */
-export function schedulerBlocker({ asked }: PdProbe, name: SchedulerName): PdBlocker[] {
-  const { pd, at } = asked.world;
+/** Returns a blocker if the scheduler is paused or removed. PD reports when a pause ends, so no time check is needed. */
+export function schedulerBlocker({ query }: PdProbe, name: SchedulerName): PdBlocker[] {
+  const { pd, at } = query.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);
   if (scheduler?.pausedUntil === null) return [];
   const [type, clause] = scheduler
     ? (['pause-scheduler', t('{scheduler} is paused', { scheduler: name })] as const)
     : (['remove-scheduler', t('{scheduler} is removed', { scheduler: name })] as const);
-  return [blocker(clause, whyConfigured(asked, at, { type, name }))];
+  return [blocker(clause, whyConfigured(query, at, { type, name }))];
 }

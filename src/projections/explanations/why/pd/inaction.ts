@@ -87,10 +87,7 @@ const clausesOf = (blockers: readonly PdBlocker[]): string =>
 const causesOf = (blockers: readonly PdBlocker[]): Cause[] =>
   blockers.flatMap(({ causes }) => causes);
 
-/**
- * Builds a finding that PD is blocked, unless `blockers` is empty. `need` says why PD wants to act, and `statement` says
- * what PD cannot do.
- */
+/** Builds a finding that PD wants to act (`need`) but cannot (`statement`). Returns nothing if `blockers` is empty. */
 function barred(
   need: PdBlocker,
   statement: string,
@@ -183,11 +180,11 @@ export function recentlyAbandoned({ world }: Query, region: RegionId): OperatorS
 }
 
 function due(
-  { asked, view, known, region }: PdProbe,
+  { query, view, known, region }: PdProbe,
   plan: Proposal,
   isChosen: boolean,
 ): PdFinding {
-  const { pd, at } = asked.world;
+  const { pd, at } = query.world;
   const operation = planWords(plan.regionId, plan.steps);
   const limited = limitedMoves(plan.priority === 'urgent' ? [] : plan.steps).filter(
     ([store, type]) => pd.limits.some((limit) => limit.store === store && limit.type === type),
@@ -198,15 +195,15 @@ function due(
     pd.flow[region]?.hotFor === undefined &&
     view.isHot(known, 'read') &&
     view.isHot(known, 'write');
-  const doubts = [
+  const caveats = [
     limited.length > 0 && t('Loom cannot tell how much of that limit is left'),
-    recentlyAbandoned(asked, plan.regionId) !== null &&
+    recentlyAbandoned(query, plan.regionId) !== null &&
       t(
         'After giving up an operator, PD may pause or choose another store, and Loom cannot tell which',
       ),
     isMixed &&
       t('Loom cannot tell whether PD counts the Region as hot for its reads or its writes'),
-  ].filter((doubt) => doubt !== false);
+  ].filter((caveat) => caveat !== false);
   const effect =
     limited.length > 0
       ? t('PD would {operation} as soon as the store limit of {stores} allows', {
@@ -216,12 +213,12 @@ function due(
       : t('PD would now {operation}, but has not started yet', { operation });
   const reason = t('Its reason is that {reason}', { reason: reasonWords(plan.reason) });
   const choice = isChosen ? t('It may pick another Region first') : null;
-  return finding('due', [effect, ...doubts, reason, choice], {
+  return finding('due', [effect, ...caveats, reason, choice], {
     causes: limited.flatMap(([store, limit]) =>
-      whyConfigured(asked, at, { type: 'store-limit', store, limit }),
+      whyConfigured(query, at, { type: 'store-limit', store, limit }),
     ),
-    history: whyPlanned(asked, plan, at),
-    claims: [doubts.length > 0 ? CANNOT_TELL : { type: 'pd-due', region }],
+    history: whyPlanned(query, plan, at),
+    claims: [caveats.length > 0 ? CANNOT_TELL : { type: 'pd-due', region }],
   });
 }
 
@@ -239,14 +236,14 @@ function laterMerge(probe: PdProbe): PdFinding[] {
 // ---- repairs: a missing replica, one on a lost store, a wrong role, or an extra one --------------------------
 
 function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
-  const { asked, view, known, region } = probe;
+  const { query, view, known, region } = probe;
   if (view.isOutOfReach(known)) {
-    const direction = { from: leaderOf(asked.world, region)?.store ?? '', to: pdNode(asked.world) };
+    const direction = { from: leaderOf(query.world, region)?.store ?? '', to: pdNode(query.world) };
     const effect = t(
       'PD repairs nothing in Region {region}, because no leader has reported it lately',
       { region },
     );
-    return [blockedFinding(effect, linkFaults(asked, direction, present(asked)))];
+    return [blockedFinding(effect, linkFaults(query, direction, present(query)))];
   }
   if (isJoint(known.region)) {
     const effect = t(
@@ -262,9 +259,9 @@ function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
     ...rules.flatMap((fit) => fit.peers.flatMap((peer) => lostReplica(probe, fit, peer))),
     ...(isDue ? [] : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extras(probe)]),
   ];
-  const isWell =
+  const isHealthy =
     view.isReplicated(known) && !known.region.peers.some((peer) => isLost(probe, peer));
-  if (isDue || isWell || found.length > 0) return found;
+  if (isDue || isHealthy || found.length > 0) return found;
   const sentence = t(
     'Region {region} needs a repair, but PD finds no step toward it, and Loom cannot tell more',
     { region },
@@ -288,7 +285,7 @@ const REPAIR_SETTINGS = {
  * plan changes.
  */
 function switchedOff(probe: PdProbe): PdFinding[] {
-  const { asked, parts, known, region } = probe;
+  const { query, parts, known, region } = probe;
   const planWith = (kept: object): Proposal | null => {
     const settings = { ...parts.settings, ...REPAIR_SETTINGS, ...kept };
     return checkRegion(new ClusterView({ ...parts, settings }), known);
@@ -303,7 +300,7 @@ function switchedOff(probe: PdProbe): PdFinding[] {
   const reason = reasonWords(plan.reason);
   const need = t('Region {region} needs a repair, because {reason}', { region, reason });
   const statement = t('PD does not {operation}', { operation: planWords(region, plan.steps) });
-  return barred(blocker(need, whyPlanned(asked, plan, parts.now)), statement, blockers);
+  return barred(blocker(need, whyPlanned(query, plan, parts.now)), statement, blockers);
 }
 
 /**
@@ -340,13 +337,13 @@ function missingReplica(probe: PdProbe, fit: RuleFit): PdFinding[] {
   const have = fit.peers.length;
   if (have === want) return [];
   const { name: rule, causes } = namedRule(probe, fit.rule);
-  const able = view.stores
+  const eligible = view.stores
     .all()
     .filter((store) => isMember(store) && meetsLabels(store.labels, constraints));
-  if (constraints.length > 0 && able.length < want) {
+  if (constraints.length > 0 && eligible.length < want) {
     const effect = t(
       '{count, plural, =0 {no store can satisfy {rule}, because none has such labels} one {only # store has labels that satisfy {rule}} other {only # stores have labels that satisfy {rule}}}',
-      { count: able.length, rule },
+      { count: eligible.length, rule },
     );
     return [blockedFinding(effect, causes)];
   }
@@ -363,20 +360,20 @@ const isLost = ({ view, known }: PdProbe, peer: Peer): boolean =>
 
 /** Explains what PD does about a replica whose store is deleted or has stopped sending heartbeats. */
 function lostReplica(probe: PdProbe, fit: RuleFit, peer: Peer): PdFinding[] {
-  const { asked, view } = probe;
+  const { query, view } = probe;
   const id = peer.storeId;
   const { membership, liveness } = view.stores.get(id) ?? {};
   const store = storeNames([id]);
-  const deleted = whyConfigured(asked, view.now, { type: 'delete-store', store: id });
+  const deleted = whyConfigured(query, view.now, { type: 'delete-store', store: id });
   const need =
     membership === 'Serving'
-      ? blocker(t('{store} is down', { store }), unheardByPd(asked, id, asked.world))
+      ? blocker(t('{store} is down', { store }), unheardByPd(query, id, query.world))
       : blocker(t('{store} is being emptied', { store }), deleted);
   const statement = t('PD cannot move the replica off {store}', { store });
   if (isLost(probe, peer)) return noTarget(probe, fit, { need, statement, without: id });
   if (liveness === 'Down')
     return barred(need, statement, [blocker(t('its leader has not reported it as down'))]);
-  if (liveness === 'Connected' && silentSince(asked, storeNode(id)) === null) return [];
+  if (liveness === 'Connected' && silentSince(query, storeNode(id)) === null) return [];
   const time = duration(microsOf(view.settings['pd.max-store-down-time']));
   const sentence = t(
     'PD leaves the replica on {store} alone until {store} has been silent for {time}, because most stores come back and copying a Region is expensive',
@@ -467,17 +464,14 @@ function replicaBalance(probe: PdProbe): PdFinding[] {
   const blockers = isOpen
     ? [noSuccessor(), ...blockersOf(probe, [...verdicts.flat(), ...successorsOf(probe)])]
     : [...gates, ...blockersOf(probe, verdicts.flat())];
-  const any = (end: 'from' | 'to'): string =>
+  const storesAt = (end: 'from' | 'to'): string =>
     listed([...new Set(wanted.map((move) => storeNames([move[end].id])))], 'or');
   const need = t('{from} holds more than {to} by over a Region’s size', {
-    from: any('from'),
-    to: any('to'),
+    from: storesAt('from'),
+    to: storesAt('to'),
   });
-  return barred(
-    blocker(need),
-    t('PD cannot move a replica of Region {region}', { region }),
-    blockers,
-  );
+  const statement = t('PD cannot move a replica of Region {region}', { region });
+  return barred(blocker(need), statement, blockers);
 }
 
 function leaderBalance(probe: PdProbe): PdFinding[] {

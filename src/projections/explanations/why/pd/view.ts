@@ -30,8 +30,7 @@ import { lastElection } from '../causes/elections.ts';
 
 /** PD's view of the cluster, together with the Region that the user asked about. */
 export interface PdProbe {
-  /** The context of the question: the `World` and the journal. */
-  readonly asked: Query;
+  readonly query: Query;
   readonly region: RegionId;
   /** The state from which `view` was built. */
   readonly parts: ViewParts;
@@ -58,9 +57,7 @@ export class OneRegionView extends ClusterView {
 export function probeOf(query: Query, region: RegionId): PdProbe | null {
   const parts = partsOf(query);
   const known = parts.regions.byId(region);
-  return known?.leader
-    ? { asked: query, region, parts, view: new ClusterView(parts), known }
-    : null;
+  return known?.leader ? { query, region, parts, view: new ClusterView(parts), known } : null;
 }
 
 /**
@@ -162,7 +159,6 @@ function reportedAt(query: Query, region: RegionId): Micros {
   return Math.max(since, lastElection(query, region, query.world.at)?.at ?? 0);
 }
 
-/** Rebuilds PD's entry for a Region. */
 function knownRegion(
   query: Query,
   { region, leader, term }: PdState['regions'][RegionId],

@@ -90,21 +90,21 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
     ...source,
   ]);
   const name = entryName(query, entry);
-  const about = (state: string, causes?: Cause[]): WhyTopic => {
+  const topicFor = (state: string, causes?: Cause[]): WhyTopic => {
     const question = t(
       '{state, select, lost {Why was {entry} lost?} absent {Why is there no {entry}?} open {Why is {entry} not committed?} committed {Why is {entry} committed?} other {Why is {entry} in the log?}}',
       { state, entry: name },
     );
     return { question, answer: root, ...(causes && { causes }) };
   };
-  if (lost.length > 0) return about('lost', lost);
+  if (lost.length > 0) return topicFor('lost', lost);
   const isInLog = replicasOf(world, region).some(({ log }) => log.lastIndex >= index);
-  if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...about('absent'), isDecided: true };
+  if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...topicFor('absent'), isDecided: true };
   if (!isCommitted(query, entry)) {
     const [first] = progressCauses;
     const stuck = t('{entry} cannot be committed', { entry: name });
     return {
-      ...about('open', progressCauses),
+      ...topicFor('open', progressCauses),
       ...(!first && !root.record && unblockedTopic(query, entry, root)),
       effect: first?.kind === 'action' ? stuck : first && shortfallWords(first),
       since: appended?.at,
@@ -112,7 +112,7 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
     };
   }
   const isRequested = committed !== null && source[0]?.record.event.type === 'raftstore/proposed';
-  const inLog = about(isRequested ? 'committed' : 'logged', source);
+  const inLog = topicFor(isRequested ? 'committed' : 'logged', source);
   if (committed === null) return inLog;
   const { id, event, at } = committed;
   const older = olderTerm(appended, committed);
@@ -159,10 +159,7 @@ function unblockedTopic(
   return { answer: root, plain };
 }
 
-/**
- * Whether the entry has been committed. This checks the journal as well as the replicas, because a store can lose its
- * latest commit index when it restarts.
- */
+/** Whether the entry is committed. It checks the journal too, since a restart can lose a store's latest commit index. */
 const isCommitted = (query: Query, entry: EntryRef): boolean =>
   replicasOf(query.world, entry.region).some(({ commit }) => commit >= entry.index) ||
   historyOf(query, entry, query.world.at).committed !== null;
@@ -366,9 +363,9 @@ export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
   const won = lastElection(query, region, appended.at);
   const nextLeader = lastElection(query, region, span.to);
-  const left = (won && ledUntil(query, won, span.to)) ?? span.to;
+  const until = (won && ledUntil(query, won, span.to)) ?? span.to;
   const delays = (): Cause[] => [
-    ...noMajority(query, { store: appended.id.node, region }, { ...span, to: left }, { index }),
+    ...noMajority(query, { store: appended.id.node, region }, { ...span, to: until }, { index }),
     ...(won === null ? [] : leaderLost(query, won, span)),
     ...(nextLeader === null || nextLeader === won || isReplaced
       ? []

@@ -60,19 +60,16 @@ export function leaderGaps(query: Query, region: RegionId, span: Interval): Lead
     .filter(({ from, to }) => from < span.to && to >= span.from && from < to);
 }
 
-/**
- * Finds the merge or unsafe recovery that removed a Region. Returns null if the Region still exists, or if the journal
- * has no record of its removal.
- */
+/** Finds the merge or unsafe recovery that removed a Region, or null if it still exists or the record is gone. */
 export function regionEnd(query: Query, region: RegionId): Cause | null {
   if (query.world.regions[region] !== undefined) return null;
   const to = query.world.at;
-  const birth = splitOff(query, region, to);
-  const since = { from: lastElection(query, region, to)?.at ?? birth?.at ?? 0, to };
+  const split = splitOff(query, region, to);
+  const since = { from: lastElection(query, region, to)?.at ?? split?.at ?? 0, to };
   const [merged] = mergesOf(query, region, to);
   if (merged !== undefined) return mergeCause(query, merged);
   const keys =
-    birth?.event.regions.find(({ id }) => id === region) ??
+    split?.event.regions.find(({ id }) => id === region) ??
     newest(query, 'raftstore/peer-started', ({ event }) => event.region.id === region)?.event
       .region;
   const [taken] = (
@@ -96,11 +93,11 @@ function firstGap(query: Query, region: RegionId, next: ElectionWin | null): Lea
   const to = next?.at ?? world.at;
   const split = splitOff(query, region, to);
   const starts = during(query, 'raftstore/peer-started', { from: 0, to });
-  const made = split ?? starts.find(({ event }) => event.region.id === region);
+  const created = split ?? starts.find(({ event }) => event.region.id === region);
   // If the journal has dropped its oldest records, the Region may have had an earlier leader that no record shows.
-  if (made === undefined || (split === null && !hasFullHistory(query))) return null;
+  if (created === undefined || (split === null && !hasFullHistory(query))) return null;
   const causes = next === null ? whyLeader(query, region, to) : [electionCause(query, next)];
-  return { region, kind: 'vacant', leader: null, from: made.at, to, next, causes };
+  return { region, kind: 'vacant', leader: null, from: created.at, to, next, causes };
 }
 
 function gapAfter(query: Query, won: ElectionWin, next: ElectionWin | null): LeaderGap | null {

@@ -67,8 +67,7 @@ function unsplitWords(query: Query, region: RegionId): string | null {
   const share = Math.round((100 * count) / ranges.length);
   return t(
     'Region {region} serves {rate, number} reads a second, which is enough for a split by load. But {isOneKey, select, true {{share}% of them are for {key}, and a split cannot divide one key} other {no key would divide them evenly}}.',
-    // A load-based split needs at least 3/8 of the reads on each side, so a key with under 25% of them cannot prevent
-    // one.
+    // A load-based split needs 3/8 of the reads on each side, so a key with under 25% of them cannot prevent one.
     { region, rate, isOneKey: share >= 25, share, key: shown(key) },
   );
 }

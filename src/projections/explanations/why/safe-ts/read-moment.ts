@@ -92,8 +92,7 @@ export function shiftOf(
   const by = moment - wanted;
   const byClient =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(tsoResponse) ?? 0) + at - arrivedAt - ago);
-  // Exclude the time that the timestamp spent traveling to the client, because that is network latency and not clock
-  // skew.
+  // Exclude the timestamp's travel time to the client, which is network latency rather than clock skew.
   const byPd = by - byClient + Math.min(wanted, arrivedAt - tsoResponse.at);
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.
@@ -101,11 +100,8 @@ export function shiftOf(
   const [share, node] =
     (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, tsoResponse.id.node];
   if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
-  const found = shiftCause(query, chosen, {
-    node,
-    by,
-    since: Math.min(wanted, moment, tsoResponse.at),
-  });
+  const since = Math.min(wanted, moment, tsoResponse.at);
+  const found = shiftCause(query, chosen, { node, by, since });
   return found && { wanted, cause: found };
 }
 
