@@ -17,7 +17,7 @@ export interface LogCellProps extends HTMLAttributes<HTMLElement> {
   /** A color that overrides the state's. The color of a Raft term fills the whole cell. */
   readonly tone?: string | undefined;
   readonly label?: ReactNode;
-  /** The note is a second line inside the cell. */
+  /** A second line inside the cell. */
   readonly note?: ReactNode;
   /** The caption appears above the cell, so the picture must leave a line free for it. */
   readonly caption?: ReactNode;

@@ -19,7 +19,7 @@ export function progressOf(flight: FlightTimes, now: number): number | null {
   return (doneAt(flight, now) / 1_000_000) * endFractionOf(flight);
 }
 
-/** How far along the lane the message gets, from 0 to 1. Unless the link loses it, this is 1, even if the receiver is down. */
+/** How far along the lane the message gets, from 0 to 1. A message to a node that is down still gets all the way. */
 export const endFractionOf = (flight: FlightTimes): number =>
   flight.lostAt === null ? 1 : LOST_ON_THE_WAY;
 
@@ -38,17 +38,17 @@ const segmentsOf = (lane: Lane): Segment[] =>
 export const laneLength = (lane: Lane): number =>
   segmentsOf(lane).reduce((sum, segment) => sum + segmentLength(segment), 0);
 
-/** The point at fraction `part` of a lane's length. */
-export function pointOn(lane: Lane, part: number): LanePoint {
+/** The point at the given fraction of a lane's length. */
+export function pointOn(lane: Lane, fraction: number): LanePoint {
   const segments = segmentsOf(lane);
-  let left = Math.min(Math.max(part, 0), 1) * laneLength(lane);
+  let remaining = Math.min(Math.max(fraction, 0), 1) * laneLength(lane);
   for (const [i, segment] of segments.entries()) {
     const length = segmentLength(segment);
-    if (left <= length || i === segments.length - 1) {
-      const point = along(segment, length === 0 ? 0 : left / length);
+    if (remaining <= length || i === segments.length - 1) {
+      const point = along(segment, length === 0 ? 0 : remaining / length);
       return { ...point, heading: angleOf(segment) };
     }
-    left -= length;
+    remaining -= length;
   }
   return { x: lane[0]?.x ?? 0, y: lane[0]?.y ?? 0, heading: 0 };
 }

@@ -3,7 +3,7 @@
 import { createContext, useContext, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 
-/** The element that holds the header row, provided by the stage (the picture area). Views elsewhere have no header row. */
+/** The header row's element, provided by the main picture area. Views shown elsewhere have no header row. */
 export const PictureHeadSlot = createContext<HTMLElement | null>(null);
 
 interface Props {

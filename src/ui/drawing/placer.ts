@@ -47,8 +47,8 @@ export class Placer {
     for (const choice of choices) {
       const { width, height } = choice;
       const offered = positions(choice, this.#taken);
-      const pushed = offered.map(({ x, y }) => ({ x: clamped(x, width, area.x, area.width), y }));
-      const position = [...offered, ...pushed].find(({ x, y }) =>
+      const shifted = offered.map(({ x, y }) => ({ x: clamped(x, width, area.x, area.width), y }));
+      const position = [...offered, ...shifted].find(({ x, y }) =>
         this.#isFree({ x, y, width, height }),
       );
       if (position === undefined) continue;
@@ -102,11 +102,11 @@ export const inside =
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
     ]);
     // Penalize vertical distance, because a label is easier to match with a point at the same height.
-    const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
+    const cost = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
     return [...ys]
       .flatMap((y) => xs.map((x) => ({ x, y, width, height })))
       .filter((box) => isWithin(box, grown(area, 0.01)) && distance(box, near) <= reach)
-      .toSorted((a, b) => away(a) - away(b));
+      .toSorted((a, b) => cost(a) - cost(b));
   };
 
 /** Concatenates several lists of positions, in order of preference. */

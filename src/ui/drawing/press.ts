@@ -2,9 +2,9 @@
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 
-type Pressed = Pick<MouseEvent, 'currentTarget' | 'shiftKey'>;
+type PressEvent = Pick<MouseEvent, 'currentTarget' | 'shiftKey'>;
 
-export const button = (press: (by: Pressed) => void) => ({
+export const button = (press: (event: PressEvent) => void) => ({
   role: 'button',
   tabIndex: 0,
   onClick: (event: MouseEvent) => press(event),

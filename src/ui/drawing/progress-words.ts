@@ -5,7 +5,7 @@ import type { PeerProgress } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { capital, commas } from '../../projections/state/format.ts';
 
-const inWindow = (world: World, { inflight }: PeerProgress): string =>
+const windowUsage = (world: World, { inflight }: PeerProgress): string =>
   `${inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`;
 
 /** Summarizes a follower's progress, such as `Replicate, 2 in flight`, `Probe, waiting` or `Snapshot to 40`. */
@@ -21,10 +21,10 @@ function stateCell({ state, paused, pendingSnapshot }: PeerProgress): string {
 }
 
 /** The cells of one follower's row in the leader's progress table. */
-export const progressCells = (world: World, line: PeerProgress): string[] => [
-  stateCell(line),
-  commas(line.matched),
-  commas(line.next),
-  inWindow(world, line),
-  line.recentActive ? t('yes') : t('no'),
+export const progressCells = (world: World, progress: PeerProgress): string[] => [
+  stateCell(progress),
+  commas(progress.matched),
+  commas(progress.next),
+  windowUsage(world, progress),
+  progress.recentActive ? t('yes') : t('no'),
 ];

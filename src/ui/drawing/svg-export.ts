@@ -62,20 +62,17 @@ const boxOf = ({ x, y, width, height }: DOMRect): Attributes => ({ x, y, width, 
 
 const isClear = (color: string): boolean => /^rgba\(.*, 0\)$|\/ 0\)$/.test(color);
 
-let paints: CanvasRenderingContext2D | null = null;
+let colorCanvas: CanvasRenderingContext2D | null = null;
 
-/**
- * Converts a computed style value for export. Mixed colors become `rgba()`, because drawing programs lack the newer color
- * spaces.
- */
+/** Converts a computed style value for export. Mixed colors become `rgba()`, which drawing programs understand. */
 function plainValue(value: string): string {
   if (!/^(color|oklab|oklch)\(/.test(value))
     return value.replace(/^url\("?[^#]*(#[^")]*)"?\)/, 'url($1)');
-  paints ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
-  paints.clearRect(0, 0, 1, 1);
-  paints.fillStyle = value;
-  paints.fillRect(0, 0, 1, 1);
-  const [r, g, b, alpha = 0] = paints.getImageData(0, 0, 1, 1).data;
+  colorCanvas ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
+  colorCanvas.clearRect(0, 0, 1, 1);
+  colorCanvas.fillStyle = value;
+  colorCanvas.fillRect(0, 0, 1, 1);
+  const [r, g, b, alpha = 0] = colorCanvas.getImageData(0, 0, 1, 1).data;
   return `rgba(${r}, ${g}, ${b}, ${+(alpha / 255).toFixed(3)})`;
 }
 
@@ -85,8 +82,8 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
   if (style.display === 'none' || style.opacity === '0' || shape.matches(OMITTED)) return;
   if (shape instanceof SVGForeignObjectElement) {
     // Invert the surrounding transforms, because HTML content is measured in screen coordinates.
-    const undone = DOMMatrix.fromMatrix(shape.getScreenCTM() ?? undefined).inverse();
-    const group = add(parent, 'g', { transform: matrixText(undone) });
+    const inverse = DOMMatrix.fromMatrix(shape.getScreenCTM() ?? undefined).inverse();
+    const group = add(parent, 'g', { transform: matrixText(inverse) });
     for (const child of shape.children) copyElement(child, group);
     return;
   }
@@ -104,10 +101,10 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
       copy.setAttribute(name.replace(/-line$/, ''), plainValue(value));
   }
   const matrix = shape instanceof SVGGraphicsElement ? shape.getScreenCTM() : null;
-  const around =
+  const outerMatrix =
     outer === null ? new DOMMatrix() : (shape.parentNode as SVGGraphicsElement).getScreenCTM?.();
-  if (matrix && around) {
-    const own = matrixText(DOMMatrix.fromMatrix(around).inverse().multiply(matrix));
+  if (matrix && outerMatrix) {
+    const own = matrixText(DOMMatrix.fromMatrix(outerMatrix).inverse().multiply(matrix));
     if (own !== 'matrix(1 0 0 1 0 0)') copy.setAttribute('transform', own);
   } else if (shape.hasAttribute('transform'))
     copy.setAttribute('transform', shape.getAttribute('transform')!);
@@ -166,10 +163,10 @@ function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale
 
 function copyBox(box: DOMRect, parent: Element, style: CSSStyleDeclaration, scale: number): void {
   const length = (name: string): number => Number.parseFloat(style.getPropertyValue(name)) * scale;
-  const round = style.borderTopLeftRadius.endsWith('%')
+  const radius = style.borderTopLeftRadius.endsWith('%')
     ? Infinity
     : length('border-top-left-radius');
-  const rx = Math.min(round, box.width / 2, box.height / 2);
+  const rx = Math.min(radius, box.width / 2, box.height / 2);
   if (!isClear(style.backgroundColor))
     add(parent, 'rect', { ...boxOf(box), rx, fill: plainValue(style.backgroundColor) });
   const { left, top, right, bottom } = box;
@@ -272,7 +269,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
     const shared = svg.querySelector(id) === null ? document.querySelector(id) : null;
     if (shared !== null) copyShape(shared, add(svg, 'defs'), null);
   }
-  const figures = `text { ${digitStyleOf(getComputedStyle(part))} }`;
-  sheet.append(`${await fontsFor(svg.outerHTML)}\n${figures}`);
+  const digitRule = `text { ${digitStyleOf(getComputedStyle(part))} }`;
+  sheet.append(`${await fontsFor(svg.outerHTML)}\n${digitRule}`);
   return `${new XMLSerializer().serializeToString(svg)}\n`;
 }

@@ -2,7 +2,7 @@
 
 import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
-/** Renders the summary sentence. The line keeps its height while empty, so that the diagram does not jump when it appears. */
+/** The line keeps its height while empty, so that the diagram does not jump when the sentence appears. */
 export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (

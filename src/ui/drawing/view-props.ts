@@ -1,4 +1,4 @@
-// The props that the stage and printed handouts pass to every view.
+// The props that the main picture area and printed handouts pass to every view.
 
 import type { ViewName } from '../../projections/pictures/views/names.ts';
 import type { HandoutQuestion } from '../../scenes/handout.ts';

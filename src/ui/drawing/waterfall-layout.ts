@@ -49,21 +49,21 @@ export interface WaterfallRow<S> {
 /** The visible rows, from top to bottom. */
 export function waterfallRows<S extends DrawnSpan<S>>(
   spans: readonly S[],
-  unfolds: (span: S, id: string) => boolean,
-  above: WaterfallRow<S> | null = null,
+  isExpanded: (span: S, id: string) => boolean,
+  parent: WaterfallRow<S> | null = null,
 ): WaterfallRow<S>[] {
   return spans.flatMap((span, place) => {
-    const id = span.id ?? (above === null ? `${place}` : `${above.id}.${place}`);
+    const id = span.id ?? (parent === null ? `${place}` : `${parent.id}.${place}`);
     const row: WaterfallRow<S> = {
       id,
       span,
-      parent: above?.id ?? null,
-      depth: above === null ? 0 : above.depth + 1,
+      parent: parent?.id ?? null,
+      depth: parent === null ? 0 : parent.depth + 1,
       place,
       siblings: spans.length,
-      isUnfolded: (span.hasChildren ?? span.children.length > 0) ? unfolds(span, id) : undefined,
+      isUnfolded: (span.hasChildren ?? span.children.length > 0) ? isExpanded(span, id) : undefined,
     };
-    return [row, ...(row.isUnfolded === true ? waterfallRows(span.children, unfolds, row) : [])];
+    return [row, ...(row.isUnfolded === true ? waterfallRows(span.children, isExpanded, row) : [])];
   });
 }
 

@@ -102,8 +102,8 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
     (span, id) => toggled[id] ?? props.startsUnfolded?.(span, id) ?? false,
   );
   const withId = (id: string | null) => rows.find((row) => row.id === id);
-  const tabbed = withId(focused) ?? withId(selected) ?? rows[0];
-  const place = scaleOf(domain);
+  const tabStop = withId(focused) ?? withId(selected) ?? rows[0];
+  const scale = scaleOf(domain);
   const ticks = ticksOf(domain, zero, width);
   const placed = placeMarks(marks, domain, width);
   const lanes = Math.max(0, ...placed.map(({ lane }) => (lane ?? 0) + 1));
@@ -146,7 +146,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
       <div className="waterfall-head">
         <div className="waterfall-track" ref={axis}>
           {ticks.map(({ at, label: time }) => (
-            <span key={at} aria-hidden style={{ left: percent(place(at)) }}>
+            <span key={at} aria-hidden style={{ left: percent(scale(at)) }}>
               {time}
             </span>
           ))}
@@ -179,7 +179,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               data-tone={row.span.tone}
               data-aside={!row.span.isDeciding || undefined}
               style={{ '--depth': row.depth } as CSSProperties}
-              tabIndex={row === tabbed ? 0 : -1}
+              tabIndex={row === tabStop ? 0 : -1}
               onFocus={() => setFocused(row.id)}
               onKeyDown={(event) => onKey(event, row, i)}
               onClick={({ target }) =>
@@ -205,11 +205,11 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
         <div className="waterfall-lines" aria-hidden>
           <div className="waterfall-track">
             {ticks.map(({ at }) => (
-              <i key={at} style={{ left: percent(place(at)) }} />
+              <i key={at} style={{ left: percent(scale(at)) }} />
             ))}
             {props.Playhead && <props.Playhead domain={domain} />}
             {placed.map(({ at, tone }, i) => (
-              <i key={`mark${i}`} data-tone={tone} style={{ left: percent(place(at)) }} />
+              <i key={`mark${i}`} data-tone={tone} style={{ left: percent(scale(at)) }} />
             ))}
           </div>
         </div>
@@ -226,11 +226,11 @@ interface BarProps {
 
 function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
   const { kind, from, to, isOpen } = span;
-  const place = scaleOf(domain);
+  const scale = scaleOf(domain);
   const isDrawn = to >= domain[0] && from <= domain[1];
   return (
     <span className="waterfall-track">
-      <span style={{ width: percent(isDrawn ? place(from) : 1) }} />
+      <span style={{ width: percent(isDrawn ? scale(from) : 1) }} />
       {isDrawn && (
         <i
           className="span-bar"
@@ -238,7 +238,7 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
           data-solid={isSolid(colorKeyOf(span)) || undefined}
           data-wait={kind === 'wait' || kind === 'retries' || undefined}
           data-open={isOpen || to > domain[1] || undefined}
-          style={{ width: percent(place(to) - place(from)) }}
+          style={{ width: percent(scale(to) - scale(from)) }}
         />
       )}
       <span className="waterfall-time">

@@ -40,10 +40,7 @@ export function parseRoute(address: string): Route {
   return { ...screen, ...layersOf(query, screen) };
 }
 
-/**
- * Returns the route for a URL whose fragment encodes the content to open, such as a scene or an assignment. Returns
- * null for other URLs. Such a fragment takes precedence over any screen named in the query.
- */
+/** The route for a URL whose fragment encodes content such as a scene, or else null. It overrides the query's screen. */
 function linkedScreen(search: string, link: string): Route | null {
   const query = new URLSearchParams(search);
   const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));
@@ -142,12 +139,12 @@ function benchOf(query: URLSearchParams): RouteTo<'bench'> {
 }
 
 function placeOf(query: URLSearchParams): SceneAnchor {
-  const counted = (name: string): SceneAnchor => {
+  const ordinal = (name: string): SceneAnchor => {
     const text = query.get(name) ?? '';
     return /^[1-9]\d?$/.test(text) ? { [name]: Number(text) } : {};
   };
   const say = query.get('say')?.trim().slice(0, SAY_MAX) ?? '';
-  return { ...counted('step'), ...counted('question'), ...(say !== '' && { say }) };
+  return { ...ordinal('step'), ...ordinal('question'), ...(say !== '' && { say }) };
 }
 
 function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
@@ -257,10 +254,7 @@ const toPairs = (parameters: Parameters): string[] =>
     return value === true ? [name] : [`${new URLSearchParams({ [name]: `${value}` })}`];
   });
 
-/**
- * Returns the query and fragment of the URL for a route. Parameters that are not part of any route, such as `host`, are
- * copied from `search`.
- */
+/** Returns the query and fragment for a route. Parameters that no route owns, such as `host`, are kept from `search`. */
 export function print(route: Route, search = ''): string {
   const { parameters = {}, pairs = [], link = '' } = urlPartsOf(route);
   const traced = tracedIn(route);

@@ -2,10 +2,7 @@
 // `talk` (presentation mode) or `deck` (a slide deck that embeds Loom). Each key press is offered to the scopes in a
 // fixed order, until one handles it.
 
-/**
- * The parts of the page whose shortcuts take priority over the focused element, in the order in which they are tried.
- * If one of them handles a key, the element never receives it.
- */
+/** The scopes that get a key before the focused element, in order. If one handles the key, the element never sees it. */
 const BEFORE_FOCUS = [
   'palette',
   'rule',
@@ -20,7 +17,7 @@ const BEFORE_FOCUS = [
   'player',
   'time',
 ] as const;
-/** The parts of the page whose shortcuts apply only if the focused element lets the key event bubble up. */
+/** The scopes that get a key only if the focused element lets the event bubble up. */
 const AFTER_FOCUS = ['what-if', 'why', 'step', 'cluster', 'ended-talk'] as const;
 
 type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
@@ -63,7 +60,7 @@ const isComposing = (event: KeyboardEvent): boolean =>
  */
 const clicked = new WeakSet<EventTarget>();
 
-function followFocus(): void {
+function trackClickedControls(): void {
   /** The last key pressed, or null if a pointer has been used since. */
   let lastKey: string | null = '';
   const onPointer = ({ target }: Event): void => {
@@ -119,7 +116,7 @@ export function startKeys(): void {
     if (isComposing(event)) event.stopImmediatePropagation();
     else if (dispatch(BEFORE_FOCUS, event)) event.stopPropagation();
   };
-  followFocus();
+  trackClickedControls();
   addEventListener('keydown', beforeFocus, { capture: true });
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
 }
@@ -139,10 +136,10 @@ export const PAGE_KEYS: Readonly<Record<string, 'next' | 'prev'>> = {
 };
 
 /** Calls `turn` on Page Up and Page Down, until the returned function is called. */
-export const listenToPageKeys = (turn: (way: 'next' | 'prev') => void): (() => void) =>
+export const listenToPageKeys = (turn: (direction: 'next' | 'prev') => void): (() => void) =>
   listenToKeys('talk', (event) => {
-    const way = PAGE_KEYS[event.key];
-    return way === undefined || hasModifier(event) ? null : () => turn(way);
+    const direction = PAGE_KEYS[event.key];
+    return direction === undefined || hasModifier(event) ? null : () => turn(direction);
   });
 
 export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =>

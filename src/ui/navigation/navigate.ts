@@ -55,8 +55,8 @@ export function startNavigation(assignment: string | undefined, opening?: string
     return useNavigation.setState({ route: packaged, visit: newVisit() });
   }
   hasAddress = true;
-  const isPlain = print(parseRoute(location.search + location.hash)) === '';
-  if (opening !== undefined && isPlain && history.state === null)
+  const isBareUrl = print(parseRoute(location.search + location.hash)) === '';
+  if (opening !== undefined && isBareUrl && history.state === null)
     store('replaceState', null, location.pathname + print(parseRoute(opening), location.search));
   readAddress();
   // Pasting a link into the address bar of the open page also fires this event.
@@ -172,14 +172,14 @@ export function openList(): void {
   else navigate(packaged ?? { screen: 'course' });
 }
 
-/** Calls `arrive` now, and again after every navigation to a screen. */
-export function onVisit(arrive: (navigation: Navigation) => void): void {
+/** Calls `listener` now, and again after every navigation to a screen. */
+export function onVisit(listener: (navigation: Navigation) => void): void {
   let last: string | null = null;
   const check = (): void => {
     const now = useNavigation.getState();
     if (now.visit === last) return;
     last = now.visit;
-    arrive(now);
+    listener(now);
   };
   useNavigation.subscribe(check);
   check();

@@ -1,5 +1,4 @@
-// Reads the URL's query for the page's entry point. This is a separate file because the entry point must not load the
-// router.
+// Reads the URL's query for the page's entry point, which must not load the router.
 
 export const openingQuery = (): string => location.search;
 

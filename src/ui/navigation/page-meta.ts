@@ -1,5 +1,4 @@
-// Reads the meta tags that a SCORM package (grading/scorm.ts) or a file packaged for a class (grading/class-file.ts) adds
-// to the page.
+// Reads the meta tags added by a SCORM package (grading/scorm.ts) or a build for a class (grading/class-file.ts).
 
 /** Returns the contents of the meta tags with this name, or nothing in Node tests, which have no document. */
 const contents = (name: string): string[] =>

@@ -42,7 +42,7 @@ const Part = ({ part, title, about, closes, controls, children }: PartProps) => 
 
 export function LogsPart() {
   const [ref, size] = useSize<HTMLDivElement>();
-  const [without, setWithout] = useState<readonly NodeId[]>([]);
+  const [hidden, setHidden] = useState<readonly NodeId[]>([]);
   const region = useRegionShown();
   const about = useManyRegions()
     ? t('one row for each replica of Region {region}', { region })
@@ -53,24 +53,23 @@ export function LogsPart() {
       title={t('Logs')}
       about={about}
       closes={t('Close the logs')}
-      controls={<Filter without={without} onChange={setWithout} />}
+      controls={<Filter hidden={hidden} onChange={setHidden} />}
     >
       <div className="drawer-logs" ref={ref}>
-        {size !== null && <LogView size={size} without={without} />}
+        {size !== null && <LogView size={size} without={hidden} />}
       </div>
     </Part>
   );
 }
 
 interface FilterProps {
-  /** The stores whose logs are hidden. */
-  readonly without: readonly NodeId[];
-  readonly onChange: (without: readonly NodeId[]) => void;
+  readonly hidden: readonly NodeId[];
+  readonly onChange: (hidden: readonly NodeId[]) => void;
 }
 
-function Filter({ without, onChange }: FilterProps) {
+function Filter({ hidden, onChange }: FilterProps) {
   const stores = useModel((world, now, region) => logBounds(world, now, region).stores, []);
-  const shown = stores.filter((store) => !without.includes(store));
+  const shown = stores.filter((store) => !hidden.includes(store));
   const opener = (
     <Button look="plain small" icon="filter">
       {shown.length === stores.length
@@ -87,7 +86,7 @@ function Filter({ without, onChange }: FilterProps) {
           checked={shown.includes(store)}
           disabled={shown.length === 1 && shown[0] === store}
           onCheckedChange={(isShown) =>
-            onChange(isShown ? without.filter((each) => each !== store) : [...without, store])
+            onChange(isShown ? hidden.filter((each) => each !== store) : [...hidden, store])
           }
           onSelect={(event) => event.preventDefault()}
         >

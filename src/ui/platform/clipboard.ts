@@ -1,5 +1,4 @@
-// Writes to the clipboard. Over plain HTTP and in most iframes it is unavailable, so a dialog shows the text preselected
-// instead.
+// Writes to the clipboard. Where it is unavailable (plain HTTP, most iframes), a dialog shows the text preselected.
 
 import { create } from 'zustand';
 import { asWork } from '../../browser/protocol/pending-work.ts';

@@ -25,12 +25,12 @@ export const lengthWarning = (link: string): string | null =>
 
 /** Returns whether the link was copied. If not, the copy dialog is opened. */
 export async function copy(
-  what: CopyRequest & Required<Pick<CopyRequest, 'link'>>,
+  request: CopyRequest & Required<Pick<CopyRequest, 'link'>>,
 ): Promise<boolean> {
-  const { text, link, feedback = 'note' } = what;
+  const { text, link, feedback = 'note' } = request;
   closeNotice('copy');
   const copied = !linksLeadNowhere() && (await writeClipboard(link.toCode?.(text) ?? text));
-  const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
+  const openDialog = () => useCopyDialog.setState({ shown: { ...request, copied } });
   if (!copied || feedback === 'dialog') {
     openDialog();
     return copied;

@@ -20,10 +20,10 @@ export function sandboxAllows(token: string): boolean | null {
 }
 
 /** Shows a notice that offers to open Loom in a new tab, if the iframe allows that. */
-export function noteBlocked(text: string, more: Partial<PageNotice> = {}): void {
+export function noteBlocked(text: string, overrides: Partial<PageNotice> = {}): void {
   const ownTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
   const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
-  showNotice({ topic: 'frame', text, buttons, ...more });
+  showNotice({ topic: 'frame', text, buttons, ...overrides });
 }
 
 /** Tests whether forms submit. A sandbox without `allow-forms` blocks them, breaking buttons such as “Send” and “Create”. */
@@ -56,12 +56,12 @@ export function checkEmbedding(): void {
 }
 
 export function printPage(): void {
-  let began = false;
-  addEventListener('beforeprint', () => (began = true), { once: true });
+  let hasStarted = false;
+  addEventListener('beforeprint', () => (hasStarted = true), { once: true });
   print();
   // Some browsers open the print dialog only after the call has returned.
   wallClock.after(1000, () => {
-    if (!began && sandboxAllows('allow-modals') !== true)
+    if (!hasStarted && sandboxAllows('allow-modals') !== true)
       noteBlocked(
         paragraph([t('Printing seems to be blocked here.'), permissionWords('allow-modals')]),
       );

@@ -20,8 +20,8 @@ function reportNotLoaded(code: string): void {
   const text = t('The translation ({name}) could not be loaded.', {
     name: LANGUAGE_NAMES[code] ?? code,
   });
-  const again = { label: t('Try again'), run: () => void chooseLanguage(code) };
-  showNotice({ topic: 'language', text, buttons: [again] });
+  const retry = { label: t('Try again'), run: () => void chooseLanguage(code) };
+  showNotice({ topic: 'language', text, buttons: [retry] });
 }
 
 export async function chooseLanguage(code: string): Promise<void> {
@@ -32,12 +32,12 @@ export async function chooseLanguage(code: string): Promise<void> {
 }
 
 /** Sets how text is measured. English uses built-in width estimates, so that diagrams look the same on every system. */
-const measureAgain = (): void => measureWith(languageCode() === 'en' ? null : browserMeasurer());
+const updateMeasurer = (): void => measureWith(languageCode() === 'en' ? null : browserMeasurer());
 
 function showLanguage(): void {
   const code = languageCode();
   document.documentElement.lang = code === 'en' ? code : languageNow().locale;
-  measureAgain();
+  updateMeasurer();
   useLanguage.setState({ code });
 }
 
@@ -45,7 +45,7 @@ export function followLanguage(): void {
   const { language = 'en' } = document.documentElement.dataset;
   if (language !== languageCode()) reportNotLoaded(language);
   showLanguage();
-  document.fonts.addEventListener('loadingdone', measureAgain);
+  document.fonts.addEventListener('loadingdone', updateMeasurer);
   onLanguageChange(() => {
     // Existing notices are in the old language, so drop them. Those owned by a component reappear translated.
     useNotices.setState(({ notices }) => ({ notices: notices.filter((each) => each.cannotClose) }));

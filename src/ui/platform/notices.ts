@@ -56,7 +56,7 @@ export const useNotices = create<{ readonly notices: readonly PageNotice[] }>()(
 export const noticesNow = (): readonly PageNotice[] => useNotices.getState().notices;
 
 const without = (topic: string | undefined): PageNotice[] =>
-  useNotices.getState().notices.filter((notice) => notice.topic !== topic);
+  noticesNow().filter((notice) => notice.topic !== topic);
 
 export function showNotice(notice: PageNotice): void {
   if (notice.givesWay && notice.topic === undefined && transientNotice() !== undefined) return;
@@ -64,10 +64,7 @@ export function showNotice(notice: PageNotice): void {
   useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
 }
 
-/**
- * Shows a notice about an ongoing condition. Unless it is urgent, it does not displace an error, because the error may be
- * why the user is on this screen.
- */
+/** Shows a notice about an ongoing condition. Only an urgent one displaces an error, which may be why the user is here. */
 export function showCondition(notice: PageNotice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
   showNotice({ givesWay: !isUrgent && noticesNow().at(-1)?.tone === 'fault', ...notice });
@@ -75,19 +72,19 @@ export function showCondition(notice: PageNotice): void {
 
 /** Updates the notice with this topic, if there is one. It keeps its position, and does not count as new. */
 export function updateNotice(notice: PageNotice): void {
-  const { notices } = useNotices.getState();
-  const place = notices.findIndex(({ topic }) => topic === notice.topic);
-  if (place >= 0) useNotices.setState({ notices: notices.with(place, notice) });
+  const notices = noticesNow();
+  const index = notices.findIndex(({ topic }) => topic === notice.topic);
+  if (index >= 0) useNotices.setState({ notices: notices.with(index, notice) });
 }
 
 /** The notice that has no topic. */
 export const transientNotice = (): PageNotice | undefined =>
-  useNotices.getState().notices.find(({ topic }) => topic === undefined);
+  noticesNow().find(({ topic }) => topic === undefined);
 
 /** Closes the notice with this topic or, by default, the one that has no topic. */
 export function closeNotice(topic?: string): void {
   const notices = without(topic);
-  if (notices.length < useNotices.getState().notices.length) useNotices.setState({ notices });
+  if (notices.length < noticesNow().length) useNotices.setState({ notices });
 }
 
 /** Reports that stored work was removed or replaced, with an “Undo” button. */

@@ -27,9 +27,9 @@ export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: fal
  * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded immediately,
  * because a deployment may remove them.
  */
-const LATER_MS = 3000;
+const RUN_DELAY_MS = 3000;
 /** Without a service worker, how long to wait before loading all the remaining files. */
-const KEEP_MS = 12_000;
+const LOAD_ALL_DELAY_MS = 12_000;
 
 export function cacheForOffline(): void {
   for (const type of ['online', 'offline'])
@@ -39,7 +39,7 @@ export function cacheForOffline(): void {
   // Wait for any service worker update first. Chromium can lose a request during the handover, and a failed import stays
   // failed until a reload.
   const handover = isControlled() ? isCached : Promise.resolve();
-  wallClock.after(LATER_MS, () => void handover.then(fetchTheRest));
+  wallClock.after(RUN_DELAY_MS, () => void handover.then(fetchTheRest));
   if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
   else if (isServed) void cacheFiles(isCached);
 }
@@ -54,7 +54,7 @@ function isControlled(): boolean {
 }
 
 async function cacheFiles(isCached: Promise<boolean>): Promise<void> {
-  const delay = new Promise<void>((resolve) => wallClock.after(KEEP_MS, resolve));
+  const delay = new Promise<void>((resolve) => wallClock.after(LOAD_ALL_DELAY_MS, resolve));
   if (await isCached) {
     onLanguageChange(() => void cacheLanguage());
     await cacheLanguage();
@@ -64,7 +64,7 @@ async function cacheFiles(isCached: Promise<boolean>): Promise<void> {
     // Stop if the server now has another build, because importing its files would start a second Loom in this page.
     const parts = await ownFiles();
     if (parts === null) return;
-    if (!isSecureContext) await download(parts.filter(isProgram));
+    if (!isSecureContext) await download(parts.filter(isPageScript));
     await delay;
     await loadRest(parts);
     useOffline.setState({ works: 'until-reload' });
@@ -82,14 +82,14 @@ async function cacheLanguage(): Promise<void> {
 }
 
 /** Excludes worker scripts, which only workers load, and translations, which are loaded only when chosen. */
-const isProgram = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
+const isPageScript = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
 
 /** Loads every part of the app from the URL at which the page will request it. */
 async function loadRest(parts: readonly string[]): Promise<void> {
-  const programs = parts.filter(isProgram);
-  await download(programs);
+  const scripts = parts.filter(isPageScript);
+  await download(scripts);
   await Promise.all([
-    ...programs.map((part) => import(/* @vite-ignore */ part) as Promise<unknown>),
+    ...scripts.map((part) => import(/* @vite-ignore */ part) as Promise<unknown>),
     ...[...document.fonts].map((font) => font.load()),
     // Help's pictures can only be preloaded into the browser's cache.
     ...parts
@@ -100,7 +100,7 @@ async function loadRest(parts: readonly string[]): Promise<void> {
 
 /** Whether a service worker has this build's files. */
 async function hasServiceWorker(): Promise<boolean> {
-  const isCached = async () => (await caches.match(import.meta.url, ANY)) !== undefined;
+  const isCached = async () => (await caches.match(import.meta.url, IGNORE_VARY)) !== undefined;
   try {
     const registered = await navigator.serviceWorker.register('./service-worker.js');
     // A browser that forbids service workers may resolve with undefined.
@@ -114,7 +114,7 @@ async function hasServiceWorker(): Promise<boolean> {
   }
 }
 
-const ANY = { ignoreVary: true };
+const IGNORE_VARY = { ignoreVary: true };
 
 /** Resolves once the worker is active or has failed. `serviceWorker.ready` would wait forever after a failure. */
 function endOfInstall(worker: ServiceWorker | null): Promise<void> {

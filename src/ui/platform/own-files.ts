@@ -5,8 +5,8 @@ import { t } from '../../language/translate.ts';
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
 export async function readOwnFile(path: string): Promise<Uint8Array> {
-  const carried = singleFile();
-  if (carried !== undefined) return carried.read(path);
+  const bundle = singleFile();
+  if (bundle !== undefined) return bundle.read(path);
   // Not every server serves the page under the name `index.html`.
   const address = new URL(path === 'index.html' ? location.pathname : path, document.baseURI);
   const response = await asWork('download', fetch(address));
@@ -18,10 +18,10 @@ const addresses = new Map<string, string>();
 
 /** Returns a URL for one of the page's own files, which has the given media type. */
 export function ownAddress(path: string, type: string): string {
-  const carried = singleFile();
-  if (carried === undefined) return `./${path}`;
+  const bundle = singleFile();
+  if (bundle === undefined) return `./${path}`;
   const address =
-    addresses.get(path) ?? URL.createObjectURL(new Blob([carried.read(path)], { type }));
+    addresses.get(path) ?? URL.createObjectURL(new Blob([bundle.read(path)], { type }));
   addresses.set(path, address);
   return address;
 }

@@ -6,11 +6,11 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 
 export const usePersistence = create<{ readonly granted: boolean }>()(() => ({ granted: false }));
 
-let asked = false;
+let hasAsked = false;
 
-async function query(question: 'persist' | 'persisted'): Promise<void> {
+async function query(method: 'persist' | 'persisted'): Promise<void> {
   try {
-    if (await navigator.storage[question]()) usePersistence.setState({ granted: true });
+    if (await navigator.storage[method]()) usePersistence.setState({ granted: true });
   } catch {
     // Plain http and sandboxed frames have no storage manager.
   }
@@ -21,23 +21,23 @@ export const checkPersistence = (): void => void query('persisted');
 
 /** Call this after storing something that the user made. */
 export function askToPersist(): void {
-  if (asked) return;
-  asked = true;
+  if (hasAsked) return;
+  hasAsked = true;
   void query('persist');
 }
 
 /** Wraps a session so that it requests persistence when the user first acts on a stored cluster. */
 export function persistOnUse(session: Session): Session {
-  const used = () => {
+  const onUse = () => {
     if (session.state().storage.kind !== 'memory') askToPersist();
   };
   return {
     ...session,
-    give: (command, mark) => session.give(command, mark).finally(used),
-    run: (line) => session.run(line).finally(used),
+    give: (command, mark) => session.give(command, mark).finally(onUse),
+    run: (line) => session.run(line).finally(onUse),
     histories: {
       ...session.histories,
-      actAt: (cut, act) => session.histories.actAt(cut, act).finally(used),
+      actAt: (cut, act) => session.histories.actAt(cut, act).finally(onUse),
     },
   };
 }

@@ -14,7 +14,10 @@ const KEY = 'address';
 export const isLocalHost = (hostname: string): boolean =>
   /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 
-const example = (): string => t('Try 192.168.1.20 or https://example.org/loom/.');
+function badAddress(problem: string): Read<never> {
+  const example = t('Try 192.168.1.20 or https://example.org/loom/.');
+  return { ok: false, kind: 'bad-input', reason: paragraph([problem, example]) };
+}
 
 /**
  * Parses the address that the user typed. A bare IP address or host name is taken to be this server, and gets the page's
@@ -26,20 +29,9 @@ export function readPublicAddress(typed: string, page: Location): Read<{ readonl
   const withScheme = hasScheme ? text : `http://${text}`;
   const url = /\s/.test(text) ? null : parseUrl(withScheme);
   if (url === null || !/^https?:$/.test(url.protocol))
-    return {
-      ok: false,
-      kind: 'bad-input',
-      reason: paragraph([t('This is not a web address.'), example()]),
-    };
+    return badAddress(t('This is not a web address.'));
   if (isLocalHost(url.hostname))
-    return {
-      ok: false,
-      kind: 'bad-input',
-      reason: paragraph([
-        t('{hostname} works only on this computer.', { hostname: url.hostname }),
-        example(),
-      ]),
-    };
+    return badAddress(t('{hostname} works only on this computer.', { hostname: url.hostname }));
   if (!hasScheme && /^(?:[\d.]+|\[.*\]|[\w-]+(?:\.local)?)(?::\d+)?$/.test(text)) {
     if (!/:\d+$/.test(text)) url.port = page.port;
     url.pathname = page.pathname;

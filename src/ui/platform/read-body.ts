@@ -16,8 +16,7 @@ export async function readBody(
   if (reader === undefined) return { ok: true, text: '' };
   const declared = Number(response.headers.get('content-length')) || 0;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  // Also count the bytes as they arrive. Content-Length is missing for chunked responses, and too low for compressed
-  // ones.
+  // Count the bytes too, because Content-Length is missing for chunked responses and too low for compressed ones.
   for (let total = 0; ;) {
     const problem = sizeProblem(Math.max(declared, total), max);
     if (problem !== null) {

@@ -56,7 +56,7 @@ interface PutOptions {
 
 export interface Collection<T> {
   readonly use: UseBoundStore<StoreApi<CollectionContents<T>>>;
-  readonly put: (text: string, placing?: PutOptions) => PutResult;
+  readonly put: (text: string, options?: PutOptions) => PutResult;
   /** Removes all the given copies of an item. Returns a function that undoes the removal. */
   readonly remove: (copies: readonly LocalItem[]) => () => void;
 }
@@ -106,12 +106,11 @@ export function storedCollection<T>(
     const stored = entries.filter(({ isStored }) => isStored);
     const isNew = ![item, ...replaces].some((each) => hasKey(stored, each));
     const isOverLimit = isNew && new Set(stored.map(({ text }) => text)).size >= max;
-    // Move an unreadable item to a new key rather than overwrite it, because a later version of Loom may be able to read
-    // it.
-    const inTheWay = unreadable.find(({ key }) => key === item.key);
+    // Move an unreadable item to a new key instead of overwriting it, because a later Loom may be able to read it.
+    const conflict = unreadable.find(({ key }) => key === item.key);
     const isStored =
       !isOverLimit &&
-      (inTheWay === undefined || writeText('localStorage', newKey(kind), inTheWay.text)) &&
+      (conflict === undefined || writeText('localStorage', newKey(kind), conflict.text)) &&
       writeText('localStorage', item.key, item.text);
     unstored = unstored.filter((each) => !hasKey([item, ...replaces], each));
     if (isStored) replaces.filter(({ key }) => key !== item.key).forEach(erase);

@@ -1,5 +1,4 @@
-// Detects when a new deployment has removed this build's files, so that a failed download is reported as an update rather
-// than a bug.
+// Detects when a new deployment has removed this build's files, so that a failed download is not reported as a bug.
 
 import { create } from 'zustand';
 import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads.ts';
@@ -15,8 +14,8 @@ export const useUpdates = create<Updates>()(() => ({ updated: false, isStalled: 
 
 /** The URLs of this build's files, or null if the server has another build. Rejects if there is no network. */
 export async function ownFiles(): Promise<string[] | null> {
-  const listed = await fetch('./files.json', { cache: 'no-store' });
-  const names = (await listed.json()) as string[];
+  const response = await fetch('./files.json', { cache: 'no-store' });
+  const names = (await response.json()) as string[];
   const files = names.map((name) => new URL(name, document.baseURI).href);
   // Check every loaded script, because some keep their file names from one build to the next.
   const scripts = [import.meta.url, ...loaded].filter((address) => !address.endsWith('.css'));
@@ -24,17 +23,17 @@ export async function ownFiles(): Promise<string[] | null> {
 }
 
 export function watchForUpdates(): void {
-  let asking: Promise<unknown> | null = null;
+  let pendingCheck: Promise<unknown> | null = null;
   useUpdates.setState({ isStalled: isStalled() });
   onDownloads((status) => {
     if (status !== 'failed') useUpdates.setState({ isStalled: isStalled() });
     if (status === 'resumed') return;
     // Many downloads fail together, and one check is enough.
-    asking ??= ownFiles()
+    pendingCheck ??= ownFiles()
       .then(
         (files) => useUpdates.setState({ updated: files === null }),
         () => undefined,
       )
-      .finally(() => (asking = null));
+      .finally(() => (pendingCheck = null));
   });
 }

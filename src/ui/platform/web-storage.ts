@@ -15,21 +15,18 @@ const PREFIX = 'loom.';
 /** What this tab has read or written in localStorage, by full key, so that it can be restored if the browser clears it. */
 const known = new Map<string, string>();
 
-/**
- * Returns the storage area. In an embed it throws as if storage were blocked, so that every reader sees the same thing
- * and nothing is saved.
- */
-function storage(where: StorageArea): Storage {
+/** In an embed, this throws as if storage were blocked, so that every reader sees the same page and nothing is saved. */
+function storage(area: StorageArea): Storage {
   // Untranslated: every caller catches this error, so users never see it.
   if (isEmbedScreen()) throw new Error('An embed has no storage.');
-  return globalThis[where];
+  return globalThis[area];
 }
 
 /** Returns null if nothing is stored, or the browser blocks storage. */
-export function readText(where: StorageArea, key: string): string | null {
+export function readText(area: StorageArea, key: string): string | null {
   try {
-    const text = storage(where).getItem(PREFIX + key);
-    if (where === 'localStorage' && text !== null) known.set(PREFIX + key, text);
+    const text = storage(area).getItem(PREFIX + key);
+    if (area === 'localStorage' && text !== null) known.set(PREFIX + key, text);
     return text;
   } catch {
     return null;
@@ -37,10 +34,10 @@ export function readText(where: StorageArea, key: string): string | null {
 }
 
 /** Returns false if storage is blocked or full. */
-export function writeText(where: StorageArea, key: string, text: string): boolean {
+export function writeText(area: StorageArea, key: string, text: string): boolean {
   try {
-    storage(where).setItem(PREFIX + key, text);
-    if (where === 'localStorage') known.set(PREFIX + key, text);
+    storage(area).setItem(PREFIX + key, text);
+    if (area === 'localStorage') known.set(PREFIX + key, text);
     return true;
   } catch {
     return false;
@@ -58,15 +55,15 @@ export function parseJson(text: string): unknown {
 
 /** Returns null if nothing readable is stored. The caller must validate the fields. */
 export function readLocal(
-  where: StorageArea,
+  area: StorageArea,
   key: string,
 ): Readonly<Record<string, unknown>> | null {
-  const data = parseJson(readText(where, key) ?? '');
+  const data = parseJson(readText(area, key) ?? '');
   return isRecord(data) ? data : null;
 }
 
-export const writeLocal = (where: StorageArea, key: string, data: object): boolean =>
-  writeText(where, key, JSON.stringify(data));
+export const writeLocal = (area: StorageArea, key: string, data: object): boolean =>
+  writeText(area, key, JSON.stringify(data));
 
 export function removeLocal(key: string): void {
   known.delete(PREFIX + key);
@@ -79,9 +76,9 @@ export function removeLocal(key: string): void {
 
 /** Whether localStorage currently accepts writes. Check this before promising that something will be saved. */
 export function canStore(): boolean {
-  const isTaken = writeText('localStorage', 'probe', '');
+  const isWritten = writeText('localStorage', 'probe', '');
   removeLocal('probe');
-  return isTaken;
+  return isWritten;
 }
 
 /** A localStorage key and its value. */
@@ -123,14 +120,14 @@ export function newKey(kind: string): string {
 /** Calls `changed` when another tab changes a key that starts with `start`, or clears the storage. */
 export function watchOtherTabs(start: string, changed: () => void): void {
   addEventListener('storage', ({ key, newValue }) => {
-    if (key === null) storeAgain();
+    if (key === null) restoreKnown();
     else if (newValue === null) known.delete(key);
     else if (known.has(key)) known.set(key, newValue);
     if (key === null || key.startsWith(PREFIX + start)) changed();
   });
 }
 
-function storeAgain(): void {
+function restoreKnown(): void {
   const stored = new Set(allKeys());
   const written = [...known]
     .filter(([key]) => !stored.has(key))

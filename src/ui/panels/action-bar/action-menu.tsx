@@ -41,7 +41,7 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
 
 /** Renders a menu's entries. A submenu replaces them in place, so it needs neither hover nor extra space. */
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
-  const asking = useActionHover(actions);
+  const hover = useActionHover(actions);
   const list = useRef<HTMLDivElement>(null);
   const [level, setLevel] = useState<{ path: readonly string[]; left?: string } | null>(null);
   const path = level?.path ?? [];
@@ -58,7 +58,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
     setLevel({ path: path.slice(0, -1), left: title });
   };
   const entryOf = ({ action, submenu }: MenuEntry): ReactNode => {
-    if (submenu === undefined) return <Entry key={action.id} action={action} asking={asking} />;
+    if (submenu === undefined) return <Entry key={action.id} action={action} hover={hover} />;
     const open = (event: Event | KeyboardEvent): void => {
       event.preventDefault();
       setLevel({ path: [...path, submenu] });
@@ -85,7 +85,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
       onKeyDown={(event) => event.key === 'ArrowLeft' && goBack(event)}
       // Ignore the second click of a double click, which would land on an entry of the submenu that just opened.
       onClickCapture={(event) =>
-        level !== null && event.detail > 1 && !asking.isAsked && event.stopPropagation()
+        level !== null && event.detail > 1 && !hover.isConfirming && event.stopPropagation()
       }
     >
       {title !== undefined && (
@@ -104,12 +104,12 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
           place !== 'page' && !group.some(isMoreMenu) && (title === undefined || groups.length > 1);
         const label = isTitled ? heading : undefined;
         // A heading is enough of a separator, except between two lists of check marks.
-        const hasLine =
+        const hasSeparator =
           i > 0 &&
           (label === undefined || groups[i - 1]?.every(({ action }) => action.isOn !== undefined));
         return (
           <DropdownMenu.Group key={id} aria-label={label}>
-            {hasLine && <MenuLine />}
+            {hasSeparator && <MenuLine />}
             {label !== undefined && (
               <DropdownMenu.Label className="small-heading menu-label" aria-hidden="true">
                 {label}
@@ -126,14 +126,14 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
 /** Checks for the “More” submenu. It mixes several groups, so it does not take its first action's heading or icon. */
 const isMoreMenu = ({ submenu }: MenuEntry): boolean => submenu === t('More');
 
-function Entry({ action, asking }: { readonly action: Action; readonly asking: ActionHover }) {
+function Entry({ action, hover }: { readonly action: Action; readonly hover: ActionHover }) {
   const { phone } = useScreenKind();
   const noteId = useId();
   const item = useRef<HTMLDivElement>(null);
   const anchor = useRef({ getBoundingClientRect: () => rowAcrossMenu(item.current) });
   const { label, icon, shortcut, unavailable, staysOpen, place } = action;
   const isOn = place === 'page' ? undefined : action.isOn;
-  const isHovered = asking.pointed === action;
+  const isHovered = hover.hovered === action;
   const role = place === 'views' ? 'menuitemradio' : 'menuitemcheckbox';
   return (
     <Popper.Root>
@@ -145,14 +145,14 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
         // An unavailable entry stays focusable, so that it can show the reason.
         aria-disabled={unavailable !== undefined || undefined}
         aria-describedby={isHovered ? noteId : undefined}
-        {...asking.pointing(action)}
+        {...hover.hoverProps(action)}
         onSelect={(event) => {
-          if (!asking.press(action) || staysOpen === true) event.preventDefault();
+          if (!hover.press(action) || staysOpen === true) event.preventDefault();
         }}
       >
         <Icon name={isOn === undefined ? icon : 'check'} />
         <span>
-          {isHovered && asking.isAsked ? t('Tap again: {action}', { action: label }) : label}
+          {isHovered && hover.isConfirming ? t('Tap again: {action}', { action: label }) : label}
         </span>
         {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
       </DropdownMenu.Item>
@@ -168,7 +168,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
             sideOffset={phone ? 0 : 6}
             collisionPadding={8}
           >
-            <ActionNote action={action} isAsked={asking.isAsked} hasRoom />
+            <ActionNote action={action} isConfirming={hover.isConfirming} hasRoom />
           </Popper.Content>
         </Portal.Root>
       )}

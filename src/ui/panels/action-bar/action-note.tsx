@@ -7,12 +7,12 @@ import { useCost } from './use-actions.ts';
 interface Props {
   readonly action: Action;
   /** Whether the action has been tapped once and is waiting for a confirming tap. */
-  readonly isAsked: boolean;
+  readonly isConfirming: boolean;
   /** Whether there is space to list the effect on each Region. */
   readonly hasRoom?: boolean;
 }
 
-export function ActionNote({ action, isAsked, hasRoom = false }: Props) {
+export function ActionNote({ action, isConfirming, hasRoom = false }: Props) {
   const { unavailable, hint } = action;
   const cost = useCost(unavailable === undefined ? action : null);
   const text = unavailable ?? cost?.sentence ?? hint;
@@ -28,7 +28,7 @@ export function ActionNote({ action, isAsked, hasRoom = false }: Props) {
           </p>
         ))}
       {hasRoom && cost?.note && <p>{cost.note}</p>}
-      {isAsked && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
+      {isConfirming && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
     </div>
   );
 }

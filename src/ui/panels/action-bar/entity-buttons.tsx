@@ -26,7 +26,7 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
   const id = entityId(entity);
   const name = useModel((world) => entityName(world, entity), [id]);
   const actions = useActions((live) => actionsOn(live, entity));
-  const asking = useActionHover(actions);
+  const hover = useActionHover(actions);
   useEffect(() => registerBar(entity), [entity]);
   if (actions.length === 0) return null;
   const onBar = actions.filter(
@@ -42,7 +42,7 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
         {buttons.map((action, i) =>
           action.choiceOf === undefined ? (
             // Keyed by index, so that the button keeps focus when “Hold” becomes “Release”.
-            <BarButton key={i} action={action} asking={asking} />
+            <BarButton key={i} action={action} hover={hover} />
           ) : (
             <BarMenu key={i} actions={onBar.filter(({ choiceOf }) => choiceOf === action.choiceOf)}>
               {action.choiceOf}
@@ -57,26 +57,26 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
         )}
       </Toolbar.Root>
       <div className="entity-note" aria-live="polite">
-        {asking.pointed && <ActionNote action={asking.pointed} isAsked={asking.isAsked} />}
+        {hover.hovered && <ActionNote action={hover.hovered} isConfirming={hover.isConfirming} />}
       </div>
     </div>
   );
 }
 
-function BarButton({ action, asking }: { readonly action: Action; readonly asking: ActionHover }) {
+function BarButton({ action, hover }: { readonly action: Action; readonly hover: ActionHover }) {
   const { label, shortcut, unavailable } = action;
-  const isHovered = asking.pointed === action;
-  const isAsked = isHovered && asking.isAsked;
+  const isHovered = hover.hovered === action;
+  const isConfirming = isHovered && hover.isConfirming;
   return (
     <Toolbar.Button
       className="button entity-button"
       data-harms={(isHovered && unavailable === undefined && Boolean(action.cost?.())) || undefined}
-      data-asks={isAsked || undefined}
-      aria-label={isAsked ? t('Tap again: {action}', { action: label }) : undefined}
+      data-asks={isConfirming || undefined}
+      aria-label={isConfirming ? t('Tap again: {action}', { action: label }) : undefined}
       aria-disabled={unavailable !== undefined || undefined}
       aria-keyshortcuts={shortcut}
-      {...asking.pointing(action)}
-      onClick={() => asking.press(action)}
+      {...hover.hoverProps(action)}
+      onClick={() => hover.press(action)}
     >
       {/* Do not change the label after the first tap, because the button could wrap to another row before the second. */}
       {label}

@@ -6,7 +6,7 @@ import { setViewer, type OpenPopup } from '../../state/selection/viewer-store.ts
 import type { Live } from '../../state/cluster/live.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
-const LONG_MS = 450;
+const LONG_PRESS_MS = 450;
 /** Moving a finger farther than this many pixels cancels the long press. */
 const MOVE_TOLERANCE = 10;
 
@@ -34,11 +34,8 @@ export function openAt(
   setViewer({ opened: { ...opened, at: { x: box.left + box.width / 2, y: box.bottom } } });
 }
 
-/** Returns where to open the popup: at the given point, else at the entity, else in the middle of the window. */
-export function pointOf({ at, target }: OpenPopup): {
-  readonly left: number;
-  readonly top: number;
-} {
+/** Where to open the popup: at the given point, else at the entity, else near the top of the window. */
+export function pointOf({ at, target }: OpenPopup): Readonly<{ left: number; top: number }> {
   if (at !== undefined) return { left: at.x, top: at.y };
   const box = elementOf(target, document.body)?.getBoundingClientRect();
   if (box === undefined) return { left: innerWidth / 2, top: innerHeight / 4 };
@@ -74,7 +71,7 @@ function listenToLongPresses(live: Live, signal: AbortSignal): void {
     const found = event.pointerType === 'touch' ? targetOf(event.target) : null;
     if (found === null) return;
     from = { x: event.clientX, y: event.clientY };
-    cancelTimer = wallClock.after(LONG_MS, () => {
+    cancelTimer = wallClock.after(LONG_PRESS_MS, () => {
       opened = true;
       openAt(live, { what: 'menu', target: found[0] }, from);
     });

@@ -49,7 +49,7 @@ function useToolPreview(): void {
   }, [source, tool, end]);
 }
 
-interface MarkProps {
+interface OutlineProps {
   readonly frame: Element;
   /** The hovered action or tool that is being previewed. */
   readonly aim: PreviewTarget;
@@ -75,7 +75,7 @@ function boxOf(entity: Entity, frame: Element): Box | null {
 /** How often to measure the entity's position, because no event fires when it moves. */
 const POLL_MS = 100;
 
-function Outline({ frame, aim, entity }: MarkProps) {
+function Outline({ frame, aim, entity }: OutlineProps) {
   const cost = useCost(aim);
   const hasTool = useViewer(({ tool }) => tool !== null);
   const asksFirst = usePreview((state) => state.asksFirst);
@@ -89,10 +89,10 @@ function Outline({ frame, aim, entity }: MarkProps) {
     measure();
     return poll(POLL_MS, measure);
   }, [frame, entity]);
-  const place = box && { left: box.x, top: box.y, width: box.width, height: box.height };
+  const style = box && { left: box.x, top: box.y, width: box.width, height: box.height };
   return (
     <>
-      {place && <div className="aim-mark" data-harmful={cost?.isHarmful} style={place} />}
+      {style && <div className="aim-mark" data-harmful={cost?.isHarmful} style={style} />}
       {/* On a phone, the palette's row already shows the cost. */}
       {cost !== null && (hasTool || !phone) && (
         <div className="action-note aim-note" role="status">

@@ -18,8 +18,7 @@ export function useActions(list: (live: Live) => readonly Action[]): readonly Ac
   return useSyncExternalStore(subscribe, () => {
     const actions = list(live);
     const data = actions.map(dataOf);
-    // Also compare the cluster state, because `cost` closes over it, and viewing the past swaps in a different state
-    // object.
+    // Compare the cluster state too, because `cost` closes over it and viewing the past swaps in a different one.
     const { world } = live.source;
     const last = cached.current;
     if (last !== null && last.world === world && equalPlain(last.data, data)) return last.actions;

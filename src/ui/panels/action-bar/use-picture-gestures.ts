@@ -54,10 +54,10 @@ export function usePictureGestures(): void {
     };
     const stop = new AbortController();
     const { signal } = stop;
-    const early = { signal, capture: true };
-    document.addEventListener('pointerdown', onDown, early);
-    document.addEventListener('pointerup', onUp, early);
-    document.addEventListener('pointercancel', onUp, early);
+    const capturing = { signal, capture: true };
+    document.addEventListener('pointerdown', onDown, capturing);
+    document.addEventListener('pointerup', onUp, capturing);
+    document.addEventListener('pointercancel', onUp, capturing);
     watchKeys(() => usePreview.setState({ asksFirst: false }), signal);
     document.addEventListener('focusin', rememberTarget, { signal });
     // Listen in the bubble phase, after the views' own handlers, which may have selected something.

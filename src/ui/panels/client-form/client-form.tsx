@@ -1,5 +1,4 @@
-// Renders the form for sending a client request: an operation, its arguments and a “Send” button. The response appears on
-// the client's card and in the narration panel.
+// Renders the form for sending a client request. The response appears on the client's card and in the narration panel.
 
 import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
@@ -42,15 +41,15 @@ const useFormValues = create<{
 
 const DEFAULTS = { key: 'eve', value: '50', amount: '30', payer: 'ann', payee: 'bob', age: '3s' };
 
-const isStale = (verb: FormVerb): boolean => verb.startsWith('read');
+const isStaleRead = (verb: FormVerb): boolean => verb.startsWith('read');
 
 const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 
-const offered = (): ReturnType<typeof operations> =>
+const allowedOps = (): ReturnType<typeof operations> =>
   operations().filter(({ verb }) => mayAdvise(verb.split(' ')[0] ?? ''));
 
-const blank = (draft: Draft): FormValues => ({
-  verb: draft === null ? (offered()[0]?.verb ?? 'put') : 'move',
+const initialValues = (draft: Draft): FormValues => ({
+  verb: draft === null ? (allowedOps()[0]?.verb ?? 'put') : 'move',
   words:
     draft === null
       ? DEFAULTS
@@ -67,8 +66,8 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   const saved = useFormValues((state) =>
     state.cluster === cluster && state.draft === draft ? state.filled : null,
   );
-  const filled = saved ?? blank(draft);
-  const fill = (change: Partial<FormValues>): void =>
+  const filled = saved ?? initialValues(draft);
+  const update = (change: Partial<FormValues>): void =>
     useFormValues.setState({ cluster, draft, filled: { ...filled, ...change } });
   const { verb, words, path } = filled;
   const { isWanted, verb: wantedVerb, pair } = useFormRequest();
@@ -76,7 +75,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (wantedVerb === undefined) return;
     useFormRequest.setState({ verb: undefined });
     const given = pair && { key: fieldText(pair.key), value: fieldText(pair.value) };
-    fill({ verb: wantedVerb, words: { ...words, ...given } });
+    update({ verb: wantedVerb, words: { ...words, ...given } });
   });
   useEffect(() => {
     if (!isWanted) return undefined;
@@ -96,12 +95,11 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     const line = requestLine(verb, words, path);
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
-    if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
+    if (verb === 'put') update({ words: { ...words, value: nextValue(words['value'] ?? '') } });
     useFormRequest.setState({ pair: undefined });
     // Keep the form open until an open transaction ends, because it needs more requests.
     const keepsSelection = isInTransaction(source.world, client);
-    // Bypass the `try` console command when editing a raw key, because it would pick a transactional key of the same
-    // name.
+    // Skip the `try` console command for a raw key, because it would pick a transactional key of the same name.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&
@@ -114,12 +112,12 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   };
   const choose = (chosen: FormVerb): void => {
     // Switch to an existing key for a stale read, because the default key has no old versions yet.
-    const isNew = isStale(chosen) && words['key'] === DEFAULTS.key;
-    fill({ verb: chosen, words: isNew ? { ...words, key: DEFAULTS.payer } : words });
+    const isNew = isStaleRead(chosen) && words['key'] === DEFAULTS.key;
+    update({ verb: chosen, words: isNew ? { ...words, key: DEFAULTS.payer } : words });
   };
   const stores = useStores();
   const clients = useModel(clientsOf);
-  const all = offered();
+  const all = allowedOps();
   if (all.length === 0) return null;
   return (
     <form
@@ -148,14 +146,14 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
               spellCheck={false}
               maxLength={Math.max(64, words[name]?.length ?? 0)}
               value={words[name] ?? ''}
-              onChange={({ target }) => fill({ words: { ...words, [name]: target.value } })}
+              onChange={({ target }) => update({ words: { ...words, [name]: target.value } })}
             />
           </label>
         ))}
       {(verb === 'get' || verb === 'scan') && (
-        <PathSelect path={path} onChoose={(chosen) => fill({ path: chosen })} />
+        <PathSelect path={path} onChoose={(chosen) => update({ path: chosen })} />
       )}
-      {isStale(verb) && (
+      {isStaleRead(verb) && (
         <>
           <Choice
             label={t('Client')}
@@ -167,7 +165,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
             label={t('Store')}
             value={words['store'] ?? NEAREST}
             options={stores}
-            onChoose={(store) => fill({ words: { ...words, store } })}
+            onChoose={(store) => update({ words: { ...words, store } })}
           />
         </>
       )}

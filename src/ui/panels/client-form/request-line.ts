@@ -37,10 +37,10 @@ export const fieldText = (bytes: Bytes): string =>
 /** `path` is the console option for the read path. Returns null if a required field is empty. */
 export function requestLine(
   verb: FormVerb,
-  words: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, string>>,
   path: string,
 ): string | null {
-  const field = (name: string) => (words[name] ?? '').trim();
+  const field = (name: string) => (values[name] ?? '').trim();
   const word = (name: string) => wordOf(bytesOfPrintable(field(name)));
   if (REQUIRED[verb].some((name) => field(name) === '')) return null;
   switch (verb) {

@@ -16,9 +16,9 @@ import { RowActions } from '../../components/row-actions.tsx';
 import { chooseRecording } from '../../actions/files/take-file.ts';
 
 /** The fallback if the list cannot be loaded. */
-const NOTHING: Listed = { clusters: [], usage: null, quota: null };
+const EMPTY_LIST: Listing = { clusters: [], usage: null, quota: null };
 
-type Listed = Awaited<ReturnType<Clusters['list']>>;
+type Listing = Awaited<ReturnType<Clusters['list']>>;
 
 interface ClusterListProps {
   readonly open: boolean;
@@ -61,9 +61,9 @@ interface RowsProps {
 
 export function ClusterRows({ onOpened, children }: RowsProps) {
   const session = useSession();
-  const [listed, setListed] = useState<Listed | null>(null);
+  const [listed, setListed] = useState<Listing | null>(null);
   const refresh = useCallback(() => {
-    void session.clusters.list().then(setListed, () => setListed(NOTHING));
+    void session.clusters.list().then(setListed, () => setListed(EMPTY_LIST));
   }, [session]);
   const loss = useSessionState().notices.findLast(({ kind }) => kind === 'storage-lost')?.id;
   useEffect(refresh, [refresh, loss]);
@@ -105,7 +105,7 @@ const usageWords = (usage: number, quota: number | null): string =>
 const withSize = (facts: string, bytes: number | null): string =>
   bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
 
-/** Describes a deletion. Deleting the open cluster creates a fresh one under a new name, because one must always be open. */
+/** Describes a deletion. One cluster must always be open, so deleting the open one creates a fresh one with a new name. */
 const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undefined): string =>
   open === 'here' && !isTraffic
     ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
@@ -159,8 +159,8 @@ interface RowProps {
 
 function Row({ row, onChanged, onOpened }: RowProps) {
   const session = useSession();
-  const here = useModel(storeCount);
-  const stores = (row.open === 'here' ? here : row.storesNow) || row.stores;
+  const openStores = useModel(storeCount);
+  const stores = (row.open === 'here' ? openStores : row.storesNow) || row.stores;
   const [problem, setProblem] = useState<string | null>(null);
   const facts = withSize(
     t('{stores, plural, one {# store} other {# stores}}, seed {seed}', { stores, seed: row.seed }),

@@ -31,12 +31,12 @@ function backToCluster(): void {
   rerender();
 }
 
-const noChanges = () => () => undefined;
+const noSubscribe = () => () => undefined;
 
 /** Returns the state of the user's own cluster, even while a lesson is open. Undefined while the page is starting. */
 function useHomeState(): SessionState | undefined {
   const home = homeSession();
-  return useSyncExternalStore(home?.subscribe ?? noChanges, () => home?.state());
+  return useSyncExternalStore(home?.subscribe ?? noSubscribe, () => home?.state());
 }
 
 export const SaveCluster = ({ session }: { readonly session: Session }): ReactNode => (
@@ -118,7 +118,7 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
   const state = useSessionState();
   const isCluster = useRoute(routeKindOf) === 'cluster';
   const hasStopped = state.phase.name === 'failed';
-  useRedrawForOtherCluster(state);
+  useRetryOnClusterChange(state);
   if (hasStopped && !isScene)
     return (
       <Page title={t('Loom stopped because of a bug')}>
@@ -154,7 +154,7 @@ function stoppedWords(state: SessionState): string {
     : t('After a reload, this cluster has only what the browser was able to store.');
 }
 
-function useRedrawForOtherCluster({ phase, cluster }: SessionState): void {
+function useRetryOnClusterChange({ phase, cluster }: SessionState): void {
   const failed = useRef(cluster?.id);
   useEffect(() => {
     if (phase.name === 'running' && cluster?.id !== failed.current) rerender();

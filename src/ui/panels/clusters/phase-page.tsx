@@ -115,12 +115,12 @@ function StorageFull() {
 
 /** Offers a reload, a new cluster, or one of the other clusters. `first` is the primary choice. */
 export function ContinueOptions({ first }: { first: 'reload' | 'new' }) {
-  const [making, setMaking] = useState(false);
-  if (making) return <NewClusterForm onClose={() => setMaking(false)} />;
+  const [isCreating, setCreating] = useState(false);
+  if (isCreating) return <NewClusterForm onClose={() => setCreating(false)} />;
   const look = (option: string) => (option === first ? 'primary' : '');
   const buttons = [
     <Reload key="reload" look={look('reload')} />,
-    <Button key="new" look={look('new')} icon="add" onClick={() => setMaking(true)}>
+    <Button key="new" look={look('new')} icon="add" onClick={() => setCreating(true)}>
       {t('New cluster')}
     </Button>,
   ];

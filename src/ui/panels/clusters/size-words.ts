@@ -1,6 +1,5 @@
-// Formats a byte count for display.
+// Formats a byte count for display, such as `0 B`, `812 B`, `4.2 KB` or `13 MB`.
 
-/** Formats a byte count, such as `0 B`, `812 B`, `4.2 KB` or `13 MB`. */
 export function bytesWords(bytes: number): string {
   const units = ['B', 'KB', 'MB', 'GB', 'TB'];
   let value = bytes;

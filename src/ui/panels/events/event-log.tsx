@@ -33,10 +33,7 @@ const COLUMN = 34;
 const nodesOf = (world: World): NodeId[] => logColumnsOf(Object.keys(world.nodes));
 const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
 
-/**
- * Renders the event log. On a phone it is a single list, where a tap highlights a row's causes and effects and a button
- * jumps to its time.
- */
+/** On a phone, the log is a single list. A tap highlights a row's causes and effects, and a button jumps to its time. */
 export function EventLog({ phone = false }: { phone?: boolean }) {
   const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
   const columns = useLiveModel(nodesOf);
@@ -94,10 +91,10 @@ interface RowsProps {
 /** Tracks the visible rows, the active row, and its causes and effects. */
 function useRows(lines: readonly ListLine[], row: number) {
   const { source } = useLive();
-  const looking = usePastView();
+  const past = usePastView();
   const [active, setActive] = useState<string | null>(null);
   const view = useRowWindow<HTMLDivElement>(lines.length, { row, anchor: 'newest' });
-  const { lit, light } = useLinks(source);
+  const { highlight, trace } = useLinks(source);
   const { from, to } = view;
   const rows = lines.slice(from, to).map((line, i) => {
     const key = lineKey(line);
@@ -106,25 +103,25 @@ function useRows(lines: readonly ListLine[], row: number) {
       line,
       at: from + i,
       top: (from + i) * view.rowHeight,
-      link: linkOf(lit, key),
+      link: linkOf(highlight, key),
       active: active === key,
-      later: looking !== null && line.n >= looking.records,
+      later: past !== null && line.n >= past.records,
     };
   });
-  return { ...view, source, lit, light, active, setActive, rows };
+  return { ...view, source, highlight, trace, active, setActive, rows };
 }
 
-const None = ({ lines }: { lines: readonly ListLine[] }) =>
+const EmptyNote = ({ lines }: { lines: readonly ListLine[] }) =>
   lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
 
 function List({ lines }: { lines: readonly ListLine[] }) {
-  const { box, onScroll, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
+  const { box, onScroll, rowHeight, trace, setActive, rows } = useRows(lines, PHONE_ROW);
   const choose = useCallback(
     (line: ListLine) => {
       setActive(lineKey(line));
-      light(line);
+      trace(line);
     },
-    [light, setActive],
+    [trace, setActive],
   );
   return (
     <div ref={box} className="log-rows" onScroll={onScroll}>
@@ -136,24 +133,24 @@ function List({ lines }: { lines: readonly ListLine[] }) {
           <Item key={key} {...row} of={lines.length} onChoose={choose} />
         ))}
       </ol>
-      <None lines={lines} />
+      <EmptyNote lines={lines} />
     </div>
   );
 }
 
 function Rows({ lines, columns }: RowsProps) {
-  const window = useRows(lines, ROW);
-  const { source, box, height, rowHeight, onScroll, reveal, rows } = window;
-  const { lit, light, active, setActive } = window;
-  const placeOf = (key: string | null | undefined) =>
+  const view = useRows(lines, ROW);
+  const { source, box, height, rowHeight, onScroll, reveal, rows } = view;
+  const { highlight, trace, active, setActive } = view;
+  const indexOf = (key: string | null | undefined) =>
     key === null || key === undefined ? -1 : lines.findLastIndex((line) => lineKey(line) === key);
-  const place = placeOf(active);
+  const index = indexOf(active);
 
   const show = (at: number) => {
     const line = lines[at];
     if (line === undefined) return;
     setActive(lineKey(line));
-    light(line);
+    trace(line);
     reveal(at);
   };
   const go = useCallback(
@@ -166,11 +163,11 @@ function Rows({ lines, columns }: RowsProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.altKey || event.metaKey) return;
     const page = Math.max(1, Math.floor(height / rowHeight) - 1);
-    const line = lines[place];
-    const to = moved(event.key, place < 0 ? lines.length : place, page, lines.length);
+    const line = lines[index];
+    const to = targetIndex(event.key, index < 0 ? lines.length : index, page, lines.length);
     if (to !== null) show(to);
-    else if (event.key === 'ArrowLeft') show(placeOf(lit.cause));
-    else if (event.key === 'ArrowRight') show(placeOf([...lit.effects][0]));
+    else if (event.key === 'ArrowLeft') show(indexOf(highlight.cause));
+    else if (event.key === 'ArrowRight') show(indexOf([...highlight.effects][0]));
     else if (event.key === 'Enter' && line !== undefined) go(line);
     else return;
     event.preventDefault();
@@ -190,20 +187,20 @@ function Rows({ lines, columns }: RowsProps) {
       aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
       onScroll={onScroll}
       onKeyDown={onKeyDown}
-      onMouseLeave={() => light(null)}
+      onMouseLeave={() => trace(null)}
     >
       <div role="rowgroup" style={{ height: lines.length * rowHeight, position: 'relative' }}>
         {rows.map(({ key, ...row }) => (
-          <Row key={key} {...row} columns={columns} onPoint={light} onGo={go} />
+          <Row key={key} {...row} columns={columns} onPoint={trace} onGo={go} />
         ))}
       </div>
-      <None lines={lines} />
+      <EmptyNote lines={lines} />
     </div>
   );
 }
 
 /** The row index that a key moves to, or null if it is not a navigation key. */
-function moved(key: string, from: number, page: number, count: number): number | null {
+function targetIndex(key: string, from: number, page: number, count: number): number | null {
   const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count };
   const step = (by as Readonly<Record<string, number>>)[key];
   return step === undefined ? null : Math.min(count - 1, Math.max(0, from + step));

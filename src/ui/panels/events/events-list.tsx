@@ -48,7 +48,7 @@ export function EventsPanel() {
   const isBank = usePinned().length > 0;
   const { phone } = useScreenKind();
   if (hasColumns) return <EventLog phone={phone} />;
-  return <EventsList key={`${isBank}`} first={isBank ? BANK_FAMILIES : null} />;
+  return <EventsList key={`${isBank}`} initial={isBank ? BANK_FAMILIES : null} />;
 }
 
 /** The line that the user clicked, and the resulting selection. The line stays highlighted until the selection changes. */
@@ -57,9 +57,9 @@ interface Chosen {
   readonly selection: Selection;
 }
 
-/** The event list with its filter. `first` gives the kinds of events to show initially, or null for all kinds. */
-function EventsList({ first }: { readonly first: readonly LineFamily[] | null }) {
-  const [families, setFamilies] = useState(first);
+/** The event list with its filter. `initial` gives the kinds of events to show at first, or null for all kinds. */
+function EventsList({ initial }: { readonly initial: readonly LineFamily[] | null }) {
+  const [families, setFamilies] = useState(initial);
   const [last, setLast] = useState<Chosen | null>(null);
   const chosen = useViewer(({ selection }) => (selection === last?.selection ? last : null));
   const lines = useLinesForScene(useLines());
@@ -184,7 +184,7 @@ interface HeadProps {
   readonly onChoose: (families: readonly LineFamily[] | null) => void;
 }
 
-/** The header is memoized, because its menu and tooltip involve dozens of components that need not rerender on each event. */
+/** Memoized, because the menu and tooltip involve dozens of components that need not rerender on each event. */
 const Head = memo(function Head({ families, onChoose }: HeadProps) {
   const { phone } = useScreenKind();
   return (

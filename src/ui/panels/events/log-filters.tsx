@@ -107,12 +107,7 @@ function RegionFilter({ filter, onFilter, regions }: Omit<LogFiltersProps, 'show
       className="input log-region"
       aria-label={t('Region')}
       value={filter.region ?? ''}
-      onChange={(choice) =>
-        onFilter({
-          ...filter,
-          region: choice === '' ? null : Number(choice),
-        })
-      }
+      onChange={(choice) => onFilter({ ...filter, region: choice === '' ? null : Number(choice) })}
     />
   );
 }

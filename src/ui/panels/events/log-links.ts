@@ -17,9 +17,9 @@ const NO_HIGHLIGHT: Highlight = { cause: null, effects: new Set() };
 
 export type CausalLink = 'cause' | 'effect' | null;
 
-export function linkOf(lit: Highlight, key: string): CausalLink {
-  if (lit.cause === key) return 'cause';
-  return lit.effects.has(key) ? 'effect' : null;
+export function linkOf({ cause, effects }: Highlight, key: string): CausalLink {
+  if (cause === key) return 'cause';
+  return effects.has(key) ? 'effect' : null;
 }
 
 export const LINK_WORDS = {
@@ -29,18 +29,18 @@ export const LINK_WORDS = {
 
 /** Tracks which lines are highlighted as the cause and effects of a line. */
 export function useLinks(source: WorldSource) {
-  const [lit, setLit] = useState(NO_HIGHLIGHT);
-  const light = useCallback(
+  const [highlight, setHighlight] = useState(NO_HIGHLIGHT);
+  const trace = useCallback(
     (line: ListLine | null) => {
-      if (line === null) return setLit(NO_HIGHLIGHT);
+      if (line === null) return setHighlight(NO_HIGHLIGHT);
       const lines = source.eventIndex();
       const cause = triggerOf(lines, line);
       const effects = new Set(triggeredBy(lines, line).map(lineKey));
-      return setLit({ cause: cause === null ? null : lineKey(cause), effects });
+      return setHighlight({ cause: cause === null ? null : lineKey(cause), effects });
     },
     [source],
   );
-  return { lit, light };
+  return { highlight, trace };
 }
 
 /** Moves the playhead to a line's time, and selects its subject. */

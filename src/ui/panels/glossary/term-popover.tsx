@@ -1,5 +1,4 @@
-// Shows glossary definitions in popovers. In a sentence, they open by mouse, touch or keyboard. In a diagram, they open
-// on hover.
+// Shows glossary definitions in popovers: on hover in a diagram, and also by touch or keyboard in a sentence.
 
 import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
@@ -16,10 +15,7 @@ const HOVER_MS = 450;
 
 /** Matches a command-line flag such as `--dry-run`, so that it can be kept from wrapping at a hyphen. */
 const FLAG = /(--[a-z][\w-]*)/;
-/**
- * Matches the number and punctuation after a term. They are grouped with its button so that the line cannot wrap between
- * them.
- */
+/** Matches the number and punctuation after a term, which must stay on the same line as its button. */
 const TRAILING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
 const OPENING = /[“(（《]*$/;
 
@@ -63,7 +59,7 @@ export function Terms({ children }: { children: string }) {
 function TermButton({ text, term }: { text: string; term: string }) {
   const [open, setOpen] = useState(false);
   const cancel = useRef<Cancel>(null);
-  const byMouse = (opens: boolean) => (event: PointerEvent) => {
+  const onHover = (opens: boolean) => (event: PointerEvent) => {
     if (event.pointerType !== 'mouse') return;
     cancel.current?.();
     if (opens) cancel.current = wallClock.after(HOVER_MS / 2, () => setOpen(true));
@@ -77,8 +73,8 @@ function TermButton({ text, term }: { text: string; term: string }) {
           type="button"
           className="term"
           // Not `onPointerEnter`, which also fires when a word appears under a stationary mouse.
-          onPointerMove={byMouse(true)}
-          onPointerLeave={byMouse(false)}
+          onPointerMove={onHover(true)}
+          onPointerLeave={onHover(false)}
           onClick={(event) => {
             event.preventDefault();
             setOpen(true);
@@ -124,7 +120,7 @@ interface HoveredTerm {
 /** Finds the glossary term under the mouse in a diagram. It tests bounding boxes, because the labels ignore pointer events. */
 function termAt(x: number, y: number): HoveredTerm | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
-  // Untranslated: This is a selector.
+  // Untranslated: this is a selector.
   const texts = 'svg text, .figure-placed .ellipsis, .figure-sheet > .picture-handle';
   for (const text of stage?.querySelectorAll(texts) ?? []) {
     const box = text.getBoundingClientRect();
@@ -139,22 +135,21 @@ export function StageTerms() {
   const [hovered, setHovered] = useState<HoveredTerm | null>(null);
   useEffect(() => {
     let cancel: Cancel | undefined;
-    const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
+    const hide = () => {
       cancel?.();
       setHovered(null);
+    };
+    const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
+      hide();
       if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
       cancel = wallClock.after(HOVER_MS, () => setHovered(termAt(clientX, clientY)));
-    };
-    // Hide the definition on a press, which may change the diagram under the pointer or open an action bar there.
-    const onPress = () => {
-      cancel?.();
-      setHovered(null);
     };
     const stop = new AbortController();
     const options = { passive: true, capture: true, signal: stop.signal };
     addEventListener('pointermove', onMove, options);
-    addEventListener('pointerdown', onPress, options);
-    watchKeys(onPress, stop.signal);
+    // A press may change the diagram under the pointer, or open an action bar there.
+    addEventListener('pointerdown', hide, options);
+    watchKeys(hide, stop.signal);
     return () => {
       cancel?.();
       stop.abort();

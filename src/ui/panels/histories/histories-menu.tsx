@@ -1,5 +1,4 @@
-// The menu for switching between a cluster's histories, which are alternative branches of its run. It appears once
-// there are at least two, and also opens the dialog that manages them.
+// The menu for switching between a cluster's histories (branches of its run). It appears once there are at least two.
 
 import { t } from '../../../language/translate.ts';
 import { historyName } from '../../../lab/histories/history.ts';

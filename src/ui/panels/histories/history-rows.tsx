@@ -1,5 +1,4 @@
-// Lists a cluster's histories, with buttons to open, rename, share and delete them. Histories that were replaced by an
-// undo are in a collapsed section.
+// Lists a cluster's histories, with buttons to open, rename, share and delete them. Undone histories are collapsed.
 
 import { useState, type FormEvent } from 'react';
 import type { Done } from '../../../browser/protocol/session-types.ts';
@@ -28,10 +27,10 @@ export function HistoryRows(props: Props) {
   const { cluster, histories, onChanged } = props;
   const session = useSession();
   const undone = histories.filter((history) => history.undone !== undefined);
-  const rows = (some: readonly History[], label: string) =>
-    some.length > 0 && (
+  const rows = (list: readonly History[], label: string) =>
+    list.length > 0 && (
       <ul className="history-rows" aria-label={label}>
-        {some.map((history) => (
+        {list.map((history) => (
           <HistoryRow key={history.key} {...props} history={history} />
         ))}
       </ul>
@@ -70,7 +69,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const session = useSession();
   const state = useSessionState();
   const isHere = state.cluster?.id === cluster.id && state.histories.length > 0;
-  const [naming, setNaming] = useState(false);
+  const [isRenaming, setRenaming] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const { number, key, kind, live } = history;
   const name = historyName(history);
@@ -90,9 +89,9 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   };
   const replay = () => replayOriginal(session, cluster, onOpened);
   const link = async () => {
-    const made = await session.histories.link(number);
-    report(made);
-    if (made.ok) await copyMoment(made.fragment, made.at, 'note');
+    const result = await session.histories.link(number);
+    report(result);
+    if (result.ok) await copyMoment(result.fragment, result.at, 'note');
   };
   const save = async () => {
     if (!live) return saveHistory(session, cluster.id, key);
@@ -101,7 +100,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const rename = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const typed = new FormData(event.currentTarget).get('name') as string;
-    setNaming(false);
+    setRenaming(false);
     void session.histories.rename(number, typed).then(report);
   };
   const button = (label: string, run: () => unknown) => (
@@ -117,7 +116,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   return (
     <li className="history-row" aria-current={live || undefined}>
       <div className="history-about">
-        {naming ? (
+        {isRenaming ? (
           <form className="history-actions" onSubmit={rename}>
             <input
               className="input"
@@ -154,7 +153,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
         >
           {isOwn && !live && button(t('Open'), open)}
           {kind === 'original' && button(t('Replay'), replay)}
-          {isOwn && isHere && button(t('Rename'), () => setNaming(!naming))}
+          {isOwn && isHere && button(t('Rename'), () => setRenaming(!isRenaming))}
           {isOwn && isHere && button(t('Copy link'), link)}
           {button(t('Save'), save)}
         </RowActions>

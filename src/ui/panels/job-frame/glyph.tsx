@@ -24,7 +24,7 @@ const CHECK = 'M3.5 8.5l3 3.2 6-7';
 const CLOCK = `${circle(5.2)}M8 5.2V8l2 1.5`;
 
 /** An SVG path with its color, stroke width and dash pattern. Without a width, the shape is filled. */
-type Shape = readonly [d: string, colour: string, width?: number, dashes?: string];
+type Shape = readonly [d: string, color: string, width?: number, dashes?: string];
 
 const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
   fault: [[CROSS, FAULT, 1.8]],
@@ -63,12 +63,12 @@ const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
 export const GlyphMark = memo(function GlyphMark({ glyph }: { glyph: Glyph }) {
   return (
     <svg className="glyph" viewBox="0 0 16 16" aria-hidden="true">
-      {SHAPES[glyph].map(([d, colour, width, dashes], i) => (
+      {SHAPES[glyph].map(([d, color, width, dashes], i) => (
         <path
           key={i}
           d={d}
-          fill={width === undefined ? colour : 'none'}
-          stroke={width === undefined ? undefined : colour}
+          fill={width === undefined ? color : 'none'}
+          stroke={width === undefined ? undefined : color}
           strokeWidth={width}
           strokeDasharray={dashes}
           strokeLinecap={dashes === undefined ? 'round' : undefined}

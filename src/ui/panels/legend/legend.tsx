@@ -1,5 +1,4 @@
-// Renders the legend: first the symbols currently in the cluster diagram, then all of them. Hovering over one fades the
-// others in the diagram.
+// Renders the legend: the symbols now in the diagram, then all symbols. Hovering over one fades the others there.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -41,16 +40,16 @@ function useMarksDrawn(): readonly string[] {
 
 /** Returns the `data-mark` name of the symbol under the pointer. */
 function useMarkUnderPointer(): string | null {
-  const [under, setUnder] = useState<string | null>(null);
+  const [hovered, setHovered] = useState<string | null>(null);
   useEffect(() => {
-    const moved = ({ target }: PointerEvent): void => {
+    const onPointerOver = ({ target }: PointerEvent): void => {
       const mark = target instanceof Element ? target.closest('[data-mark]') : null;
-      setUnder(mark?.getAttribute('data-mark') ?? null);
+      setHovered(mark?.getAttribute('data-mark') ?? null);
     };
-    document.addEventListener('pointerover', moved);
-    return () => document.removeEventListener('pointerover', moved);
+    document.addEventListener('pointerover', onPointerOver);
+    return () => document.removeEventListener('pointerover', onPointerOver);
   }, []);
-  return under;
+  return hovered;
 }
 
 export function Legend() {
@@ -102,16 +101,16 @@ const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
 /** Lists the symbols currently drawn. The user highlights one by hovering, tapping or using the arrow keys. */
 function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
-  const [name, point] = useState<string | undefined>();
-  const under = useMarkUnderPointer();
-  const place = marks.findIndex(({ names }) => names[0] === name);
-  const pointed = marks[place];
+  const [name, setName] = useState<string | undefined>();
+  const hovered = useMarkUnderPointer();
+  const index = marks.findIndex(({ names }) => names[0] === name);
+  const active = marks[index];
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = STEPS[event.key];
     if (step === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    point(marks[Math.min(marks.length - 1, Math.max(0, place + step))]?.names[0]);
+    setName(marks[Math.min(marks.length - 1, Math.max(0, index + step))]?.names[0]);
   };
   return (
     <>
@@ -120,10 +119,10 @@ function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
         role="listbox"
         aria-label={t('Marks')}
         tabIndex={0}
-        aria-activedescendant={pointed && `mark-${name}`}
+        aria-activedescendant={active && `mark-${name}`}
         onKeyDown={onKeyDown}
-        onBlur={() => point(undefined)}
-        onMouseLeave={() => point(undefined)}
+        onBlur={() => setName(undefined)}
+        onMouseLeave={() => setName(undefined)}
       >
         {marks.map((mark) => (
           <li
@@ -131,15 +130,15 @@ function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
             id={`mark-${mark.names[0]}`}
             className="legend-mark"
             role="option"
-            aria-selected={mark === pointed}
-            data-lit={mark === pointed || mark.names.includes(under ?? '') || undefined}
-            onMouseEnter={() => point(mark.names[0])}
+            aria-selected={mark === active}
+            data-lit={mark === active || mark.names.includes(hovered ?? '') || undefined}
+            onMouseEnter={() => setName(mark.names[0])}
           >
             <Sample mark={mark} />
           </li>
         ))}
       </ul>
-      {pointed && <style>{fadeAllBut(pointed)}</style>}
+      {active && <style>{fadeAllBut(active)}</style>}
     </>
   );
 }

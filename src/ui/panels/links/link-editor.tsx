@@ -67,7 +67,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   const [link, setLink] = useState<LinkProperties>(
     () => world.links[linkKey(from, to)] ?? newLink(world, from, to),
   );
-  const [usual] = useState(() => newLink(world, from, to));
+  const [normal] = useState(() => newLink(world, from, to));
   const commands = [
     linkCommand({ ...link, from, to }),
     ...(both ? [linkCommand({ ...link, from: to, to: from })] : []),
@@ -87,7 +87,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         </div>
       </div>
       <div className="link-presets" role="group" aria-label={t('Presets')}>
-        {[{ name: t('Normal'), link: usual }, ...linkPresets()].map((preset) => (
+        {[{ name: t('Normal'), link: normal }, ...linkPresets()].map((preset) => (
           <button
             key={preset.name}
             type="button"
@@ -118,7 +118,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         most={link.latency / 1000 - 1}
         onChange={(ms) => set({ jitter: ms * 1000 })}
       />
-      {shares().map(({ name, of }) => (
+      {rateFields().map(({ name, of }) => (
         <SliderField
           key={of}
           name={name}
@@ -151,7 +151,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   );
 }
 
-const shares = () =>
+const rateFields = () =>
   [
     { name: t('Lost'), of: 'lossPerMillion' },
     { name: t('Duplicated'), of: 'duplicatePerMillion' },
@@ -174,7 +174,7 @@ function SliderField({ name, unit, value, least, most, parts = 1, onChange }: Sl
   const clamp = (number: number) =>
     Math.min(Math.max(Math.round(number * parts) / parts, least), Math.max(least, most));
   const shown = clamp(value);
-  const type = (text: string) => {
+  const onInput = (text: string) => {
     const typed = Number(text);
     if (text !== '' && Number.isFinite(typed)) onChange(clamp(typed));
   };
@@ -199,7 +199,7 @@ function SliderField({ name, unit, value, least, most, parts = 1, onChange }: Sl
         aria-label={t('{name}, {unit}', { name, unit })}
         step={1 / parts}
         value={shown}
-        onChange={({ target }) => type(target.value)}
+        onChange={({ target }) => onInput(target.value)}
       />
       <span className="fine-print">{unit}</span>
     </div>

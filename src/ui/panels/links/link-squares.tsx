@@ -187,7 +187,6 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
 interface SquareProps {
   readonly square: LinkSquare;
   readonly place: string;
-  /** Whether this square is the grid's tab stop. */
   readonly isStop: boolean;
   /** Whether the description below the matrix is about this square. */
   readonly isChosen: boolean;

@@ -52,7 +52,7 @@ const endOf = (flight: Flight): Micros => flight.arrivesAt ?? flight.lostAt ?? 0
 function flightRow(flight: Flight, now: Micros): MessageRow {
   const { heldAt, doomed } = flight;
   return {
-    ...about(flight),
+    ...describe(flight),
     id: flight.id,
     state: heldAt !== null ? 'held' : doomed !== null ? 'doomed' : 'flying',
     status:
@@ -64,14 +64,14 @@ function flightRow(flight: Flight, now: Micros): MessageRow {
 
 function lossRow({ flight, at, reason }: LostMessage): MessageRow {
   return {
-    ...about(flight),
+    ...describe(flight),
     id: flight.id,
     state: 'lost',
     status: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
   };
 }
 
-const about = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
+const describe = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
   name: rpcName(flight.message),
   way: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
   label: messageLabel(flight.message),

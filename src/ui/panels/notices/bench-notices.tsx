@@ -27,17 +27,17 @@ function useToolNotice(): PageNotice | null {
   const text = useToolPrompt();
   const isKept = useViewer(({ toolKept }) => toolKept);
   if (text === null) return null;
-  const doing = (id: string) => () => actionById(live, id)?.run(live);
+  const runAction = (id: string) => () => actionById(live, id)?.run(live);
   return {
     text,
     icon: 'target',
     cannotClose: true,
     buttons: [
-      { label: t('Cancel'), shortcut: t('Esc'), run: doing('cancel') },
+      { label: t('Cancel'), shortcut: t('Esc'), run: runAction('cancel') },
       {
         label: isKept ? t('Use it once') : t('Keep the tool'),
         shortcut: 'Q',
-        run: doing('keep-tool'),
+        run: runAction('keep-tool'),
       },
     ],
   };

@@ -17,7 +17,7 @@ const beginsAction = ({ at, event, mark }: JournalRecord): boolean =>
 
 /** Closes the transient notice on each new user command. Returns a function that stops watching. */
 export function closeOutdated({ session }: Live): () => void {
-  /** Ignore the records replayed when the subscription starts, and those that a new timeline branch shares with the old one. */
+  /** Ignore the records replayed when the subscription starts, and those that a new history shares with the old one. */
   let isListening = false;
   let shared = 0;
   const leaveCluster = (): void => {

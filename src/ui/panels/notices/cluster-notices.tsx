@@ -1,5 +1,4 @@
-// Declares a cluster's persistent notices, each shown while its condition holds. They render nothing here, because the
-// notice bar shows them.
+// Declares a cluster's persistent notices, which the notice bar shows for as long as their conditions hold.
 
 import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
@@ -41,10 +40,9 @@ export function ClusterNotices() {
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
   // Warn about in-memory clusters only where users expect persistence, so not in an embed, playground or presentation.
   const expectsStorage = playground === null && !isPresenting && !isEmbedded();
-  // Do not blame an old engine version for a failed check if the lesson uses that version on purpose to make the check
-  // fail.
-  const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
-  const editionNote = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
+  // Do not blame an old engine edition for a failed check if the lesson chose that edition to make the check fail.
+  const isSceneEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
+  const editionNote = violations.length > 0 && !isSceneEdition ? editionWords(edition) : null;
   return (
     <>
       {!isInScene && !isPresenting && !isBench && <PowerCut />}

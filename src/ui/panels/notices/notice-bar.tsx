@@ -1,5 +1,4 @@
-// Renders the notice bar, with the newest notice and a count of the others. It takes up space only while there is a
-// notice.
+// Renders the notice bar: the newest notice, and a count of the others. An empty bar normally takes up no space.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';

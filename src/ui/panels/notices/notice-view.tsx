@@ -25,9 +25,9 @@ export function NoticeView({ notice, isLive, children }: Props) {
     closeNotice(notice?.topic);
     notice?.onClose?.();
   };
-  const undoing = undo && { ...undo, icon: 'undo' as const, hint: withCommandKey('Z') };
-  const buttons: NoticeButton[] = [...(undoing ? [undoing] : []), ...(notice?.buttons ?? [])];
-  const closes = notice !== undefined && !notice.cannotClose;
+  const undoButton = undo && { ...undo, icon: 'undo' as const, hint: withCommandKey('Z') };
+  const buttons: NoticeButton[] = [...(undoButton ? [undoButton] : []), ...(notice?.buttons ?? [])];
+  const canClose = notice !== undefined && !notice.cannotClose;
   return (
     <div className="notice" data-tone={tone}>
       <div className="notice-words">
@@ -38,11 +38,11 @@ export function NoticeView({ notice, isLive, children }: Props) {
       </div>
       {progress !== undefined && <Progress {...progress} />}
       <div className="notice-buttons">
-        {buttons.map(({ label, icon: sign, hint, shortcut, isMain, keepsNotice, run }) => (
+        {buttons.map(({ label, icon: buttonIcon, hint, shortcut, isMain, keepsNotice, run }) => (
           <Button
             key={label}
             look={isMain ? 'small' : 'plain small'}
-            icon={sign}
+            icon={buttonIcon}
             title={hint}
             onClick={() => {
               if (!keepsNotice && !notice?.cannotClose) close();
@@ -54,7 +54,7 @@ export function NoticeView({ notice, isLive, children }: Props) {
           </Button>
         ))}
         {children}
-        {closes && <CloseButton closes={t('Close this notice')} onClose={close} />}
+        {canClose && <CloseButton closes={t('Close this notice')} onClose={close} />}
       </div>
       {list.length > 0 && (
         <ul className="notice-list" tabIndex={0}>

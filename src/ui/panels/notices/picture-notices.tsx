@@ -6,7 +6,7 @@ import { NoticeBar, useNewestNotice, useOwnNoticeBar } from './notice-bar.tsx';
 import { usePastOr } from './use-past.tsx';
 
 interface Props {
-  /** A notice that takes priority over all others. */
+  /** A notice to show in place of all others. */
   readonly first?: PageNotice | null;
   /** How to keep the picture from jumping when a notice appears: reserve a row, or float over the picture's edge. */
   readonly room?: 'kept' | 'floats' | undefined;

@@ -1,5 +1,4 @@
-// Notices about this tab's connection to a playground (a cluster that outside programs use), such as when it is paused or
-// disconnected.
+// Notices about this tab's connection to a playground, which is a cluster that outside programs use.
 
 import {
   isCatchingUp,

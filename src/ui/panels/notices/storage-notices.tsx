@@ -1,5 +1,4 @@
-// Notices about browser storage. They affect the user's own cluster, so they appear on every screen, even during a
-// lesson.
+// Notices about browser storage. They affect the user's own cluster, so they appear on every screen, even in a lesson.
 
 import { useSyncExternalStore, type ReactNode } from 'react';
 import type { Session } from '../../../browser/protocol/session-types.ts';

@@ -16,10 +16,7 @@ interface BarContent {
   readonly more: ReactNode;
 }
 
-/**
- * Returns the “You are looking at the past” notice if it applies. A newer notice replaces it, but keeps the “Back to now”
- * button.
- */
+/** Returns the “looking at the past” notice if it applies. A newer notice replaces it, but keeps “Back to now”. */
 export function usePastOr(newest: PageNotice | undefined): BarContent {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);

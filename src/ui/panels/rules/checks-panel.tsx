@@ -1,5 +1,4 @@
-// Renders the “Safety checks” panel: all checks, the evidence for those that failed, and the rules that are disabled or
-// rewritten.
+// Renders the “Safety checks” panel: every check, the evidence for failures, and any disabled or rewritten rules.
 
 import type { ReactNode } from 'react';
 import type { ProvenViolation } from '../../../browser/protocol/session-types.ts';
@@ -35,10 +34,10 @@ import { openExercise } from '../../actions/lesson/open-exercise.ts';
 export function ChecksPanel() {
   const { violations } = useSessionState();
   const checks = useChecks();
-  const holding = checks.filter(({ id }) =>
+  const passing = checks.filter(({ id }) =>
     violations.every((each) => each.violation.judge !== id),
   );
-  const count = holding.length;
+  const count = passing.length;
   const footer = (
     <div className="button-row">
       <BreakMenu />
@@ -75,7 +74,7 @@ export function ChecksPanel() {
               })}
         </h3>
         <ul>
-          {holding.map(({ id, name }) => (
+          {passing.map(({ id, name }) => (
             <li key={id} className="invariant">
               <Icon name="check" />
               <strong>{invariantTitle(name)}</strong>
@@ -130,25 +129,25 @@ function Violation({ objection }: { readonly objection: ProvenViolation }) {
   );
 }
 
-const offOf = (world: World): readonly string[] => world.broken;
+const brokenOf = (world: World): readonly string[] => world.broken;
 
 function SwitchedOff() {
   const live = useLive();
-  const off = useModel(offOf);
+  const off = useModel(brokenOf);
   const isSecret = useScene(isCaseOpen);
   if (off.length === 0) return null;
   return (
     <section className="job-part" aria-label={t('Switched off')}>
       <h3 className="small-heading">{t('Switched off on every node')}</h3>
-      {off.map((rule, place) => {
-        const restore = restoreAction(rule, place, isSecret);
+      {off.map((rule, index) => {
+        const restore = restoreAction(rule, index, isSecret);
         return (
           <div key={rule} className="changed-rule">
             <p>{isSecret ? secretRuleWords() : switchedOffWords(rule) || rule}</p>
             <Button look="small" onClick={() => restore.run(live)}>
               {restore.label}
             </Button>
-            {!isSecret && <RulesUnder name={rule} />}
+            {!isSecret && <AffectedRules name={rule} />}
           </div>
         );
       })}
@@ -156,14 +155,14 @@ function SwitchedOff() {
   );
 }
 
-/** Checks whether the lesson started with a disabled rule, and may still ask the reader which one it is. */
+/** Whether the lesson started with a disabled rule, and may still ask the reader which one it is. */
 const isPuzzleOpen = ({ scene, steps }: SceneState): boolean =>
   scene !== null &&
   scene.cluster.mutations.length > 0 &&
   scene.script.findLastIndex(({ ask }) => ask !== null) >= steps.length;
 
 /** Shows a button for each rule that the rule switch `name` affects. If there are several, each shows its id. */
-function RulesUnder({ name }: { readonly name: string }): ReactNode {
+function AffectedRules({ name }: { readonly name: string }): ReactNode {
   const live = useLive();
   if (useScene(isPuzzleOpen)) return null;
   const { source } = live;

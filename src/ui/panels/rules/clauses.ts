@@ -1,5 +1,4 @@
-// Groups the pieces of an expression into nested clauses, so that a long line wraps at the operator with the lowest
-// precedence first.
+// Groups the pieces of an expression into nested clauses, so that a long line wraps at its weakest operator first.
 
 import type { CodePiece } from '../../../projections/topics/rules/rule-code.ts';
 

@@ -1,5 +1,4 @@
-// Shows the status of the safety checks in the top bar. Clicking it opens their panel, which also opens when a check
-// fails.
+// Shows the status of the safety checks in the top bar. Their panel opens on a click, or when a check fails.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';

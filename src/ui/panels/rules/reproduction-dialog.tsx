@@ -40,7 +40,7 @@ function useSearch() {
   const [state, setState] = useState<State>({ type: 'idle' });
   const running = useRef<AbortController | null>(null);
   /** The first seed that has not been tried for this rule. */
-  const from = useRef(1);
+  const nextSeed = useRef(1);
   useEffect(() => () => running.current?.abort(), []);
   const start = async (rule: string): Promise<void> => {
     const { signal } = (running.current = new AbortController());
@@ -48,9 +48,9 @@ function useSearch() {
       setState({ type: 'searching', progress });
     onProgress(null);
     try {
-      const answer = await searchReproduction({ rule, from: from.current }, onProgress, signal);
+      const answer = await searchReproduction({ rule, from: nextSeed.current }, onProgress, signal);
       if (answer === null || signal.aborted) return;
-      if ('storms' in answer) from.current += answer.storms;
+      if ('storms' in answer) nextSeed.current += answer.storms;
       setState(answer);
     } catch (error) {
       if (!signal.aborted) setState({ type: 'crashed', reason: (error as Error).message });
@@ -62,7 +62,7 @@ function useSearch() {
   };
   const reset = (): void => {
     running.current?.abort();
-    from.current = 1;
+    nextSeed.current = 1;
     setState({ type: 'idle' });
   };
   return { state, start, cancel, reset };
@@ -71,7 +71,7 @@ function useSearch() {
 export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: ReproductionDialogProps) {
   const [rule, setRule] = useState('mut:M01');
   const { state, start, cancel, reset } = useSearch();
-  const about = useId();
+  const aboutId = useId();
   const isSearching = state.type === 'searching';
   const close = (): void => {
     cancel();
@@ -99,7 +99,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
             })),
           ]}
           value={rule}
-          aria-describedby={about}
+          aria-describedby={aboutId}
           onChange={(choice) => {
             setRule(choice);
             reset();
@@ -113,7 +113,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
           {BUTTONS[state.type]?.() ?? t('Find a reproduction')}
         </Button>
       </div>
-      <p id={about} className="harm-aside">
+      <p id={aboutId} className="harm-aside">
         {brokenWords(rule)}
       </p>
       <p className="harm-status" role="status">
@@ -168,9 +168,7 @@ function statusWords(state: State): string {
           )
         : t(
             'A storm failed, but passed every safety check, so there is nothing to shrink: {failure}',
-            {
-              failure: state.failure,
-            },
+            { failure: state.failure },
           );
     case 'reproduction': {
       const count = state.steps.filter(({ line }) => line !== null).length;
@@ -183,13 +181,7 @@ function statusWords(state: State): string {
   }
 }
 
-function Steps({
-  reproduction,
-  onOpen,
-}: {
-  readonly reproduction: Reproduction;
-  readonly onOpen: () => void;
-}) {
+function Steps({ reproduction, onOpen }: { reproduction: Reproduction; onOpen: () => void }) {
   const session = useSession();
   const [isCopied, setCopied] = useState(false);
   const { cluster, steps, harm, link } = reproduction;

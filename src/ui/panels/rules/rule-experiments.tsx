@@ -54,10 +54,10 @@ function writeAction({ rule, model }: Props, route: Route): (() => void) | null 
   if (rule.holds === undefined) return null;
   const name = rule.exercise?.name;
   const isInTask = route.screen === 'task' && name !== undefined;
-  const posed = model.exercise?.route ?? (isInTask ? assignedRoute(name) : null);
+  const target = model.exercise?.route ?? (isInTask ? assignedRoute(name) : null);
   // A packaged assignment can open only its own tasks.
-  if (posed !== null && (posed.screen === 'task' || !isPackaged()))
-    return () => openExercise(posed);
+  if (target !== null && (target.screen === 'task' || !isPackaged()))
+    return () => openExercise(target);
   if (model.exercise !== null) return null;
   if (isPackaged() || (routeKindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
   if (name !== undefined) return () => openExercise({ screen: 'rule', name });

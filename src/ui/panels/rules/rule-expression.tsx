@@ -15,10 +15,7 @@ export function RuleExpression({ code }: { readonly code: ShownCode }): ReactNod
   );
 }
 
-/**
- * Returns the text for screen readers: the expression, then its values, then the result. Values in the middle of the
- * expression would be hard to follow by ear.
- */
+/** The text for screen readers. The values come after the expression, because inline they are hard to follow by ear. */
 function spoken({ pieces, result }: ShownCode): string {
   const expression = pieces.map(({ text }) => text).join('');
   const values = pieces.flatMap(({ text, value }) => (value === null ? [] : `${text} = ${value}`));

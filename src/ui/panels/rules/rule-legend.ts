@@ -19,10 +19,7 @@ export interface Meaning {
   readonly about: string;
 }
 
-/**
- * Returns a legend entry for each input of the rule, in order of first use. Pass null for `code` while the rule must
- * stay hidden from the student.
- */
+/** Returns a legend entry for each of the rule's inputs, in order of first use. `code` is null for a hidden rule. */
 export function meaningsOf(
   pieces: readonly CodePiece[],
   code: RuleCode | null,

@@ -1,5 +1,4 @@
-// Explains a rule in the side panel: what happened, the line of code that decided it with its values, and why the rule
-// exists.
+// Explains a rule in the side panel: what happened, the code and values that decided it, and why the rule exists.
 
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { RULE_CODE } from 'virtual:rule-code';
@@ -81,10 +80,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
   );
 }
 
-/**
- * If the time being shown is before the decision, jumps to the decision so that the cluster matches the panel. It does
- * nothing in a lesson, which controls its own picture.
- */
+/** Jumps ahead to the decision if an earlier time is shown. A lesson controls its own picture, so it is left alone. */
 function advanceTo({ session, source }: Live, record: number | null): void {
   if (record === null || useScene.getState().scene !== null) return;
   if (source.looking === null || source.looking.records > record) return;

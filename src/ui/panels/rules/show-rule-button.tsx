@@ -17,8 +17,7 @@ interface Props extends Omit<ShownRule, 'decision'> {
 
 export function ShowRuleButton({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
-  // Hide the button while a case study or puzzle asks the reader to find the broken rule, since even its position could
-  // give that away.
+  // Hide the button while the reader has to find the broken rule, since even its position could give that away.
   if (useScene(isCaseOpen)) return null;
   const find = typeof decision === 'function' ? decision : () => decision;
   return (

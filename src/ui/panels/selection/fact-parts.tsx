@@ -46,11 +46,7 @@ function renderValue(value: FactCell): ReactNode {
   );
 }
 
-function Fields({
-  title,
-  fields,
-  isExplained,
-}: FieldList & { readonly isExplained: boolean }): ReactNode {
+function Fields({ title, fields, isExplained }: FieldList & { isExplained: boolean }): ReactNode {
   if (fields.length === 0) return null;
   return (
     <div>

@@ -13,7 +13,7 @@ import { pdFacts } from './pd-facts.ts';
 import { entryFacts, keyFacts, regionFacts } from './region-facts.ts';
 import { plainStoreFacts, storeFacts } from './store-facts.ts';
 
-interface Viewpoint {
+interface FactsOptions {
   /** The Region in focus. */
   readonly region: RegionId;
   readonly now: Micros;
@@ -25,23 +25,23 @@ interface Viewpoint {
 export function factsOf(
   world: World,
   selection: Selection,
-  from: Viewpoint,
+  options: FactsOptions,
 ): SelectionFacts | null {
   switch (selection.type) {
     case 'node':
-      return nodeFacts(world, selection.node, from);
+      return nodeFacts(world, selection.node, options);
     case 'region':
       return regionFacts(world, selection.region);
     case 'key':
       return keyFacts(world, selection);
     case 'entry':
-      return entryFacts(world, from.region, selection.index);
+      return entryFacts(world, options.region, selection.index);
     case 'link':
       return linkFacts(world, selection.from, selection.to, selection.both === true);
     case 'message':
-      return messageFacts(world, selection.id, from.now);
+      return messageFacts(world, selection.id, options.now);
     case 'operation':
-      return operationFacts(world, selection.op, from.now);
+      return operationFacts(world, selection.op, options.now);
     case 'event':
       return { title: t('Event'), state: selection.via?.text ?? '', parts: [] };
     // These two kinds render their own components below the title.
@@ -69,7 +69,7 @@ export function factsOf(
 function nodeFacts(
   world: World,
   node: NodeId,
-  { region, now, isPlain }: Viewpoint,
+  { region, now, isPlain }: FactsOptions,
 ): SelectionFacts | null {
   const kind = world.nodes[node]?.kind;
   if (kind === undefined) return null;

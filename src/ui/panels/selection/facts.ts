@@ -1,5 +1,4 @@
-// Defines the details that the side panel shows for a selected entity, as plain data: its name and state, and then its
-// facts, most important first.
+// Defines the side panel's details for a selected entity, as plain data: a name, a state, and facts by importance.
 
 import { t } from '../../../language/translate.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';

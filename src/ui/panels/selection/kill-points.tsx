@@ -17,10 +17,7 @@ import { usePinned } from '../../state/view/use-view.ts';
 
 type KillPoint = readonly [step: CommitStep, ends: 'dropped' | 'undone' | 'finished', when: string];
 
-/**
- * Returns the points at which the client can be killed. They depend on the commit path, and on whether the keys share a
- * Region.
- */
+/** The points at which the client can be killed. They depend on the commit path and on whether the keys share a Region. */
 function killPointsOf(world: World, client: NodeId, accounts: readonly Bytes[]): KillPoint[] {
   const last = world.transactions.list.findLast(
     (txn) => txn.client === client && (txn.buffer.length > 0 || txn.primary !== null),
@@ -33,24 +30,24 @@ function killPointsOf(world: World, client: NodeId, accounts: readonly Bytes[]):
   const path = open?.path ?? '2pc';
   const lateKeys = path === 'async' ? keys : remoteKeys;
   const before = (other: string): string => t('before {other}’s commit', { other });
-  const places: (KillPoint | false)[] = [
+  const points: (KillPoint | false)[] = [
     ['before-locks', 'dropped', t('before the locks')],
     remoteKeys.length > 0 && ['between-locks', 'undone', t('between the locks')],
     path === '2pc' && ['before-primary-commit', 'undone', before(shown(primary))],
     ['before-answer', 'finished', t('before {client} finds out', { client })],
     lateKeys.length > 0 && ['before-secondary-commit', 'finished', before(keysWord(lateKeys))],
   ];
-  return places.filter((place) => place !== false);
+  return points.filter((point) => point !== false);
 }
 
 export function KillPoints({ client }: { readonly client: NodeId }): ReactNode {
   const live = useLive();
   const pinned = usePinned();
-  const { places, runsTransfer, trap, isRuleOff } = useModel(
+  const { points, runsTransfer, trap, isRuleOff } = useModel(
     (world) => {
       const accounts = accountsFor(world, client, pinned);
       return {
-        places: killPointsOf(world, client, accounts),
+        points: killPointsOf(world, client, accounts),
         runsTransfer: accounts.length > 0,
         trap: world.clients[client]?.trap,
         isRuleOff: world.broken.length > 0,
@@ -67,7 +64,7 @@ export function KillPoints({ client }: { readonly client: NodeId }): ReactNode {
           : t('Choose a place. {client} dies there during its next commit.', { client })}
       </p>
       <div>
-        {places.map(([step, ends, when]) => {
+        {points.map(([step, ends, when]) => {
           const outcome = t(
             '{ends, select, dropped {would do nothing} undone {would roll back} other {would commit}}',
             { ends },

@@ -1,5 +1,4 @@
-// Builds the side panel's details for a selected link or message. A message's fields are listed under their TiKV protocol
-// names.
+// Builds the side panel's details for a selected link or message. Message fields keep their TiKV protocol names.
 
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -40,7 +40,7 @@ export function pdFacts(world: World, node: NodeId, now: Micros): SelectionFacts
     remark: obstacleWords(world, now),
     parts: [
       storesTable(world),
-      movesTable(world),
+      operatorsTable(world),
       { title: t('Schedulers'), fields: schedulerFields(world, now) },
       ...(isGroup ? [membersTable(world)] : []),
       { title: t('Timestamps'), fields: timestampFields(world) },
@@ -70,7 +70,7 @@ const storesTable = ({ pd }: World): FactTable => ({
   }),
 });
 
-const movesTable = ({ pd }: World): FactTable => ({
+const operatorsTable = ({ pd }: World): FactTable => ({
   heads: [t('Region'), t('Orders, newest first')],
   ...firstRows([...pd.ended, ...Object.values(pd.operators)].toReversed(), (operator) => {
     const { regionId, steps, reason } = operator.plan;

@@ -69,17 +69,17 @@ export function regionFacts(world: World, id: RegionId): SelectionFacts | null {
 }
 
 function reportedFields({ pd, settings }: World, id: RegionId): Field[] {
-  const known = pd.regions[id];
+  const reported = pd.regions[id];
   const flow = pd.flow[id];
-  if (known === undefined) return [];
-  const lead = [
-    field(t('leader'), toNode(storeNode(known.leader.storeId))),
-    field(t('term'), commas(known.term)),
+  if (reported === undefined) return [];
+  const leaderFields = [
+    field(t('leader'), toNode(storeNode(reported.leader.storeId))),
+    field(t('term'), commas(reported.term)),
   ];
-  if (flow === undefined) return lead;
+  if (flow === undefined) return leaderFields;
   const splitSize = 'coprocessor.region-split-size';
   return [
-    ...lead,
+    ...leaderFields,
     field('approximate_keys', commas(flow.approximateKeys)),
     field('approximate_size', t('{count, number} bytes', { count: flow.approximateSize })),
     field(
@@ -112,8 +112,7 @@ export function keyFacts(world: World, entity: KeyEntity): SelectionFacts | null
     );
   return {
     title: capital(entityName(world, entity)),
-    // Show nothing for a missing value. The key may still exist, because the page keeps only some of a large Region's
-    // values.
+    // Do not call the key absent if its value is missing, because the page keeps only some of a large Region's values.
     state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
     parts: [{ fields }],
   };

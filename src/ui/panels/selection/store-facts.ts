@@ -1,5 +1,4 @@
-// Builds the side panel's details for a selected store: its role in each Region, and the Raft state of the replica in
-// focus.
+// Builds the side panel's details for a selected store: its role in each Region, and the focused replica's Raft state.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { heldRegions, type HeldRegion } from '../../../projections/pictures/inside/held-regions.ts';
@@ -72,7 +71,7 @@ export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): S
 export function soleRole(world: World, store: NodeId): string {
   const status = world.nodes[store]?.status ?? 'down';
   if (status !== 'up') return status;
-  const [role = '', other] = new Set(heldRegions(world, store).map((it) => it.standing));
+  const [role = '', other] = new Set(heldRegions(world, store).map((held) => held.standing));
   if (other !== undefined) return '';
   return role === 'pre-candidate' ? 'candidate' : role;
 }
@@ -145,7 +144,7 @@ function replicaParts(world: World, replica: Replica, now: Micros): SelectionFac
     );
     fields.unshift(field('safe-ts', ageWords(world, safeTs, now), means));
   }
-  const followers = role === 'leader' ? progress.filter((line) => line.store !== store) : [];
+  const followers = role === 'leader' ? progress.filter((peer) => peer.store !== store) : [];
   return [
     {
       title: hasManyRegions(world) ? t('Its part in Region {region}', { region }) : undefined,
@@ -154,7 +153,7 @@ function replicaParts(world: World, replica: Replica, now: Micros): SelectionFac
     {
       title: t('Progress of its followers'),
       heads: [t('Store'), t('state'), 'matched', 'next', 'inflight', 'active'],
-      rows: followers.map((line) => [toNode(line.store), ...progressCells(world, line)]),
+      rows: followers.map((peer) => [toNode(peer.store), ...progressCells(world, peer)]),
     },
   ];
 }
@@ -180,14 +179,8 @@ function timerFields(world: World, replica: Replica, now: Micros): Field[] {
       state === 'valid'
         ? duration(until - now)
         : t('{state, select, expired {expired} other {suspect}}', { state });
-    fields.push(
-      field(
-        t('lease'),
-        left,
-        TERMS['lease']?.().is,
-        tikvDefaultOf('raftstore.raft-store-max-leader-lease'),
-      ),
-    );
+    const real = tikvDefaultOf('raftstore.raft-store-max-leader-lease');
+    fields.push(field(t('lease'), left, TERMS['lease']?.().is, real));
   }
   const means = t('raft-base-tick-interval: the unit of all Raft timers.');
   return [

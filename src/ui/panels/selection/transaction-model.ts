@@ -1,5 +1,4 @@
-// Computes the side panel's details for a selected transaction, apart from its steps. The explanation of its state comes
-// from the narrator.
+// Computes the side panel's details for a selected transaction, apart from its steps. The narrator explains its state.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { txnStory } from '../../../projections/explanations/narrator/transactions.ts';

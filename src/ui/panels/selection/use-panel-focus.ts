@@ -27,12 +27,10 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const opener = document.activeElement === document.body ? null : document.activeElement;
     const origin = (): Element | null =>
       (entity && elementOf(entity, document.body, touched.current)) ?? opener;
-    // The first Tab after a selection always enters the panel, because digit shortcuts select a store without focusing
-    // it.
+    // The first Tab after a selection always enters the panel, because digit keys select a store without focusing it.
     let isFresh = true;
     let hasFocus = false;
-    // Set while Shift+Tab passes through the panel at its real DOM position, where jumping back to the entity would cause
-    // a loop.
+    // Set while Shift+Tab passes through the panel's real DOM position, where jumping back to the entity would loop.
     let isPassingBack = false;
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
@@ -53,8 +51,7 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isFresh = false;
-      // Return focus to the entity only for keyboard users. After a click, a focused entity would swallow the Space
-      // shortcut.
+      // Return focus to the entity only for keyboard users. After a click, it would swallow the Space shortcut.
       hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };
     const stop = new AbortController();

@@ -37,12 +37,12 @@ export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () =
 
 function Settings() {
   const [filter, setFilter] = useState('');
-  const wanted = filter.trim().toLowerCase();
-  const shown = (name: SettingName) =>
-    wanted === '' || `${name} ${settingDescription(name)}`.toLowerCase().includes(wanted);
-  const groups = GROUPS.filter((group) =>
-    NAMES.some((name) => name.startsWith(`${group}.`) && shown(name)),
-  );
+  const query = filter.trim().toLowerCase();
+  const matches = (name: SettingName) =>
+    query === '' || `${name} ${settingDescription(name)}`.toLowerCase().includes(query);
+  const namesIn = (group: string) =>
+    NAMES.filter((name) => name.startsWith(`${group}.`) && matches(name));
+  const groups = GROUPS.filter((group) => namesIn(group).length > 0);
   return (
     <>
       <input
@@ -58,7 +58,7 @@ function Settings() {
         <section key={group} aria-label={group}>
           <h3 className="small-heading settings-group">{group}</h3>
           <ul>
-            {NAMES.filter((name) => name.startsWith(`${group}.`) && shown(name)).map((name) => (
+            {namesIn(group).map((name) => (
               <SettingRow key={name} name={name} />
             ))}
           </ul>
@@ -82,7 +82,7 @@ function valueWords(setting: Setting, value: number | boolean): string {
 function SettingRow({ name }: { name: SettingName }) {
   const setting: Setting = SETTINGS[name];
   const value = useModel(settingsOf)[name];
-  const same = value === setting.teach;
+  const isDefault = value === setting.teach;
   return (
     <li className="setting">
       <div className="setting-words">
@@ -90,7 +90,7 @@ function SettingRow({ name }: { name: SettingName }) {
         <p className="setting-what">{settingDescription(name)}</p>
         <p className="fine-print setting-defaults">
           {paragraph([
-            same
+            isDefault
               ? null
               : t('Loom’s default is {value}.', { value: valueWords(setting, setting.teach) }),
             t('TiKV: {value}.', { value: valueWords(setting, setting.tikv) }),
@@ -113,15 +113,15 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
   const setting: Setting = SETTINGS[name];
   const [text, setText] = useState(String(value));
   const [problem, setProblem] = useState<string | null>(null);
-  const set = async (wanted: number | boolean): Promise<void> => {
-    const result = await issueLogged(session, { type: 'config-set', name, value: wanted });
+  const set = async (next: number | boolean): Promise<void> => {
+    const result = await issueLogged(session, { type: 'config-set', name, value: next });
     setProblem(result.ok ? null : result.reason);
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const wanted = Number(text.replaceAll(',', ''));
-    if (text.trim() === '' || Number.isNaN(wanted)) return setProblem(t('Enter a number.'));
-    return void set(wanted);
+    const next = Number(text.replaceAll(',', ''));
+    if (text.trim() === '' || Number.isNaN(next)) return setProblem(t('Enter a number.'));
+    return void set(next);
   };
   const errorProps = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
   return (

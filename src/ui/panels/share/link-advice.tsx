@@ -24,7 +24,7 @@ interface Props {
 }
 
 export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNode {
-  const long = linksLeadNowhere() ? null : lengthWarning(link);
+  const tooLong = linksLeadNowhere() ? null : lengthWarning(link);
   const local = linksLeadNowhere()
     ? t('This Loom is a file on your computer, so a link to it would open nowhere else.')
     : localWarning(link);
@@ -37,9 +37,9 @@ export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNo
           <AddressField />
         </div>
       )}
-      {long !== null && (
+      {tooLong !== null && (
         <div className="link-advice">
-          <p className="link-warning">{long}</p>
+          <p className="link-warning">{tooLong}</p>
           {save !== undefined && (
             <Button icon="download" onClick={save}>
               {t('Save as a file')}
@@ -90,8 +90,8 @@ function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
 
 function AddressField(): ReactNode {
   const { typed } = usePublicAddress();
-  const read = enteredAddress();
-  const problem = read.ok || typed.trim() === '' ? null : read.reason;
+  const address = enteredAddress();
+  const problem = address.ok || typed.trim() === '' ? null : address.reason;
   return (
     <>
       <label>

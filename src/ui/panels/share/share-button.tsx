@@ -1,5 +1,4 @@
-// Renders the Share button for lessons and the first screen, and the dialog that offers a file if a recording is too long
-// for a link.
+// Renders the Share button for lessons and the first screen, and the dialog for a recording too long for a link.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

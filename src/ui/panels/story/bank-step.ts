@@ -38,8 +38,8 @@ export function useBankStep(): BankStep | null {
   // Halfway through a commit, the sum of the stored balances briefly differs from the sum that a read would return. Pause
   // the first time this happens, so that the user can compare the two.
   useEffect(() => {
-    if (!isMidCommit || hasStopped || !session.state().playing) return;
-    hasStopped = true;
+    if (!isMidCommit || hasPausedOnce || !session.state().playing) return;
+    hasPausedOnce = true;
     pauseUntilRequest(live);
   }, [isMidCommit, live, session]);
   if (isMidCommit && !playing)
@@ -57,7 +57,7 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
   );
 }
 
-let hasStopped = false;
+let hasPausedOnce = false;
 
 /** Pauses time until a client starts a request. Users did not ask for the pause, so they should not have to end it. */
 function pauseUntilRequest({ session, source }: Live): void {
@@ -78,16 +78,15 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
   const alive = tellers.find(({ dead }) => !dead);
   if (alive === undefined || tellers.some(({ busy }) => busy)) return null;
   const expiries = accounts.flatMap(({ expiresAt }) => expiresAt ?? []);
-  // Check whether a read has already skipped a dead client's unexpired locks. Another read would do the same, so
-  // suggest waiting for the locks to expire instead.
-  const wasPassed = accounts.some(
+  // Once a read has skipped a dead client's unexpired locks, another would too, so suggest waiting for them to expire.
+  const wasSkipped = accounts.some(
     ({ state, txn }) =>
       state === 'locked' &&
       txn?.phase === 'abandoned' &&
       txn.committedAt === null &&
       txn.met.length > 0,
   );
-  if (wasPassed)
+  if (wasSkipped)
     return {
       label: t('Wait until the locks expire'),
       run: (live) => letExpire(live, Math.max(...expiries)),
@@ -108,11 +107,11 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
 }
 
 /** How long to keep waiting after the locks expire, to allow for differences between clocks. */
-const AFTER_MS = 100;
+const CLOCK_SKEW_MS = 100;
 
 async function letExpire({ session }: Live, at: Micros): Promise<void> {
   const { playing } = session.state();
-  const ms = Math.ceil((at - session.shownAt()) / 1000) + AFTER_MS;
+  const ms = Math.ceil((at - session.shownAt()) / 1000) + CLOCK_SKEW_MS;
   // Untranslated: this is a console line.
   await runLine(session, `wait ${ms}ms`);
   if (playing) session.play();

@@ -1,5 +1,4 @@
-// Renders the buttons under the narrator's headline: “Why?”, a link to the diagram that explains it, and one suggested
-// next action.
+// Renders the buttons under the narrator's headline: “Why?”, a link to a diagram, and one suggested next action.
 
 import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -28,22 +27,19 @@ const RuleLink = lazily(() => import('./step-table-buttons.tsx'), 'RuleLink');
 function deadEndWords(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;
   const members = pdMembers(world);
-  const left = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
-  return left.length * 2 <= members.length
+  const surviving = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
+  return surviving.length * 2 <= members.length
     ? t(
         'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.',
       )
     : null;
 }
 
-const listSuggestion = (live: Live): Action[] =>
-  [
-    tryNext(
-      live.source.world,
-      regionNow(live),
-      narration(live.source.world, live.source.shownAt()),
-    ) ?? [],
-  ].flat();
+function listSuggestion(live: Live): Action[] {
+  const { source } = live;
+  const action = tryNext(source.world, regionNow(live), narration(source.world, source.shownAt()));
+  return action ? [action] : [];
+}
 
 /** The suggested action for the current headline, if there is one. */
 export function useSuggestion(): Action | undefined {

@@ -1,5 +1,4 @@
-// Renders the buttons under the headline in the step table view: the rule behind it, an action that unblocks a client,
-// and links to schedules.
+// Renders the buttons under the step table's headline: its rule, a way to unblock a client, and links to schedules.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

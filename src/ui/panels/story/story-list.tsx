@@ -1,5 +1,4 @@
-// Lists the story of a run: the user's actions and their results, newest first. Clicking a row jumps to its time and
-// shows its “Why?” button.
+// Lists the user's actions and their results, newest first. Clicking a row jumps to its time and offers “Why?”.
 
 import { useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -38,13 +37,13 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
 const newestUserRow = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** Lists the user's actions and their results, except those that the headline above already reports (`claims`). */
+/** `claims` are the facts that the headline above already reports, which the list leaves out. */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
   // Omit nothing while viewing the past, or a clicked row would vanish as soon as the headline repeated it.
   const rows = useStory(useIsPast() ? undefined : claims);
   const shownAt = usePastView()?.at;
-  const [chosen, choose] = useState<number | null>(null);
+  const [chosen, setChosen] = useState<number | null>(null);
   const current =
     rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
     rows.find(({ at }) => shownAt !== undefined && at <= shownAt);
@@ -58,7 +57,7 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
           row={row}
           isCurrent={row === current}
           isNewest={row === newest}
-          onChoose={() => choose(row.record)}
+          onChoose={() => setChosen(row.record)}
         />
       ))}
     </ol>

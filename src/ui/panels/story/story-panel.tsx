@@ -1,5 +1,4 @@
-// Renders the side panel's default page: the narrator's headline, the suggested next action, and the list of past actions
-// and their results.
+// Renders the side panel's default page: the narrator's headline, a suggested action, and past actions with results.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -56,8 +55,7 @@ export function StoryPanel(): ReactNode {
         {hasStory && (
           <div
             className="story-rows"
-            // Freeze the headline's height on a press, because the click changes its text and would move the row under
-            // the pointer.
+            // Freeze the headline's height on a press, because the click changes its text and would shift the row.
             onPointerDown={() =>
               head.current?.style.setProperty('min-height', `${head.current.offsetHeight}px`)
             }

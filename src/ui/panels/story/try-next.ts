@@ -22,16 +22,16 @@ export function tryNext(
   region: RegionId,
   narration: Narration = narrate(world, world.at),
 ): Action | undefined {
-  const offered = (entry: ActionDef | null): Action | undefined =>
+  const ifAllowed = (entry: ActionDef | null): Action | undefined =>
     section({ type: 'region', region }, { place: 'own', section: 'now' }, { next: entry }).find(
       (action) => action.unavailable === undefined && challengeBan(world, action) === null,
     );
   const step = nextStep(world, narration);
   if (step !== null) {
     const { label } = step;
-    if ('command' in step) return offered({ label, icon: 'play', commands: [step.command] });
+    if ('command' in step) return ifAllowed({ label, icon: 'play', commands: [step.command] });
     const line = printTry(step.request);
-    return offered({
+    return ifAllowed({
       label,
       icon: 'play',
       line,
@@ -39,11 +39,10 @@ export function tryNext(
     });
   }
   if (recoveryWithout(world, ['destroyed']) !== null)
-    return offered(recoveryEntries(world)['recover'] ?? null);
+    return ifAllowed(recoveryEntries(world)['recover'] ?? null);
   if (narration.kind === 'data-lost')
-    return offered(recoveryEntries(world)['show-recovery'] ?? null);
-  // Do not suggest stopping a traffic load. The button would appear in between two other suggestions, and could be
-  // clicked by accident.
+    return ifAllowed(recoveryEntries(world)['show-recovery'] ?? null);
+  // Do not offer to stop a traffic load. The button would appear between two other suggestions and invite a stray click.
   if (
     trafficLoad(world) !== null ||
     Object.values(world.clients).every(({ load }) => load === null)

@@ -1,4 +1,4 @@
-// Builds the labels for the marks on the traffic charts. The label for a traffic change names only what changed. Stores
+// Builds the labels for events on the traffic charts. The label for a traffic change names only what changed. Stores
 // that join together share a label, as do PD moves in quick succession.
 
 import { must } from '../../../base/assert.ts';
@@ -60,10 +60,10 @@ export interface MoveLabel {
 
 export function moveLabels(moves: readonly MoveMark[], layout: TimelineLayout): MoveLabel[] {
   const xs = moves.map(({ at }) => layout.x(at));
-  const firsts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= MIN_GAP ? i : []));
-  return firsts.map((first, i) => {
+  const groupStarts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= MIN_GAP ? i : []));
+  return groupStarts.map((first, i) => {
     const { at, part, to } = must(moves[first], 'a move');
-    const count = (firsts[i + 1] ?? moves.length) - first;
+    const count = (groupStarts[i + 1] ?? moves.length) - first;
     const text =
       count > 1
         ? t('PD: {count} moves', { count })

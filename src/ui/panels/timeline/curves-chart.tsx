@@ -44,12 +44,8 @@ export interface CurvesProps extends TimelineViewProps {
   readonly isStrip?: boolean;
 }
 
-export const Curves = memo(function Curves({
-  width,
-  height,
-  phone,
-  isStrip,
-}: CurvesProps): ReactNode {
+export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
+  const { width, height, phone, isStrip } = props;
   const span = useLiveModel((world, now) => curvesSpan(world, now, phone), [phone]);
   const window = useTimelineWindow(span, false, phone);
   const layout = useMemo(
@@ -120,7 +116,7 @@ export const Curves = memo(function Curves({
 });
 
 /** The shortest leaderless period that is drawn. A shorter one, as in a leader transfer, would be too small to see. */
-const OUTAGE_FROM = SECOND / 2;
+const MIN_OUTAGE = SECOND / 2;
 
 type Marks = TimelineModel & { readonly moves: readonly MoveMark[] };
 
@@ -133,7 +129,7 @@ function useMarks(layout: TimelineLayout): Marks {
       const isShown = ({ at }: { readonly at: Micros }): boolean =>
         !scene.scene?.challenge || perspectiveAt(scene, at).actor === 'you';
       const commands = curveLabels(world, model.commands.filter(isShown));
-      const bands = model.bands.filter(({ from, to }) => (to ?? now) - from >= OUTAGE_FROM);
+      const bands = model.bands.filter(({ from, to }) => (to ?? now) - from >= MIN_OUTAGE);
       return { ...model, bands, commands, moves: pdMovesIn(world, layout.window).filter(isShown) };
     },
     [layout, scene],
@@ -211,13 +207,7 @@ function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
 }
 
 /** Shows the values for the last complete second before the playhead. */
-function CurrentValues({
-  rows,
-  phone,
-}: {
-  readonly rows: CurveRows;
-  readonly phone: boolean;
-}): ReactNode {
+function CurrentValues({ rows, phone }: { rows: CurveRows; phone: boolean }): ReactNode {
   const { source } = useLive();
   const { done: rate = 0, median = null } =
     useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};

@@ -79,10 +79,8 @@ export function curvePaths(
   layout: TimelineLayout,
   rows: CurveRows,
 ): CurvePaths {
-  const rateY = scaleOf(rows.done, [
-    1,
-    ...seconds.flatMap((it) => [it.done, it.wanted, it.failed]),
-  ]);
+  const rates = seconds.flatMap(({ done, wanted, failed }) => [done, wanted, failed]);
+  const rateY = scaleOf(rows.done, [1, ...rates]);
   const timeY = scaleOf(rows.time, [MIN_TIME_SCALE, ...seconds.map(({ median }) => median ?? 0)]);
   const x = (second: number): string => layout.x(second * SECOND).toFixed(1);
   const steps = (yOf: (second: TrafficSecond) => number | null): string => {
@@ -115,8 +113,8 @@ export function curvePaths(
 }
 
 function scaleOf({ top, foot }: Plot, values: readonly number[]): (value: number) => number {
-  const most = Math.max(...values);
-  return (value) => Math.round(10 * (foot - ((foot - top) * value) / most)) / 10;
+  const max = Math.max(...values);
+  return (value) => Math.round(10 * (foot - ((foot - top) * value) / max)) / 10;
 }
 
 interface DemandLabel {

@@ -5,7 +5,7 @@ import type { TimelineLayout } from './timeline-layout.ts';
 
 const BUCKETS = 100;
 /** The count at which a bar reaches full height, unless another bucket has more. */
-const FULL = 4;
+const FULL_HEIGHT_COUNT = 4;
 
 const pitchOf = ({ left, right }: TimelineLayout): number => (right - left) / BUCKETS;
 
@@ -34,12 +34,12 @@ export function histogramPath(
   const xOf = (bucket: number): number => layout.left + bucket * pitch;
   const timeIn = (bucket: number): Micros => layout.at(xOf(bucket + 1)) - layout.at(xOf(bucket));
   const rates = counts.map((count, i) => (count === 0 ? 0 : (count * timeIn(0)) / timeIn(i)));
-  const most = Math.max(FULL, ...rates);
+  const maxRate = Math.max(FULL_HEIGHT_COUNT, ...rates);
   return rates
     .flatMap((rate, i) => {
       if (rate === 0) return [];
-      const high = Math.max(3, (height * rate) / most).toFixed(1);
-      return [`M${xOf(i).toFixed(1)} ${foot}v-${high}h${(pitch - 1).toFixed(1)}V${foot}z`];
+      const barHeight = Math.max(3, (height * rate) / maxRate).toFixed(1);
+      return [`M${xOf(i).toFixed(1)} ${foot}v-${barHeight}h${(pitch - 1).toFixed(1)}V${foot}z`];
     })
     .join('');
 }

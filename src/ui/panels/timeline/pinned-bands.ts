@@ -39,20 +39,20 @@ export function pinnedTimeline(
   { from, to }: TimelineWindow,
   now: Micros,
 ): PinnedTimeline {
-  const inside = (band: PinnedBand) => band.from <= to && (band.to ?? now) >= from;
+  const isVisible = (band: PinnedBand) => band.from <= to && (band.to ?? now) >= from;
   const { list } = world.transactions;
-  const touching = list.filter((txn) => keys.some((key) => rowOf(txn, key) !== undefined));
+  const txns = list.filter((txn) => keys.some((key) => rowOf(txn, key) !== undefined));
   const bands = keys.flatMap((key, row) => [
-    ...valuesOf(touching, key, row),
-    ...locksOf(touching, key, row, now),
+    ...valuesOf(txns, key, row),
+    ...locksOf(txns, key, row, now),
   ]);
   // Skip transactions that read nothing, because all they do is create the accounts.
-  const commits = touching.flatMap(({ committedAt: at, startTs, reads }) =>
+  const commits = txns.flatMap(({ committedAt: at, startTs, reads }) =>
     at === null || at < from || at > to || reads.length === 0 ? [] : [{ key: `${startTs}`, at }],
   );
   return {
     names: keys.map(shown),
-    bands: bands.filter(inside),
+    bands: bands.filter(isVisible),
     commits,
     words: commits
       .slice(-1)
@@ -66,10 +66,10 @@ const rowOf = (txn: TrackedTxn, name: Bytes) => txn.keys.find(({ key }) => key =
 function valuesOf(list: readonly TrackedTxn[], key: Bytes, row: number): PinnedBand[] {
   const changes = list
     .flatMap((txn) => {
-      const held = rowOf(txn, key);
+      const state = rowOf(txn, key);
       const [, value = null] = txn.buffer.find(([each]) => each === key) ?? [];
-      return held?.end === 'committed' && held.endedAt !== null
-        ? [{ at: held.endedAt, text: value === null ? t('deleted') : shown(value) }]
+      return state?.end === 'committed' && state.endedAt !== null
+        ? [{ at: state.endedAt, text: value === null ? t('deleted') : shown(value) }]
         : [];
     })
     .toSorted((a, b) => a.at - b.at);
@@ -86,20 +86,20 @@ function valuesOf(list: readonly TrackedTxn[], key: Bytes, row: number): PinnedB
 
 function locksOf(list: readonly TrackedTxn[], key: Bytes, row: number, now: Micros): PinnedBand[] {
   const spans = list.flatMap((txn) => {
-    const held = rowOf(txn, key);
-    return held === undefined ? [] : locksIn(held).map((span) => ({ txn, ...span }));
+    const state = rowOf(txn, key);
+    return state === undefined ? [] : locksIn(state).map((span) => ({ txn, ...span }));
   });
   return spans.flatMap(({ txn, lockedAt, expiresAt, endedAt }): PinnedBand[] => {
-    const lasts = endedAt ?? now;
+    const end = endedAt ?? now;
     // Untranslated: this is an id.
     const name = `${row} lock ${txn.startTs} ${lockedAt}`;
     const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
     const text = t('locked by {txn}', { txn: txn.name });
-    if (expiresAt === null || expiresAt >= lasts) return [{ ...band, text }];
-    const over = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
+    if (expiresAt === null || expiresAt >= end) return [{ ...band, text }];
+    const expired = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
     return [
       { ...band, to: expiresAt, text },
-      { ...over, text: t('expired') },
+      { ...expired, text: t('expired') },
     ];
   });
 }

@@ -17,7 +17,7 @@ const GAP = 3;
 
 export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
   const pitch = height / timeline.names.length;
-  const tall = pitch - GAP;
+  const rowHeight = pitch - GAP;
   const yOf = (row: number) => top + row * pitch;
   return (
     <g className="pinned">
@@ -28,12 +28,12 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
             x={layout.left}
             y={yOf(row)}
             width={layout.right - layout.left}
-            height={tall}
+            height={rowHeight}
           />
           <text
             className="pinned-name"
             x={layout.left > 100 ? 32 : 12}
-            y={yOf(row) + tall / 2 + 4.5}
+            y={yOf(row) + rowHeight / 2 + 4.5}
           >
             {clippedToLetters(name, layout.left > 100 ? 11 : 5)}
           </text>
@@ -47,7 +47,7 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
           size={12}
           layout={layout}
           y={yOf(band.row)}
-          height={tall}
+          height={rowHeight}
           coveredAt={timeline.bands
             .filter(({ row, from }) => row === band.row && from > band.from)
             .reduce((first, { from }) => Math.min(first, from), Infinity)}

@@ -13,10 +13,10 @@ import type { TimelineFrame } from './timeline-model.ts';
 /** Shades the part of the past that is no longer retained. */
 export function DiscardedPast({ layout, rows }: TimelineFrame) {
   const { lookBack } = useLive().source;
-  const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
-  if (kept <= layout.window.from) return null;
-  const end = layout.x(kept);
-  const words = t('history starts at {time}\u00a0s', { time: shortClock(kept) });
+  const historyStart = useLiveModel(() => lookBack.begins(), [lookBack]);
+  if (historyStart <= layout.window.from) return null;
+  const end = layout.x(historyStart);
+  const words = t('history starts at {time}\u00a0s', { time: shortClock(historyStart) });
   return (
     <g className="timeline-gone">
       <rect x={layout.left} y="0" width={end - layout.left} height={rows.foot} />
@@ -42,24 +42,23 @@ export function useNowMark({ layout }: TimelineFrame): number | null {
 const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
   discs.some(({ from, to }) => x + half > from && x - half < to);
 
-export function NowMark({
-  x,
-  layout,
-  rows,
-  discs,
-}: TimelineFrame & { x: number; discs: readonly Extent[] }) {
-  const word = useRef<SVGTextElement>(null);
+interface MarkerProps extends TimelineFrame {
+  readonly discs: readonly Extent[];
+}
+
+export function NowMark({ x, layout, rows, discs }: MarkerProps & { readonly x: number }) {
+  const label = useRef<SVGTextElement>(null);
   useFrameAndLayout((shown) => {
     const taken = [...discs, extentAround(layout.x(shown), 9)];
     const after = Math.max(...taken.map(({ to }) => to)) + 13;
-    const place = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
-    setChanged(word.current, 'x', place.toFixed(0));
-    setChanged(word.current, 'visibility', isUnder(taken, place, 12) ? 'hidden' : 'visible');
+    const labelX = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
+    setChanged(label.current, 'x', labelX.toFixed(0));
+    setChanged(label.current, 'visibility', isUnder(taken, labelX, 12) ? 'hidden' : 'visible');
   });
   return (
     <g className="timeline-now">
       <path d={`M${x} ${rows.marks + 11}V${rows.foot + 6}`} />
-      <text ref={word} y={rows.marks + 4} textAnchor="middle">
+      <text ref={label} y={rows.marks + 4} textAnchor="middle">
         {t('now')}
       </text>
     </g>
@@ -67,11 +66,7 @@ export function NowMark({
 }
 
 /** Renders the playhead, hiding its cap where it would overlap a numbered explanation step. */
-export function Playhead({
-  layout,
-  rows,
-  discs,
-}: TimelineFrame & { readonly discs: readonly Extent[] }) {
+export function Playhead({ layout, rows, discs }: MarkerProps) {
   const ref = useRef<SVGGElement>(null);
   useFrameAndLayout((now) => {
     const x = layout.x(now);

@@ -37,10 +37,10 @@ export function RunUntil() {
   const live = useLive();
   const text = useRunUntil(({ condition }) => condition);
   const setText = (condition: string): void => useRunUntil.setState({ condition });
-  const [known] = useState(() => EXAMPLES.filter((example) => problemOf(example) === null));
+  const [examples] = useState(() => EXAMPLES.filter((example) => problemOf(example) === null));
   const problem = problemOf(text);
   const isReady = problem === null && text.trim() !== '';
-  const about = useId();
+  const aboutId = useId();
   const run = (event: FormEvent): void => {
     event.preventDefault();
     if (!isReady) return;
@@ -58,18 +58,18 @@ export function RunUntil() {
             autoComplete="off"
             aria-label={t('Condition')}
             aria-invalid={problem !== null}
-            aria-describedby={about}
+            aria-describedby={aboutId}
             onChange={(event) => setText(event.target.value)}
           />
           <Button type="submit" look="primary" disabled={!isReady}>
             {t('Run')}
           </Button>
         </div>
-        <p id={about} className={problem === null ? 'until-about' : 'until-about until-wrong'}>
+        <p id={aboutId} className={problem === null ? 'until-about' : 'until-about until-wrong'}>
           {problem ?? t('Time stops right after the event that makes it true.')}
         </p>
         <ul className="until-examples" aria-label={t('Examples')}>
-          {known.map((example) => (
+          {examples.map((example) => (
             <li key={example}>
               <Button look="text" onClick={() => setText(example)}>
                 {example}

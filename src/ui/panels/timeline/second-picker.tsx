@@ -1,5 +1,4 @@
-// Lets the user pick one second in the traffic charts, by pointer or keyboard, to see its figures and trace its slowest
-// request.
+// Lets the user pick one second in the traffic charts, to see its statistics and trace its slowest request.
 
 import {
   useState,
@@ -42,7 +41,7 @@ function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): 
 
 export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   const live = useLive();
-  const [chosen, choose] = useState<number | null>(null);
+  const [chosen, setChosen] = useState<number | null>(null);
   const [isTouch, setTouch] = useState(false);
   const [first] = seconds;
   const last = seconds.at(-1);
@@ -51,20 +50,20 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   const current = shown ?? last;
   const left = layout.x(first.second * SECOND);
   const width = layout.x((last.second + 1) * SECOND) - left;
-  const placeOf = ({ clientX, currentTarget }: MouseEvent): number => {
+  const xOf = ({ clientX, currentTarget }: MouseEvent): number => {
     const box = currentTarget.getBoundingClientRect();
     return left + (width * (clientX - box.left)) / box.width;
   };
-  const chooseAt = (x: number): void => choose(Math.floor(layout.at(x) / SECOND));
+  const chooseAt = (x: number): void => setChosen(Math.floor(layout.at(x) / SECOND));
   const point = (event: PointerEvent): void => {
     setTouch(event.pointerType === 'touch');
-    if (event.pointerType !== 'touch') chooseAt(placeOf(event));
+    if (event.pointerType !== 'touch') chooseAt(xOf(event));
   };
   const click = (event: MouseEvent<HTMLElement>): void => {
-    const x = placeOf(event);
+    const x = xOf(event);
     if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < TAP_RADIUS))
       return openSlowest(live, shown);
-    // Touch has no hover, so the first tap shows the figures until focus moves elsewhere.
+    // Touch has no hover, so the first tap shows the statistics until focus moves elsewhere.
     event.currentTarget.focus();
     chooseAt(x);
   };
@@ -77,7 +76,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     const next = stepInRow(seconds, current, event.key);
     if (event.key === 'Enter') openSlowest(live, current);
     else if (next === undefined) return;
-    else choose(next.second);
+    else setChosen(next.second);
     event.preventDefault();
     event.stopPropagation();
   };
@@ -103,12 +102,12 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
         onClick={click}
         // Clear the choice when the mouse leaves, or when a finger slides off, which starts dragging the playhead.
         onPointerLeave={({ pointerType, buttons }) =>
-          (pointerType !== 'touch' || buttons !== 0) && choose(null)
+          (pointerType !== 'touch' || buttons !== 0) && setChosen(null)
         }
         // The focus stays where it was, so that the page's shortcuts keep working after a click.
         onMouseDown={(event) => event.preventDefault()}
-        onFocus={() => choose(chosen ?? last.second)}
-        onBlur={() => choose(null)}
+        onFocus={() => setChosen(chosen ?? last.second)}
+        onBlur={() => setChosen(null)}
         onKeyDown={onKeyDown}
       />
       {shown !== undefined && <Readout of={shown} isTouch={isTouch} layout={layout} rows={rows} />}
@@ -125,8 +124,8 @@ function Readout({ of, isTouch, layout, rows }: ReadoutProps): ReactNode {
   const { lookBack } = useLive().source;
   const from = layout.x(of.second * SECOND);
   const to = layout.x((of.second + 1) * SECOND);
-  const whole = layout.right + layout.rightMargin;
-  const isLeft = from > whole / 2;
+  const totalWidth = layout.right + layout.rightMargin;
+  const isLeft = from > totalWidth / 2;
   const isKept = of.slowest !== null && of.second * SECOND >= lookBack.begins();
   return (
     <>
@@ -142,7 +141,7 @@ function Readout({ of, isTouch, layout, rows }: ReadoutProps): ReactNode {
       <p
         className="curve-readout"
         aria-hidden="true"
-        style={isLeft ? { right: px(whole - from + 6) } : { left: px(to + 6) }}
+        style={isLeft ? { right: px(totalWidth - from + 6) } : { left: px(to + 6) }}
       >
         {linesOf(of).map((line) => (
           <span key={line}>{line}</span>

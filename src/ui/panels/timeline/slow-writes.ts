@@ -8,7 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 
 /** A write must take longer than this to count as slow. */
 export const SLOW_FROM: Micros = 500_000;
-const TIMES_THE_MEDIAN = 3;
+const MEDIAN_FACTOR = 3;
 /** The median is taken over this many writes. */
 const RECENT = 20;
 /** The number of sequential RPCs that a transaction makes when nothing goes wrong. A raw write makes one. */
@@ -39,14 +39,14 @@ export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   const slow = new Set<number>();
   if (long.length === 0) return slow;
   done.sort((a, b) => a.endedAt - b.endedAt);
-  let before = 0;
+  let count = 0;
   let median = 0;
   for (const write of long) {
-    const known = before;
-    while ((done[before]?.endedAt ?? Infinity) <= write.startedAt) before++;
-    if (before > known) median = medianOf(done.slice(Math.max(0, before - RECENT), before));
-    const beyondUsual = took(write) - (callsOf(write) - 1) * (median || USUAL_CALL);
-    if (beyondUsual > Math.max(SLOW_FROM, TIMES_THE_MEDIAN * median)) slow.add(write.op);
+    const previous = count;
+    while ((done[count]?.endedAt ?? Infinity) <= write.startedAt) count++;
+    if (count > previous) median = medianOf(done.slice(Math.max(0, count - RECENT), count));
+    const excess = took(write) - (callsOf(write) - 1) * (median || USUAL_CALL);
+    if (excess > Math.max(SLOW_FROM, MEDIAN_FACTOR * median)) slow.add(write.op);
   }
   return slow;
 }

@@ -48,9 +48,9 @@ function SpeedSlider() {
   const session = useSession();
   const { speed } = useSessionState();
   const onKeyDown = (event: KeyboardEvent): void => {
-    const by = ARROWS[event.key];
-    if (by !== undefined && event.target === event.currentTarget)
-      session.setSpeed(stepped(speed, by));
+    const step = ARROWS[event.key];
+    if (step !== undefined && event.target === event.currentTarget)
+      session.setSpeed(stepped(speed, step));
   };
   return (
     <DropdownMenu.Item

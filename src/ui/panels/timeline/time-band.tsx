@@ -1,5 +1,4 @@
-// Renders a labeled time band and the axis ticks below it, for the timeline's Leader row, pinned keys and the “What if”
-// view.
+// Renders a labeled time band and its axis ticks, for the Leader row, pinned keys and the “What if” view.
 
 import { useRef, type ReactNode } from 'react';
 import { fitting, textWidth } from '../../../language/text-width.ts';

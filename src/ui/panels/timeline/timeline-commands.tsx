@@ -26,28 +26,25 @@ interface LabelsProps extends PartProps {
 }
 
 /** Labels move out of the playhead's way in steps of this many pixels. */
-const HEAD_STEP = 4;
+const PLAYHEAD_STEP = 4;
 /** The maximum number of labels that can fit. */
 const LABELS_MAX = 24;
 
-/**
- * Renders the command labels. Clicking one opens the “What if” view, which keyboard users reach with the `I` key or from
- * the side panel.
- */
+/** Clicking a command's label opens the “What if” view. Keyboard users reach it with `I` or from the side panel. */
 export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
   const playheadX = useModel(
-    (_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP,
+    (_, now) => Math.round(layout.x(now) / PLAYHEAD_STEP) * PLAYHEAD_STEP,
     [layout],
   );
-  const words = [...model.commands.slice(-LABELS_MAX), ...more];
+  const labels = [...model.commands.slice(-LABELS_MAX), ...more];
   const places = placeTexts(
-    words.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
+    labels.map(({ key, at, text }) => ({ key, x: layout.x(at), width: textWidth(text, size) })),
     { from: leads ? layout.left : Math.min(layout.left, 32), to: layout.right },
     leads ? obstacles : [extentAround(playheadX, 11), ...obstacles],
     { leads },
   );
-  return words.map(({ key, at, text, kind }) => {
+  return labels.map(({ key, at, text, kind }) => {
     const place = places.find((each) => each.key === key);
     const issued = model.commands.find((each) => each.key === key);
     if (place === undefined && issued === undefined) return null;

@@ -1,4 +1,4 @@
-// Computes the timeline's geometry: the time scale, the rows, and the positions of labels and numbered marks.
+// Computes the timeline's geometry: the time scale, the rows, and the positions of labels and numbered steps.
 
 import { least, scaleLinear, ticks as niceTicks } from 'd3';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -25,7 +25,7 @@ export interface TimelineSize {
 }
 
 export interface TimelineRows {
-  /** The middle of the row of commands and numbered marks. */
+  /** The middle of the row of commands and numbered steps. */
   readonly marks: number;
   /** The top of the Leader row. */
   readonly band: number;
@@ -144,13 +144,13 @@ export function placeTexts(
 }
 
 /** Shifts ascending positions as little as possible, so that they are `pitch` apart and inside the bounds. */
-export function spread(places: readonly number[], pitch: number, bounds: Extent): number[] {
+export function spread(positions: readonly number[], pitch: number, bounds: Extent): number[] {
   const runs: { sum: number; count: number }[] = [];
   const startOf = ({ sum, count }: (typeof runs)[number]): number => {
     const length = (count - 1) * pitch;
     return Math.max(bounds.from, Math.min(sum / count - length / 2, bounds.to - length));
   };
-  for (const x of places) {
+  for (const x of positions) {
     let run = { sum: x, count: 1 };
     for (let last = runs.at(-1); last !== undefined; last = runs.at(-1)) {
       if (startOf(last) + last.count * pitch <= startOf(run)) break;

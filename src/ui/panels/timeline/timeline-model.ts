@@ -1,5 +1,4 @@
-// Computes the timeline's upper rows: one Region's leaders, or the elections and outages of all Regions, plus the splits
-// and commands.
+// Computes the timeline's upper rows: commands, splits, and one Region's leaders or all Regions' elections and outages.
 
 import { t } from '../../../language/translate.ts';
 import { commandMark } from '../../../projections/topics/commands/command-words.ts';
@@ -41,11 +40,12 @@ export type TimelineFrame = Omit<PartProps, 'model'>;
 
 const MARKS_MAX = 400;
 
-export function timelineModel(world: World, layout: TimelineLayout, subject: TimelineScope) {
+export function timelineModel(world: World, layout: TimelineLayout, scope: TimelineScope) {
   const { from, to } = layout.window;
-  const { region, showsTerms } = subject;
+  const { region, showsTerms } = scope;
   const inside = ({ at }: { readonly at: Micros }): boolean => at >= from && at <= to;
   const votes = world.timeline.campaigns.filter((mark) => mark.kind === 'vote' && inside(mark));
+  const voteTimes = votes.map(({ at }) => at);
   const bands = region === null ? outagesOf(world) : bandsOf(world, region, showsTerms);
   return {
     bands: bands.filter((band) => (band.to ?? to) >= from && band.from <= to),
@@ -54,13 +54,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Tim
       .filter((mark) => mark.region === region && mark.won !== true)
       .map(({ store, term, at }) => ({ key: `${store} ${term}`, at, store })),
     /** When all Regions are shown, the number of campaigns in each histogram bucket. */
-    elections:
-      region === null
-        ? histogram(
-            layout,
-            votes.map(({ at }) => at),
-          )
-        : null,
+    elections: region === null ? histogram(layout, voteTimes) : null,
     splits: bordersOf(world, region).filter(inside).slice(-MARKS_MAX),
     commands: world.timeline.faults
       .map((mark, i) => ({ mark, i }))
@@ -75,30 +69,25 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Tim
 }
 
 /** Lists the splits and merges, which are drawn with the same tick. */
-function bordersOf({ timeline }: World, named: RegionId | null) {
+function bordersOf({ timeline }: World, only: RegionId | null) {
   const splits = timeline.splits
-    .filter(({ region, made }) => named === null || region === named || made === named)
+    .filter(({ region, made }) => only === null || region === only || made === only)
     .slice(-MARKS_MAX)
     .map(({ at, region, made, key, byLoad }) => ({ at, region, other: made, border: key, byLoad }));
   const merges = timeline.merges.flatMap(({ mergedAt: at, source, target }) =>
-    at === null || (named !== null && named !== target.id)
+    at === null || (only !== null && only !== target.id)
       ? []
       : [{ at, region: source.id, other: target.id, border: null, byLoad: undefined }],
   );
   return [...splits, ...merges].toSorted((a, b) => a.at - b.at);
 }
 
-export function borderWords({
-  region,
-  other,
-  border,
-  byLoad,
-}: TimelineModel['splits'][number]): string {
-  return border === null
-    ? t('R{region} merged into R{other}', { region, other })
-    : byLoad
-      ? t('Heavy reads split R{region} at {border}', { region, border })
-      : t('R{region} split at {border}', { region, border });
+export function borderWords(split: TimelineModel['splits'][number]): string {
+  const { region, other, border, byLoad } = split;
+  if (border === null) return t('R{region} merged into R{other}', { region, other });
+  return byLoad
+    ? t('Heavy reads split R{region} at {border}', { region, border })
+    : t('R{region} split at {border}', { region, border });
 }
 
 export function timelineDescription(
@@ -147,8 +136,8 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBan
   const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: LeaderBand[] = [];
   // Start at the split that created the Region, so that the time before it does not count as leaderless.
-  const born = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
-  let end: Micros = born;
+  const createdAt = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
+  let end: Micros = createdAt;
   led.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
     const from = Math.max(leaderFrom ?? 0, end);
     if (from > end) bands.push(leaderlessBand(end, from, i === 0));

@@ -54,50 +54,50 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const { window } = layout;
   const { source } = useLive();
   const { lookBack } = source;
-  const [pointed, setPointed] = useState<Micros | null>(null);
+  const [hoveredAt, setHoveredAt] = useState<Micros | null>(null);
   /** Where the pointer is pressed, in the drawing's own units. */
-  const held = useRef<number | null>(null);
+  const dragX = useRef<number | null>(null);
   const area = useRef<HTMLDivElement>(null);
   useEffect(() => preventFlings(area.current), []);
-  const placeOf = ({ clientX }: { clientX: number }) =>
+  const xOf = ({ clientX }: { clientX: number }) =>
     (clientX - (area.current?.getBoundingClientRect().left ?? 0)) / typeScale();
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
   const scrubTo = (x: number): void => {
-    if (held.current === null) setTimelineZoom({ held: window });
-    held.current = x;
+    if (dragX.current === null) setTimelineZoom({ held: window });
+    dragX.current = x;
     lookBack.to(instantAt(x));
   };
-  const onMove = (pointer: DragPointer): void => scrubTo(placeOf(pointer));
+  const onMove = (pointer: DragPointer): void => scrubTo(xOf(pointer));
   const onEnd = (): void => {
-    held.current = null;
+    dragX.current = null;
     if (source.looking === null) setTimelineZoom({ held: null });
   };
-  const scrub = useDrag({ onStart: (event) => scrubTo(placeOf(event)), onMove, onEnd });
+  const scrub = useDrag({ onStart: (event) => scrubTo(xOf(event)), onMove, onEnd });
   // On the traffic charts, scrub only after a drag begins, because a click selects a second.
   const scrubCurves = useDrag({ threshold: CLICK_THRESHOLD, axis: 'x', onMove, onEnd });
   const press = (event: PointerEvent): void => {
     if (event.target instanceof Element && event.target.matches('.curve-picker'))
       scrubCurves(event);
     // The names and figures at the left are not part of the time axis.
-    else if (placeOf(event) >= layout.left - EDGE) scrub(event);
+    else if (xOf(event) >= layout.left - EDGE) scrub(event);
   };
   useFrame(() => {
-    const x = held.current;
+    const x = dragX.current;
     if (x === null) return;
-    const past =
+    const overshoot =
       x < layout.left + EDGE
         ? x - layout.left - EDGE
         : x > layout.right - EDGE
           ? x - layout.right + EDGE
           : 0;
-    if (past === 0 || (past > 0 && source.liveAt() <= window.to)) return;
+    if (overshoot === 0 || (overshoot > 0 && source.liveAt() <= window.to)) return;
     const span = windowSpanOf(window);
-    const by = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, past / (2 * EDGE))));
-    const least = Math.min(window.from, Math.max(0, lookBack.begins() - span / 8));
+    const shift = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, overshoot / (2 * EDGE))));
+    const earliest = Math.min(window.from, Math.max(0, lookBack.begins() - span / 8));
     const from = Math.min(
-      Math.max(window.from + by, least),
-      Math.max(least, source.liveAt() - span / 2),
+      Math.max(window.from + shift, earliest),
+      Math.max(earliest, source.liveAt() - span / 2),
     );
     if (from === window.from) return;
     setTimelineZoom({ held: { from, to: from + span } });
@@ -109,23 +109,23 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       className="timeline-scrub"
       data-testid="timeline"
       onPointerDown={press}
-      onPointerMove={(event) => setPointed(instantAt(placeOf(event)))}
-      onPointerOut={() => setPointed(null)}
+      onPointerMove={(event) => setHoveredAt(instantAt(xOf(event)))}
+      onPointerOut={() => setHoveredAt(null)}
       onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
     >
       {children}
-      <HoverLabel at={pointed} model={model} layout={layout} />
+      <HoverLabel at={hoveredAt} model={model} layout={layout} />
       <Handle layout={layout} />
     </div>
   );
 }
 
+interface HoverLabelProps extends TimelineScrubProps {
+  readonly at: Micros | null;
+}
+
 /** Shows the time under the pointer, and what happened then. */
-function HoverLabel({
-  at,
-  model,
-  layout,
-}: { at: Micros | null } & Pick<TimelineScrubProps, 'model' | 'layout'>) {
+function HoverLabel({ at, model, layout }: HoverLabelProps) {
   const { source } = useLive();
   if (at === null || at > source.liveAt()) return null;
   const x = layout.x(at);
@@ -146,7 +146,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const { source } = useLive();
   const { lookBack } = source;
   const ref = useRef<HTMLDivElement>(null);
-  const looking = usePastView();
+  const past = usePastView();
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
     const left = px(layout.x(now));
@@ -158,8 +158,8 @@ function Handle({ layout }: { layout: TimelineLayout }) {
     event.preventDefault();
     event.stopPropagation();
   };
-  const shown = looking === null ? live : tenths(looking.at);
-  const ago = looking === null ? 0 : source.liveAt() - looking.at;
+  const shown = past === null ? live : tenths(past.at);
+  const ago = past === null ? 0 : source.liveAt() - past.at;
   return (
     <div
       ref={ref}
@@ -171,9 +171,9 @@ function Handle({ layout }: { layout: TimelineLayout }) {
       aria-valuemax={live}
       aria-valuenow={shown}
       aria-valuetext={
-        looking === null
+        past === null
           ? t('{time} seconds, now', { time: live })
-          : t('{time} seconds, {ago} ago', { time: shortClock(looking.at), ago: duration(ago) })
+          : t('{time} seconds, {ago} ago', { time: shortClock(past.at), ago: duration(ago) })
       }
       onKeyDown={onKeyDown}
     />

@@ -23,17 +23,11 @@ export interface TimelineTxn extends Pick<TrackedTxn, 'startTs' | 'name' | 'comm
   readonly bars: readonly TxnBar[];
 }
 
-/**
- * The time spans that the timeline can show. Once the transaction is too old for the longest span, the timeline shows
- * the cluster again.
- */
+/** The time spans that the timeline can show. Once the transaction outlives the longest, the cluster is shown again. */
 const SPANS: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
-/**
- * Returns the rows and the time span to show for the transaction whose start timestamp is `chosen`. Returns null if
- * that transaction is unknown, or began too long ago.
- */
+/** The rows and time span to show for the transaction whose start timestamp is `chosen`. Null if unknown or too old. */
 export function timelineTxns(
   world: World,
   now: Micros,
@@ -43,14 +37,14 @@ export function timelineTxns(
   if (txn === null) return null;
   const span = SPANS.find((each) => now - txn.begunAt < each * 0.8);
   if (span === undefined) return null;
-  const isTied = (other: TrackedTxn) =>
+  const isRelated = (other: TrackedTxn) =>
     [other.waits, ...other.waited].some((wait) => wait?.lockTs === txn.startTs) ||
     [txn.waits, ...txn.waited].some((wait) => wait?.lockTs === other.startTs);
   const overlaps = (other: TrackedTxn) =>
     other.begunAt <= (txn.endedAt ?? now) && (other.endedAt ?? now) >= txn.begunAt;
   const others = world.transactions.list
     .filter((other) => other !== txn && other.asked.length > 0 && overlaps(other))
-    .toSorted((a, b) => Number(isTied(b)) - Number(isTied(a)) || b.startTs - a.startTs);
+    .toSorted((a, b) => Number(isRelated(b)) - Number(isRelated(a)) || b.startTs - a.startTs);
   const rows = besideBlockers([txn, ...others.slice(0, ROWS - 1)]);
   return { txns: rows.map((each) => rowOf(world, each)), stretch: span };
 }

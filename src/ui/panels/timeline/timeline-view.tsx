@@ -39,11 +39,8 @@ export interface TimelineViewProps {
   readonly phone: boolean;
 }
 
-export const TimelineView = memo(function TimelineView({
-  width,
-  height,
-  phone,
-}: TimelineViewProps) {
+export const TimelineView = memo(function TimelineView(props: TimelineViewProps) {
+  const { width, height, phone } = props;
   const keys = usePinned();
   const chosen = useViewer(({ selection }) =>
     selection?.type === 'transaction' && keys.length === 0 ? selection.startTs : null,

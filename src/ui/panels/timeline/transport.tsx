@@ -14,15 +14,15 @@ import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
 /** The minimum slowdown factor that triggers a note. Anything smaller is just frame jitter. */
-const BEHIND_FROM = 1.5;
+const MIN_SLOWDOWN = 1.5;
 
 /** Says why time is not moving at the chosen speed, or returns null if it is. */
-function speedNote(state: SessionState, isByHand: boolean): string | null {
+function speedNote(state: SessionState, isManual: boolean): string | null {
   const { playing, behind, hasTempo } = state;
   if (isStorageRefusing(state) || (playing && isStuck(state))) return t('waiting for storage');
-  if (!playing) return isByHand ? t('time waits for you') : null;
+  if (!playing) return isManual ? t('time waits for you') : null;
   if (hasTempo) return t('paced for reading');
-  return behind < BEHIND_FROM
+  return behind < MIN_SLOWDOWN
     ? null
     : t('{times}× slower than asked', { times: Math.round(behind) });
 }

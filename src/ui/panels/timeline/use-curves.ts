@@ -7,7 +7,7 @@ import { useLiveModel } from '../../state/cluster/live.ts';
 import { useTimelineZoom } from '../../state/selection/timeline-zoom.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 
-const LINGERS: Micros = 60 * SECOND;
+const LINGER_TIME: Micros = 60 * SECOND;
 
 /**
  * Checks whether to show the traffic charts. After a load ends, they stay until its last second is before `from`, or
@@ -29,7 +29,7 @@ export function hasCurves(world: World, from: Micros): boolean {
 }
 
 export function useHasCurves(): boolean {
-  const span = useTimelineZoom((stretch) => Math.max(LINGERS, stretch.span ?? 0));
+  const span = useTimelineZoom((zoom) => Math.max(LINGER_TIME, zoom.span ?? 0));
   const heldFrom = useTimelineZoom(({ held }) => held?.from ?? Infinity);
   const showsTxn = useViewer(({ selection }) => selection?.type === 'transaction');
   return useLiveModel(

@@ -1,5 +1,4 @@
-// Chooses the time window that the timeline shows. The window moves in steps, and is frozen (`held`) while the user views
-// the past.
+// Chooses the timeline's time window. It moves in steps, and is frozen (`held`) while the user views the past.
 
 import { useEffect } from 'react';
 import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';

@@ -42,10 +42,10 @@ export const WhySteps = ({ marks, places, rows }: StepsProps) => (
 
 /** Draws a connector from each shifted mark to its actual time. */
 export function StepLeads({ marks, places, layout, rows }: StepsProps) {
-  const leads = marks.steps.flatMap((at, i) => {
+  const paths = marks.steps.flatMap((at, i) => {
     const place = places[i] ?? 0;
     const x = layout.x(at);
     return Math.abs(place - x) < 3 ? [] : [`M${place} ${rows.marks + 9}L${x} ${rows.band}`];
   });
-  return <path className="timeline-leads" d={leads.join('')} />;
+  return <path className="timeline-leads" d={paths.join('')} />;
 }

@@ -1,5 +1,4 @@
-// Computes the timeline's Writes row: a bar for each write, from start to finish. Under load, fast writes become a
-// histogram.
+// Computes the timeline's Writes row: a bar for each write. Under load, fast writes become a histogram.
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
@@ -41,7 +40,7 @@ export interface WritesModel {
 const BARS_MAX = 16;
 const LANES_MAX = 3;
 /** In a group narrower than this, separate lanes would be too small to see, so only one is used. */
-const LANES_FROM = 36;
+const MIN_GROUP_WIDTH = 36;
 /** The radius of the status icon at a bar's end. */
 export const END_RADIUS = 7;
 
@@ -76,12 +75,12 @@ function groupsOf(placed: readonly Placed[]): Placed[][] {
   return groups;
 }
 
-/** Assigns overlapping bars to lanes. The writes in `first` take priority, then failed ones, then the longest. */
-function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): Placed[][] {
+/** Assigns overlapping bars to lanes. The writes in `preferred` take priority, then failed ones, then the longest. */
+function lanesOf(group: readonly Placed[], preferred: readonly (number | null)[]): Placed[][] {
   const rank = ({ write }: Placed): number =>
-    first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
+    preferred.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
   const width = Math.max(...group.map(({ to }) => to)) - (group[0]?.from ?? 0);
-  const most = width < LANES_FROM ? 1 : LANES_MAX;
+  const maxLanes = width < MIN_GROUP_WIDTH ? 1 : LANES_MAX;
   const lanes: Placed[][] = [];
   const byPriority = group.toSorted((a, b) => rank(b) - rank(a) || b.to - b.from - (a.to - a.from));
   for (const each of byPriority) {
@@ -89,7 +88,7 @@ function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): P
       lane.every((other) => each.to <= other.from || each.from >= other.to),
     );
     if (free !== undefined) free.push(each);
-    else if (lanes.length < most) lanes.push([each]);
+    else if (lanes.length < maxLanes) lanes.push([each]);
   }
   const start = (lane: readonly Placed[]): number => Math.min(...lane.map(({ from }) => from));
   return lanes.toSorted((a, b) => start(a) - start(b));
@@ -139,11 +138,8 @@ export function writesModel(
     const bars = lanes.flatMap((lane, i) =>
       lane.map(({ write }) => barOf(world, write, i, lanes.length)),
     );
-    return {
-      bars,
-      at: Math.min(...group.map(({ write }) => write.startedAt)),
-      count: group.length,
-    };
+    const at = Math.min(...group.map(({ write }) => write.startedAt));
+    return { bars, at, count: group.length };
   });
   const bars = groups.flatMap((group) => group.bars).toSorted((a, b) => a.startedAt - b.startedAt);
   const doneAt = inView.flatMap(({ outcome, endedAt }) =>

@@ -1,5 +1,4 @@
-// Renders the timeline's Writes row, with a “Why?” button on a slow or failed write. The bars form one list with a single
-// tab stop.
+// Renders the timeline's Writes row as a list with one tab stop. A slow or failed write gets a “Why?” button.
 
 import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -26,7 +25,7 @@ interface RowProps extends TimelineFrame {
 }
 
 /** Explains a write. It first returns to the present, because the time on screen may be before the write. */
-function ask(live: Live, op: number): void {
+function explain(live: Live, op: number): void {
   live.source.lookBack.backToNow();
   askWhy(live, { type: 'operation', op });
 }
@@ -42,7 +41,7 @@ export function WritesRow(props: RowProps) {
   if (current === undefined) return null;
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = stepInRow(bars, current, event.key);
-    if (event.key === 'Enter') ask(live, current.op);
+    if (event.key === 'Enter') explain(live, current.op);
     else if (next === undefined) return;
     else setChosen(next.op);
     event.preventDefault();
@@ -53,10 +52,8 @@ export function WritesRow(props: RowProps) {
       op === model.asked && op !== explained && perspectiveAt(scene, startedAt).actor === 'you',
   );
   const row = boxOver({ from: layout.left, to: layout.right });
-  const placer = new Placer(
-    row,
-    bars.map((bar) => boxOf(bar, layout)),
-  );
+  const barBoxes = bars.map((bar) => boxOf(bar, layout));
+  const placer = new Placer(row, barBoxes);
   const place = asked && placeQuestion(asked, placer, row, props);
   return (
     <>
@@ -127,10 +124,10 @@ const PADDING = 20;
 
 /** The text that fits in a bar of this width. The duration is dropped last. */
 function wordsIn(width: number, line: string | null, time: string): [string, string] {
-  const room = width - PADDING - textWidth(time, 13);
-  if (room < -3) return ['', ''];
+  const available = width - PADDING - textWidth(time, 13);
+  if (available < -3) return ['', ''];
   const fitting = [line ?? '', line?.split(' ')[0] ?? ''].find(
-    (words) => (lengthInLetters(words) + 1) * CODE_WIDTH < room,
+    (words) => (lengthInLetters(words) + 1) * CODE_WIDTH < available,
   );
   return [fitting ?? '', time];
 }
@@ -169,7 +166,7 @@ function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
       data-mark={`write-${bar.ending}`}
       data-lanes={bar.lanes}
       data-current={isCurrent || undefined}
-      onClick={() => ask(live, bar.op)}
+      onClick={() => explain(live, bar.op)}
     >
       <code ref={line} />
       <b ref={time} />
@@ -243,7 +240,7 @@ function Question({ bar, place: { x, width }, rows, phone }: QuestionProps) {
       aria-label={phone ? questionOf(bar) : undefined}
       data-tone={TONES[bar.ending]}
       style={style}
-      onClick={() => ask(live, bar.op)}
+      onClick={() => explain(live, bar.op)}
     >
       <span>{labelOf(bar, phone)}</span>
     </button>

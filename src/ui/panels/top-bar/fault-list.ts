@@ -40,10 +40,6 @@ const isOver = ({ pd }: World, fault: Fault): boolean =>
 export const faultsOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
   ...activeFaults(world)
     .filter(({ fault }) => !isOver(world, fault))
-    .map(({ key, fault, mend }) => ({
-      key,
-      mend,
-      ...faultWords(world, fault),
-    })),
+    .map(({ key, fault, mend }) => ({ key, mend, ...faultWords(world, fault) })),
   ...rulesOf(world, isRuleSecret),
 ];

@@ -18,7 +18,7 @@ import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { BreakdownBar } from './breakdown-bar.tsx';
 
 /** A sentence longer than this uses a smaller font, so that the content below it stays visible. */
-const LARGE_LETTERS = 84;
+const LONG_SENTENCE = 84;
 
 interface Props {
   readonly brief: WhySummary;
@@ -39,7 +39,7 @@ export function SummaryLead({ brief, trace, children }: Props) {
       <p
         id="why-sentence"
         className="job-headline why-sentence"
-        data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
+        data-long={lengthInLetters(sentence) > LONG_SENTENCE || undefined}
       >
         {unbroken(sentence)}
       </p>

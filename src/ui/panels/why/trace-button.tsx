@@ -12,13 +12,7 @@ import type { Selection } from '../../state/selection/viewer-store.ts';
 
 type Traceable = Extract<Selection, { type: TraceSubject['type'] }>;
 
-export function TraceButton({
-  of,
-  look = 'small',
-}: {
-  readonly of: Traceable;
-  readonly look?: string;
-}) {
+export function TraceButton({ of, look = 'small' }: { of: Traceable; look?: string }) {
   const { source } = useLive();
   const subject = (): TraceSubject =>
     of.type === 'operation'

@@ -1,5 +1,4 @@
-// The side panel beside a request trace. It shows the “Why?” summary, and a button that replays the selected step in the
-// cluster diagram.
+// The side panel beside a request trace: the “Why?” summary, and a button that replays the selected step.
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -77,10 +76,7 @@ export function TracePanel() {
   );
 }
 
-/**
- * Shows the trace while the route has one, and restores the view afterward. A lesson's route does not include the view,
- * so there it is set directly.
- */
+/** Shows the trace view while the route has a trace. A lesson's route has no view, so there it is set directly. */
 export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {

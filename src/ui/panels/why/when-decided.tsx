@@ -15,8 +15,8 @@ export function WhenDecided({ about, answer }: Pick<OpenWhy, 'about' | 'answer'>
   const { session, source } = useLive();
   const canAsk = useScene(canAskOdds);
   const outcome = useMemo(() => {
-    const asked = about.type === 'operation' ? operation(source.live, about.op) : null;
-    const failedOp = asked?.outcome && asked.outcome.status !== 'ok' ? asked.op : null;
+    const target = about.type === 'operation' ? operation(source.live, about.op) : null;
+    const failedOp = target?.outcome && target.outcome.status !== 'ok' ? target.op : null;
     return outcomeBehind(answer, session.kept(), failedOp);
   }, [about, answer, session, source]);
   const isRoot = answer.brief.reason.root.kind === 'chance';

@@ -32,8 +32,8 @@ import { WhenDecided } from './when-decided.tsx';
 import { Button } from '../../components/button.tsx';
 
 /** Scrolls the details section into view when it is expanded, because it opens below the panel's visible area. */
-function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
-  if (fold.open) fold.scrollIntoView({ block: 'nearest' });
+function revealDetails({ currentTarget: details }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (details.open) details.scrollIntoView({ block: 'nearest' });
 }
 
 export function WhyPanel() {
@@ -75,7 +75,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
         <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
-          <details className="why-fold" onToggle={showUnfolded}>
+          <details className="why-fold" onToggle={revealDetails}>
             <summary>
               <Icon name="right" />
               {brief.trace === null
@@ -146,17 +146,14 @@ function Steps({ brief }: { readonly brief: WhySummary }) {
   );
 }
 
-/**
- * Offers to replay the run without the command that was the root cause. Renders nothing if there is no such command.
- */
+/** Offers to replay the run without the command that was the root cause, if there is one. */
 function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummary }) {
   const session = useSession();
   const scene = useScene();
   const { root } = reason;
   if (root.kind !== 'command' && root.kind !== 'written') return null;
   const { at, given } = root;
-  // Do not offer to omit automatic setup or the load being explained. Without the load, there would be nothing to
-  // compare.
+  // Do not offer to omit automatic setup, or the load being explained, which would leave nothing to compare.
   if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
   return (
     <footer className="job-foot">

@@ -1,5 +1,4 @@
-// The lesson editor's “Add a question” button and dialog, which plays the lesson in another thread to find possible
-// questions.
+// The lesson editor's “Add a question” button and dialog. It plays the lesson in another thread to find questions.
 
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, useState, type ReactNode } from 'react';

@@ -23,9 +23,9 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
   if (chosen === undefined) return null;
   const copyId = `my-${chosen.id}`;
   // Reopen an existing copy if there is one, because a new copy with the same id would overwrite it.
-  const earlier = custom.find((scene) => scene.id === copyId);
+  const existing = custom.find((scene) => scene.id === copyId);
   const open = async (): Promise<void> => {
-    const text = await sceneText(earlier ?? { ...chosen, id: copyId });
+    const text = await sceneText(existing ?? { ...chosen, id: copyId });
     close();
     edit(text);
   };
@@ -45,7 +45,7 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
       />
       <div className="dialog-actions">
         <Button look="primary" onClick={() => void open()}>
-          {earlier === undefined ? t('Edit a copy') : t('Edit your copy')}
+          {existing === undefined ? t('Edit a copy') : t('Edit your copy')}
         </Button>
       </div>
     </Modal>

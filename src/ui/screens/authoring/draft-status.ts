@@ -31,7 +31,7 @@ export const useDraftStatus = create<DraftStatus>()(() => ({
 
 /** The check waits this long after the last keystroke, so that errors do not appear mid-word. */
 const DEBOUNCE_MS = 500;
-const CHECK_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** The text that is being checked, or was last checked. */
 let checked: string | null = null;
@@ -55,7 +55,7 @@ export function checkNow(text: string): DraftStatus {
   if (text === checked) return useDraftStatus.getState();
   stopChecking();
   checked = text;
-  const status = readDraft(text);
+  const status = parseDraft(text);
   useDraftStatus.setState(status);
   if (status.scene !== null) void playDraft(status.scene, text, status.wrong);
   return status;
@@ -64,7 +64,7 @@ export function checkNow(text: string): DraftStatus {
 const asWarning = (mistake: YamlLineProblem): EditorProblem => ({ ...mistake, isWarning: true });
 const byLine = (a: EditorProblem, b: EditorProblem): number => a.line - b.line;
 
-function readDraft(text: string): DraftStatus {
+function parseDraft(text: string): DraftStatus {
   const read = readSceneText(text);
   if (!read.ok) return { phase: 'fails', scene: null, wrong: examineDraft(text, read).mistakes };
   const { scene, cuts = [] } = read;
@@ -77,25 +77,25 @@ async function playDraft(
   text: string,
   known: readonly EditorProblem[],
 ): Promise<void> {
-  const thread = new AbortController();
-  const cancelLimit = wallClock.after(CHECK_MS, () => thread.abort());
+  const controller = new AbortController();
+  const cancelLimit = wallClock.after(TIMEOUT_MS, () => controller.abort());
   let isActive = true;
   cancel = () => {
     isActive = false;
-    thread.abort();
+    controller.abort();
   };
-  const found = await checkOfDraft(scene, thread.signal).catch(() => null);
+  const found = await checkOfDraft(scene, controller.signal).catch(() => null);
   cancelLimit();
   if (!isActive) return;
   if (found === null) return useDraftStatus.setState({ phase: 'unknown' });
-  const wrong = [
+  const problems = [
     ...known,
     ...onLines(found.mistakes, text),
     ...onLines(found.warnings, text).map(asWarning),
   ];
   useDraftStatus.setState({
     phase: found.plays ? 'plays' : 'fails',
-    wrong: wrong.toSorted(byLine),
+    wrong: problems.toSorted(byLine),
   });
 }
 

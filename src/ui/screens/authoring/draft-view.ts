@@ -1,5 +1,4 @@
-// Manages the text editor for the open lesson draft. It outlives its screen, so the cursor and undo history survive a
-// presentation.
+// Manages the lesson draft's text editor. It outlives its screen, so the cursor and undo history survive presenting.
 
 import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';
@@ -13,7 +12,7 @@ import { playToCursor, previewDraft, draftStatusOf } from './draft-actions.ts';
 import { checkSoon, useDraftStatus } from './draft-status.ts';
 
 /** A new author starts with the example from the manual. */
-// Untranslated: This is the source of a lesson.
+// Untranslated: this is the source of a lesson.
 const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
 
 let cached: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
@@ -50,9 +49,9 @@ function newView(parent: HTMLElement, text: string, label: string): EditorView {
     complete: (typed, cursor) =>
       sceneCompletions(typed, cursor, shownThread()?.source.world ?? newWorld()),
     play: () => playToCursor(view),
-    changed: (now) => {
-      writeLesson(now);
-      checkSoon(now);
+    changed: (edited) => {
+      writeLesson(edited);
+      checkSoon(edited);
     },
   });
   return view;

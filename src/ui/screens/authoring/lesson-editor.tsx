@@ -26,12 +26,12 @@ export function LessonEditor(): ReactNode {
 }
 
 function DraftText({ onShown }: { readonly onShown: (view: EditorView) => void }): ReactNode {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (place.current !== null) onShown(showDraft(place.current));
+    if (container.current !== null) onShown(showDraft(container.current));
     return stopChecking;
   }, [onShown]);
-  return <div className="editor-text" ref={place} />;
+  return <div className="editor-text" ref={container} />;
 }
 
 function EditorBar({ view }: { readonly view: EditorView }): ReactNode {

@@ -19,10 +19,7 @@ export interface PickerProps {
   readonly choose: (index: number, suggestion: QuestionSuggestion) => void;
 }
 
-/**
- * Picks the step to show first: the author's current one or, if it has no suggestions, the one with the most interesting
- * question.
- */
+/** The step to show first: the author's current one if it has suggestions, or else the one with the best question. */
 function openingStep({ steps, near }: PickerProps): number {
   const interests = steps.map(({ questions }) => questions[0]?.interest ?? 0);
   return (
@@ -79,12 +76,9 @@ export function QuestionPicker(props: PickerProps): ReactNode {
   );
 }
 
-function QuestionCard({
-  fields: { ask },
-  right,
-  earlier = [],
-  add,
-}: QuestionSuggestion & { readonly add: () => void }): ReactNode {
+function QuestionCard(props: QuestionSuggestion & { readonly add: () => void }): ReactNode {
+  const { fields, right, earlier = [], add } = props;
+  const { ask } = fields;
   return (
     <button type="button" className="picker-question" onClick={add}>
       <strong>{ask.question}</strong>

@@ -5,10 +5,7 @@ import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';
 
-/**
- * On a phone, the link goes in the top bar, because a bottom sheet may hide the lesson's text. Otherwise it goes with the
- * text.
- */
+/** The link normally goes with the lesson's text. On a phone it goes in the top bar, since a sheet may hide that text. */
 export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   const { phone } = useScreenKind();
   const tools = useRoute((route) => route.tools === true);

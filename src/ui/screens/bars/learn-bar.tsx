@@ -35,18 +35,12 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function LearnBar({
-  back,
-  group,
-  title,
-  share = false,
-  isCrowded = false,
-  children,
-}: Props) {
+export function LearnBar(props: Props) {
+  const { back, group, title, share = false, isCrowded = false, children } = props;
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
   const number = useOpenTask((task) => task?.number);
-  const place = number === undefined ? group : t('Task {number}', { number });
+  const prefix = number === undefined ? group : t('Task {number}', { number });
   // Omit “Present” in the editor, which has its own button.
   const isEditor = useRoute(({ screen }) => screen === 'editor');
   return (
@@ -64,7 +58,7 @@ export function LearnBar({
         )}
       </div>
       <div className="learn-title ellipsis">
-        {place !== undefined && <span>{place} · </span>}
+        {prefix !== undefined && <span>{prefix} · </span>}
         {title !== undefined && <strong>{title}</strong>}
       </div>
       <div className="top-right">

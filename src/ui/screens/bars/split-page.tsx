@@ -1,5 +1,4 @@
-// The two-column layout of the teachers' pages and a student's assignment: a top bar, text on the left, and content on
-// the right.
+// The layout of the teachers' pages and a student's assignment: a top bar, text on the left, and content on the right.
 
 import type { ReactNode } from 'react';
 import { toTeachers } from '../../actions/lesson/exit-links.ts';

@@ -38,7 +38,7 @@ function rowsOf(world: World): Row[] {
 export function CapacityTools({ allow }: { readonly allow: readonly string[] }): ReactNode {
   const session = useSession();
   useRealTime();
-  // Untranslated: This is a console line.
+  // Untranslated: this is a console line.
   const addStore = (): void => void runLine(session, 'try store');
   return (
     <>
@@ -63,7 +63,7 @@ export function CapacityTools({ allow }: { readonly allow: readonly string[] }):
 
 function Splits(): ReactNode {
   const session = useSession();
-  // Untranslated: This is a console line.
+  // Untranslated: this is a console line.
   const split = (id: RegionId): void => void runLine(session, `try split r${id}`);
   return useModel(rowsOf).map(({ id, range, load }) => (
     <MenuItem key={id} icon="cut" aside={load} onSelect={() => split(id)}>
@@ -75,7 +75,7 @@ function Splits(): ReactNode {
 /** Lists each Region on one line, followed by buttons for the stores that could lead it. */
 function LeaderMoves(): ReactNode {
   const session = useSession();
-  // Untranslated: This is a console line.
+  // Untranslated: this is a console line.
   const move = (id: RegionId, to: NodeId): void =>
     void runLine(session, `transfer-leader r${id} ${to}`);
   return useModel(rowsOf).map(

@@ -30,10 +30,7 @@ interface Props {
   readonly challenge: Challenge;
 }
 
-/**
- * The attempts that have already auto-started, keyed by their steps, so that remounting in the workbench does not undo a
- * pause.
- */
+/** The attempts that have auto-started, keyed by their steps, so that remounting in the workbench does not undo a pause. */
 const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {

@@ -1,5 +1,4 @@
-// Renders the status line above a challenge's tools: how to use the active tool, why an action was rejected, or why
-// nothing is moving.
+// Renders the status line above a challenge's tools: the active tool's instruction, a rejection, or why nothing moves.
 
 import { t } from '../../../language/translate.ts';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';

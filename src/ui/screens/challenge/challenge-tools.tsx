@@ -41,7 +41,7 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     .flatMap(({ request, startedAt }) =>
       request.type === 'put' ? [{ ...request, startedAt }] : [],
     );
-  const own = puts.find(
+  const firstUserPut = puts.find(
     ({ startedAt }) => perspectiveAt(useScene.getState(), startedAt).actor === 'you',
   );
   const stored = recentWrites(world, region, SUGGESTED_KEYS.length);
@@ -54,7 +54,8 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     const key = alone ? next : (last?.key ?? 'ann');
     const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
     const write = { type: 'put', key, value } as const;
-    return { client, alone, write, read: alone ? (own?.key ?? null) : key, last: last?.key };
+    const read = alone ? (firstUserPut?.key ?? null) : key;
+    return { client, alone, write, read, last: last?.key };
   });
 }
 
@@ -73,7 +74,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const session = useSession();
   const { playing } = useSessionState();
   const { allow } = challenge;
-  const own = useScene(({ scene }) => scene !== null && isCustomScene(scene.id));
+  const isCustom = useScene(({ scene }) => scene !== null && isCustomScene(scene.id));
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
@@ -101,8 +102,8 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           <span className="top-line" aria-hidden="true" />
           <Tools allow={allow} />
           {isBusy && <CapacityTools allow={allow} />}
-          {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
-          <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+          {isCustom && allow.some(isKeyed) && <KeyTools allow={allow} />}
+          <ClientTools allow={isCustom ? allow.filter((verb) => !isKeyed(verb)) : allow} />
           <BankTools allow={allow} />
           <Budget most={challenge.budget.actions} />
         </>
@@ -182,13 +183,13 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   const clients = useModel(requestsOf);
   return clients.map(({ client, alone, write, read }) => {
     const key = read ?? write.key;
-    const who = alone ? '' : `${client}: `;
+    const prefix = alone ? '' : `${client}: `;
     const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
     return (
       <Fragment key={client}>
         {allow.includes('put') && (
           <Button icon="send" onClick={() => ask(write)}>
-            {who}
+            {prefix}
             {alone
               ? t('Write {key}', { key: write.key })
               : t('Write {key} = {value}', { key: write.key, value: write.value })}
@@ -196,7 +197,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
         )}
         {allow.includes('get') && (
           <Button icon="eye" disabled={read === null} onClick={() => ask({ type: 'get', key })}>
-            {who}
+            {prefix}
             {t('Read {key}', { key })}
           </Button>
         )}
@@ -281,17 +282,13 @@ export function Budget({ most }: { most: number | null }) {
   );
 }
 
-/**
- * Shows the referee's verdict, based on the safety checks. It turns green only for a win, because a safe cluster may be
- * far from the goal.
- */
+/** Shows the safety checks' verdict. It turns green only for a win, because a safe cluster may be far from the goal. */
 export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isSafe = first === undefined && !failed;
-  // Report writes lost in an unsafe recovery separately. They were acknowledged, but the safety checks tolerate their
-  // loss.
+  // Report writes lost in an unsafe recovery separately. They were acknowledged, but the safety checks allow the loss.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const safeWords = hasLost
     ? t('writes were lost, as the recovery warned')

@@ -1,5 +1,4 @@
-// Lets a student hand in a challenge attempt outside an assignment, solved or not. Few users need this, so its form opens
-// from a small link.
+// Lets a student hand in a challenge attempt outside an assignment. Few need this, so the form opens from a small link.
 
 import { useEffect, useState, useRef, type ReactNode } from 'react';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
@@ -40,7 +39,7 @@ function HandIn({ scene, challenge }: Props) {
   const hints = useHintsRead(scene.id, challenge.hints);
   const session = useSession();
   const [name, setName] = useState('');
-  const [said, setSaid] = useState<string | null>(null);
+  const [status, setStatus] = useState<string | null>(null);
   const form = useRef<HTMLDivElement>(null);
   useEffect(() => {
     form.current?.scrollIntoView({ block: 'nearest' });
@@ -48,25 +47,25 @@ function HandIn({ scene, challenge }: Props) {
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const copyLink = async () => {
     // Use the unwrapped session to link to the present, because the time on screen may be before the win.
-    const made = await (shownThread()?.on.session ?? session).link();
-    if (!made.ok) return setSaid(made.reason);
-    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isCustomScene(scene.id) ? carryScene(scene) : ''}`;
+    const link = await (shownThread()?.on.session ?? session).link();
+    if (!link.ok) return setStatus(link.reason);
+    const address = `${addressOf('')}${handInQuery(handedIn)}${link.fragment}${isCustomScene(scene.id) ? carryScene(scene) : ''}`;
     const copied = await copy({
       text: address,
       title: t('Link to hand in'),
       link: { save: () => void save() },
       feedback: 'caller',
     });
-    return setSaid(
+    return setStatus(
       copied ? t('Copied. The link has {count} characters.', { count: address.length }) : null,
     );
   };
   const save = async () => {
     const read = readRecording(await session.exportRecording());
-    if (!read.ok) return setSaid(read.reason);
+    if (!read.ok) return setStatus(read.reason);
     const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
     const file = `${name.trim() || 'run'}-${scene.id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
-    return setSaid(saveHandIn(writeHandIn({ ...handedIn, moment }), file));
+    return setStatus(saveHandIn(writeHandIn({ ...handedIn, moment }), file));
   };
   return (
     <div className="hand-in-form" ref={form}>
@@ -92,9 +91,9 @@ function HandIn({ scene, challenge }: Props) {
           </Button>
         </>
       )}
-      {said !== null && (
+      {status !== null && (
         <p className="result-said" role="status">
-          {said}
+          {status}
         </p>
       )}
     </div>

@@ -7,16 +7,13 @@ import { sceneText } from '../../../scenes/scene-words.ts';
 import { listOf, linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import type { Route } from '../../navigation/route.ts';
 
-/**
- * Links to the chapter's next challenge. The last one leads back to the course map, because later chapters need their
- * lessons first.
- */
+/** Links to the chapter's next challenge, or else to the course map, because later chapters need their lessons first. */
 export function nextLink(id: string, screen: Route['screen']): NavLink {
   const place = placeOf(id);
-  const alike = ITEMS.filter(
+  const siblings = ITEMS.filter(
     ({ kind, chapter }) => kind === place?.kind && chapter === place.chapter,
   );
-  const after = alike[alike.findIndex((item) => item.id === id) + 1];
+  const after = siblings[siblings.findIndex((item) => item.id === id) + 1];
   const next = BUILT_IN.find((scene) => scene.id === after?.id);
   if (next === undefined) {
     const words = place?.chapter ? t('Back to the course') : t('Choose what to do next');

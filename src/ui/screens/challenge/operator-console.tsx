@@ -15,10 +15,7 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/**
- * The command history key that all drills share. Each attempt has a new cluster, so per-cluster keys would evict the
- * user's own histories.
- */
+/** The command history key for all drills. Each attempt has a new cluster, so per-cluster keys would evict the user's. */
 const DRILLS = 'drills';
 
 const typed = (text: string): PromptInput => ({ text, recalled: null });
@@ -31,8 +28,8 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const input = useRef<HTMLInputElement>(null);
   const [sentAt, setSentAt] = useState<number | null>(null);
   // Ignore any response from before this challenge opened, because it is about another cluster.
-  const [earlier] = useState(() => useViewer.getState().said);
-  const said = useViewer((viewer) => (viewer.said === earlier ? null : viewer.said));
+  const [staleReply] = useState(() => useViewer.getState().said);
+  const reply = useViewer((viewer) => (viewer.said === staleReply ? null : viewer.said));
   // Watch for PD's rejection separately, because it arrives after the console has accepted the line.
   const refusal = useModel(
     ({ pd: { refused } }) =>
@@ -41,14 +38,14 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   );
   const box = useRef<HTMLPreElement>(null);
   const [isLong, setLong] = useState(false);
-  const [opened, setOpened] = useState<typeof said>(null);
-  const isOpen = said !== null && opened === said;
+  const [opened, setOpened] = useState<typeof reply>(null);
+  const isOpen = reply !== null && opened === reply;
   useLayoutEffect(() => {
     const pre = box.current;
     if (pre === null) return;
     pre.scrollTop = 0;
-    setLong(said !== null && pre.scrollHeight > pre.clientHeight);
-  }, [said]);
+    setLong(reply !== null && pre.scrollHeight > pre.clientHeight);
+  }, [reply]);
   useRealTime();
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
@@ -63,7 +60,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
     if (answer.ok && answer.kind === 'command')
       setPrompt((now) => (now.text === line ? typed('') : now));
   };
-  const recall = (event: KeyboardEvent): void => {
+  const browseHistory = (event: KeyboardEvent): void => {
     if (!['ArrowUp', 'ArrowDown'].includes(event.key) || event.nativeEvent.isComposing) return;
     event.preventDefault();
     setPrompt(
@@ -73,10 +70,10 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>
       <pre ref={box} role="status" aria-label={t('Answer (context: of a command)')} tabIndex={0}>
-        {said === null || said.refused
+        {reply === null || reply.refused
           ? t('Type a command of pd-ctl, or pick one.')
-          : `» ${said.line}\n${refusal === null ? said.answer : ''}`}
-        {said?.refused === false && refusal !== null && (
+          : `» ${reply.line}\n${refusal === null ? reply.answer : ''}`}
+        {reply?.refused === false && refusal !== null && (
           <Ticked>{t('PD refused. {reason}', { reason: refusal })}</Ticked>
         )}
       </pre>
@@ -84,7 +81,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         <Button
           type="button"
           aria-expanded={isOpen}
-          onClick={() => setOpened(isOpen ? null : said)}
+          onClick={() => setOpened(isOpen ? null : reply)}
         >
           {isOpen ? t('Less') : t('More')}
         </Button>
@@ -108,13 +105,13 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         ref={input}
         className="input"
         aria-label={t('Command')}
-        // Untranslated: This is a console line.
+        // Untranslated: this is a console line.
         placeholder="store"
         autoCapitalize="off"
         autoComplete="off"
         spellCheck={false}
         value={line}
-        onKeyDown={recall}
+        onKeyDown={browseHistory}
         onChange={({ target }) => setPrompt(typed(target.value))}
       />
       <Button type="submit">{t('Send')}</Button>

@@ -1,5 +1,5 @@
 // Lists the console lines that an operator challenge offers in a drop-down, so that phone users need not type.
-// Untranslated file: These are console lines.
+// Untranslated file: these are console lines.
 
 import { t } from '../../../language/translate.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';

@@ -1,5 +1,4 @@
-// After a win, rewinds the view to the winning moment, because time has usually advanced a little before the page is
-// notified.
+// Rewinds the view to the moment of a win, because time has usually advanced a little before the page hears of it.
 
 import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

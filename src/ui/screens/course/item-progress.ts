@@ -20,10 +20,7 @@ export interface Achievements {
 
 export type ItemProgress =
   | { readonly kind: 'open'; readonly tries: number }
-  /**
-   * The user has finished the item. `missed` counts wrong answers, and is null if they never answered every question in
-   * one run.
-   */
+  /** The user has finished the item. `missed` counts wrong answers, or is null if no run answered every question. */
   | { readonly kind: 'seen'; readonly missed: number | null }
   | { readonly kind: 'correct' }
   | { readonly kind: 'solved'; readonly actions: number | null };

@@ -1,4 +1,4 @@
-// Renders the top bar of the road (the course map) and, with `isDoor`, of the landing pages for operators and teachers.
+// Renders the top bar of the course map, and of the landing pages for operators and teachers.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
@@ -25,7 +25,7 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
             onClick={() => chooseScreen('first')}
           >
             <Logo />
-            {/* Untranslated: This is the product's name. */}
+            {/* Untranslated: this is the product's name. */}
             <span>Loom</span>
           </Button>
         )}

@@ -38,7 +38,7 @@ function deeperWords(chapter: Chapter): string {
 
 export function RoadChapter({ chapter, earned, reached }: Props) {
   const isOpen = useRoute((route) => route.screen === 'course' && route.fold === chapter.id);
-  const sheet = useId();
+  const sheetId = useId();
   const toggle = (): void =>
     replaceRoute({ ...routeNow(), screen: 'course', fold: isOpen ? undefined : chapter.id });
   return (
@@ -62,7 +62,7 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
           type="button"
           className="road-deeper"
           aria-expanded={isOpen}
-          aria-controls={isOpen ? sheet : undefined}
+          aria-controls={isOpen ? sheetId : undefined}
           onClick={toggle}
         >
           <strong>{t('Go deeper')}</strong>
@@ -70,16 +70,12 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
           <Icon name={isOpen ? 'up' : 'down'} />
         </button>
       </section>
-      {isOpen && <DeeperSheet chapter={chapter} id={sheet} />}
+      {isOpen && <DeeperSheet chapter={chapter} id={sheetId} />}
     </>
   );
 }
 
-function RoadStop({
-  place,
-  earned,
-  reached,
-}: Omit<Props, 'chapter'> & { readonly place: ItemPlace }) {
+function RoadStop({ place, earned, reached }: Omit<Props, 'chapter'> & { place: ItemPlace }) {
   const { verticalRoad } = useScreenKind();
   const index = ROAD.indexOf(place);
   const isNext = index === reached;

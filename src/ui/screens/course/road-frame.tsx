@@ -1,5 +1,4 @@
-// The layout shared by the road (the course map) and the pages for operators and teachers: a top bar over a scrolling
-// page.
+// The layout of the course map (the “road”) and the pages for operators and teachers: a top bar over a scrolling page.
 
 import type { ReactNode } from 'react';
 import { useScreenKind } from '../../components/use-size.ts';

@@ -38,7 +38,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
         ])}
       </p>
       <div className="road-onward">
-        {!isAtStop && <Continue onward={upNext} />}
+        {!isAtStop && <Continue upNext={upNext} />}
         <div className="road-tally">
           <span className="road-pips" aria-hidden="true">
             {STOPS.map((place) => (
@@ -66,7 +66,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
 /** Titles longer than this get a smaller font, so that the Continue button stays about as wide as a chapter card. */
 const LONG_TITLE = 34;
 
-function Continue({ onward: upNext }: { readonly onward: NextInCourse }) {
+function Continue({ upNext }: { readonly upNext: NextInCourse }) {
   const place = upNext.kind === 'workbench' ? null : upNext.place;
   const title = place === null ? t('Try your own ideas on the workbench') : titleOf(place);
   return (

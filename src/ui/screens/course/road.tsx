@@ -50,10 +50,7 @@ export function Road() {
 const reveal = (selector: string): void =>
   document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
 
-/**
- * Scrolls to the open “Go deeper” section or, in the vertical layout, to the next lesson. Does not scroll after Back or a
- * reload.
- */
+/** Scrolls to the open “Go deeper” section or, in the vertical layout, to the next lesson, except after Back or a reload. */
 function useScrollToCurrent(): void {
   const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
   const { verticalRoad } = useScreenKind();

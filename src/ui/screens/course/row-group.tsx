@@ -21,24 +21,19 @@ interface RowGroupProps {
   readonly footer?: ReactNode;
 }
 
-export const RowGroup = ({
-  icon,
-  title,
-  about,
-  Heading = 'h2',
-  children,
-  footer,
-}: RowGroupProps) => (
-  <div className="road-rows" role="group" aria-label={title}>
-    <Heading>
-      <Icon name={icon} />
-      {title}
-    </Heading>
-    <p>{about}</p>
-    <ul>{children}</ul>
-    {footer}
-  </div>
-);
+export function RowGroup({ icon, title, about, Heading = 'h2', children, footer }: RowGroupProps) {
+  return (
+    <div className="road-rows" role="group" aria-label={title}>
+      <Heading>
+        <Icon name={icon} />
+        {title}
+      </Heading>
+      <p>{about}</p>
+      <ul>{children}</ul>
+      {footer}
+    </div>
+  );
+}
 
 interface RowProps {
   readonly title: string;

@@ -1,5 +1,4 @@
-// The small illustrations on the course's chapter cards. They only illustrate the card's text, so screen readers skip
-// them.
+// The small illustrations on the course's chapter cards. They are decorative, so screen readers skip them.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

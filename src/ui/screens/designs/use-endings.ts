@@ -31,10 +31,7 @@ async function playBoth(closing: Scene, find: FindScene): Promise<void> {
   }
 }
 
-/**
- * Returns the final states of both scenes, or undefined while they are playing. Errors are thrown to the nearest
- * `Loading` boundary.
- */
+/** The final states of both scenes, or undefined while they play. Errors are thrown to the nearest `Loading` boundary. */
 export function useEndings(closing: Scene, find: FindScene = inLibrary): Endings | undefined {
   const [result, setResult] = useState<{ readonly error?: Error }>({});
   useEffect(() => {

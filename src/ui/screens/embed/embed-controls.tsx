@@ -37,7 +37,7 @@ export function Controls(props: Props): ReactNode {
     [onPlay],
   );
   const value = dragged ?? positionOf(lookBack.targetAt);
-  const placed = (position: number) => ({ '--position': position / max }) as CSSProperties;
+  const styleAt = (position: number) => ({ '--position': position / max }) as CSSProperties;
   return (
     <div className="embed-player">
       <Button
@@ -59,7 +59,7 @@ export function Controls(props: Props): ReactNode {
       )}
       <div className="embed-slider">
         {marks.map((position, i) => (
-          <span key={i} className="embed-mark" style={placed(position)} />
+          <span key={i} className="embed-mark" style={styleAt(position)} />
         ))}
         <input
           type="range"
@@ -69,9 +69,8 @@ export function Controls(props: Props): ReactNode {
           max={max}
           step={step}
           value={value}
-          style={placed(value)}
-          // Use onInput, because React's onChange fires again on release with the rendered value, which could undo a
-          // quick click.
+          style={styleAt(value)}
+          // Not `onChange`, which React fires again on release with the rendered value, possibly undoing a quick click.
           onInput={({ currentTarget: { valueAsNumber } }) => {
             setDragged(valueAsNumber);
             onSeek(valueAsNumber);

@@ -11,20 +11,20 @@ const hasExtracts = (): boolean =>
   import.meta.env.PROD && document.documentElement.dataset['single'] === undefined;
 
 /** The name includes the build id, so that no cache can mix two versions. */
-const extract = (name: string, ending: string): string =>
-  `./embed/${name}-${__BUILD_ID__.slice(0, 8)}.${ending}`;
+const extractUrl = (name: string, extension: string): string =>
+  `./embed/${name}-${__BUILD_ID__.slice(0, 8)}.${extension}`;
 
 export const allStyles = (): Promise<unknown> => import('../../styles.ts');
 
 /** Loads the embed's reduced style sheet if possible. The schedule screen needs the full one. */
 export const loadStyles = async (): Promise<unknown> =>
   hasExtracts() && routeNow().screen !== 'schedule'
-    ? linkFile(extract('styles', 'css'))?.catch(allStyles)
+    ? linkFile(extractUrl('styles', 'css'))?.catch(allStyles)
     : allStyles();
 
 async function builtIn(id: string): Promise<Scene | null> {
   if (!hasExtracts() || !/^[\w-]+$/.test(id)) return null;
-  const response = await fetch(extract(id, 'json'));
+  const response = await fetch(extractUrl(id, 'json'));
   return response.ok ? (response.json() as Promise<Scene>) : null;
 }
 

@@ -42,9 +42,9 @@ export function EmbedPicture(): ReactNode {
   // The list of calls is too large for an embed, so show the cluster instead.
   const view = chosenView === 'calls' ? (hasMany ? 'weave' : 'ring') : chosenView;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
-  const widest = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
+  const maxWidth = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
   const space = size && {
-    width: Math.min(widest, size.width / scale),
+    width: Math.min(maxWidth, size.width / scale),
     height: size.height / scale,
   };
   const phone = space !== null && space.width < PHONE_WIDTH;
@@ -75,10 +75,7 @@ const returnToFigure = (): (() => void) =>
     if (state.steps !== before.steps && !isFree(state)) setScene({ shows: null });
   });
 
-/**
- * Kills or restarts a store when it is selected. In the key diagrams a click only selects the store, and an embed has no
- * panel to offer these actions.
- */
+/** Kills or restarts a selected store. In the key diagrams a click only selects, and an embed has no action panel. */
 function useKillSelected(): void {
   const live = useLive();
   const selection = useViewer((viewer) => viewer.selection);
@@ -118,16 +115,17 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   const accounts = usePinned();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const lesson = useLessonOptions();
-  const about = useTopicOptions();
-  const tried = tryShown(state) && about.topic;
-  const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
-  const isBank = accounts.length > 0 && about.topic === undefined;
+  const topicProps = useTopicOptions();
+  const topic = tryShown(state) && topicProps.topic;
+  const verdict = useModel((world) => topic?.verdict?.(world), [topic]);
+  const isBank = accounts.length > 0 && topicProps.topic === undefined;
   // Hide a lesson's labels (tags) unless the picture shows the step that they describe. Also hide them while a question
   // is pending but not yet visible, because clicking a labeled store would answer it.
   const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
-    const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
-    if (!isTaken) void killOrRestart(live, node);
+    const isHandled =
+      topicProps.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
+    if (!isHandled) void killOrRestart(live, node);
     return true;
   };
   const cast = useModel(visibleNodesOf);
@@ -144,7 +142,7 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
         keys={keys}
         favorsLeaders={isBank}
         {...lesson}
-        {...about}
+        {...topicProps}
         {...(!isTagged && UNTAGGED)}
         {...(isNarrated && { cast })}
         onNode={onNode}

@@ -29,8 +29,8 @@ const REPLAY_MS = 6000;
 
 /** Returns the time range to replay: from the start of the current lesson step (or of the run) until now. */
 function segmentOf({ source }: Live): ReplayPart {
-  const began = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
-  const from = Math.max(began, source.lookBack.begins());
+  const stepStart = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
+  const from = Math.max(stepStart, source.lookBack.begins());
   return { from, to: source.liveAt(), wallMs: REPLAY_MS };
 }
 
@@ -104,14 +104,14 @@ function StepPlayer(): ReactNode {
 function usePlan(): ReplayPlan | null {
   const live = useLive();
   const { playing } = useSessionState();
-  const speaker = useNarratorVersion();
+  const narratorVersion = useNarratorVersion();
   const version = useSyncExternalStore(live.source.subscribe, () =>
     playing ? null : live.source.liveVersion,
   );
   // The plan's headlines depend on the narrator, which loads its text about traffic later.
   return useMemo(
-    () => (version !== null && speaker ? planReplay(live) : null),
-    [live, version, speaker],
+    () => (version !== null && narratorVersion ? planReplay(live) : null),
+    [live, version, narratorVersion],
   );
 }
 
@@ -162,11 +162,11 @@ export function OpenInLoom(): ReactNode {
   query.delete('embed');
   const atStep = route.screen === 'scene' && step > 0 ? { ...route, place: { step } } : route;
   // Drop the step from the link, because the full schedule screen shows all steps at once.
-  const here = route.screen === 'schedule' ? { ...route, step: undefined } : atStep;
+  const target = route.screen === 'schedule' ? { ...route, step: undefined } : atStep;
   return (
     <a
       className="button button-plain"
-      href={location.pathname + print(here, `?${query}`)}
+      href={location.pathname + print(target, `?${query}`)}
       target="_blank"
       rel="noreferrer"
     >

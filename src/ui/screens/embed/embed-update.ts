@@ -1,5 +1,4 @@
-// Reloads an embed at its current step when the site is updated. An embed has no offline copy, so an update removes files
-// that it may still need.
+// Reloads an embed at its current step after a site update. It has no offline copy of the files that the update removes.
 
 import { create } from 'zustand';
 import { isInDeck, stayInDeck } from '../../actions/lesson/deck.ts';

@@ -44,7 +44,7 @@ export function EmbedWords(): ReactNode {
       </FittedText>
     );
   const asked = scene.script[steps.length - 1]?.ask;
-  const instead = stepCaption ?? tryWords(state);
+  const replacement = stepCaption ?? tryWords(state);
   // Hidden text still takes up space, so that the picture does not shift while the user drags something in it.
   return (
     <FittedText>
@@ -60,7 +60,7 @@ export function EmbedWords(): ReactNode {
         {note !== null && steps.length <= note.until && <p>{note.text}</p>}
         {refusal !== null && <p>{refusal}</p>}
       </div>
-      {instead !== null && <p className="embed-try">{instead}</p>}
+      {replacement !== null && <p className="embed-try">{replacement}</p>}
     </FittedText>
   );
 }
@@ -88,7 +88,7 @@ interface FittedTextProps {
   readonly isSteady?: true;
 }
 
-const SHRINKING = [1, 0.93, 0.86, 0.8, 0.72, 0.64];
+const FONT_SCALES = [1, 0.93, 0.86, 0.8, 0.72, 0.64];
 
 /** Renders text in the largest font size that fits. */
 export function FittedText({ children, isAlone, isSteady }: FittedTextProps): ReactNode {
@@ -96,8 +96,8 @@ export function FittedText({ children, isAlone, isSteady }: FittedTextProps): Re
   useLayoutEffect(() => {
     const box = ref.current;
     if (box === null) return;
-    for (const share of SHRINKING) {
-      box.style.fontSize = `${share}em`;
+    for (const scale of FONT_SCALES) {
+      box.style.fontSize = `${scale}em`;
       if (box.scrollHeight <= box.clientHeight + 1) break;
     }
   });

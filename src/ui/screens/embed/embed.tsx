@@ -29,7 +29,7 @@ export function Embed(): ReactNode {
   return (
     <main className="embed" data-phase={phase} data-step={step}>
       <Loading>
-        <Opened />
+        <Content />
       </Loading>
       <div className="embed-links">
         <Button look="plain" onClick={openEmbed}>
@@ -41,7 +41,7 @@ export function Embed(): ReactNode {
   );
 }
 
-function Opened(): ReactNode {
+function Content(): ReactNode {
   const { cluster, figure, problem } = useEmbed();
   const live = useScene((state) => state.live) ?? cluster;
   const failure = useViewer((viewer) => viewer.failure?.split('\n')[0]);

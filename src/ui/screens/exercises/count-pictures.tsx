@@ -1,5 +1,4 @@
-// Interactive pictures for rule exercises about votes, terms and quorums, in which the student sets the inputs by
-// clicking.
+// Interactive pictures for rule exercises about votes, terms and quorums. The student clicks to set the inputs.
 
 import { t } from '../../../language/translate.ts';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
@@ -46,11 +45,11 @@ function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
 }
 
 /** Returns the values to choose from: the exercise's usual small ones, plus any current value that came from a failing run. */
-function valuesFor({ exercise, facts }: FactPictureProps, names: readonly string[], most: number) {
+function valuesFor({ exercise, facts }: FactPictureProps, names: readonly string[], limit: number) {
   const small = exercise.facts.find(({ name }) => name === names[0])?.values ?? [];
   const shown = names.map((name) => facts[name]).filter((value) => typeof value === 'number');
   const others = small.filter((value) => typeof value === 'number');
-  return [...new Set([...shown, ...others])].slice(0, most).toSorted((a, b) => a - b);
+  return [...new Set([...shown, ...others])].slice(0, limit).toSorted((a, b) => a - b);
 }
 
 export function Ballot(props: FactPictureProps) {
@@ -124,10 +123,9 @@ const QUORUMS = {
   },
 } as const;
 
-export function Quorum({
-  picture,
-  ...props
-}: FactPictureProps & { picture: keyof typeof QUORUMS }) {
+type QuorumPicture = keyof typeof QUORUMS;
+
+export function Quorum({ picture, ...props }: FactPictureProps & { picture: QuorumPicture }) {
   const { facts, set, children } = props;
   const { count, term, note, cell } = QUORUMS[picture];
   const have = numberOf(facts, count);

@@ -1,5 +1,4 @@
-// The controls that a student uses to change a rule's inputs (facts) in an exercise. Each works by mouse, touch and
-// keyboard.
+// The controls for changing a rule's inputs (facts) in an exercise. Each works by mouse, touch and keyboard.
 
 import type { KeyboardEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
@@ -61,12 +60,12 @@ export function Stepper({ what, less, more, children }: StepperProps) {
 
 const order = (value: FactValue): number => (typeof value === 'number' ? value : -1);
 
+interface FactControlProps extends Pick<FactPictureProps, 'facts' | 'set'> {
+  readonly fact: Fact;
+}
+
 /** A checkbox for a boolean fact, or − and + buttons for any other. */
-export function FactControl({
-  fact,
-  facts,
-  set,
-}: { fact: Fact } & Pick<FactPictureProps, 'facts' | 'set'>) {
+export function FactControl({ fact, facts, set }: FactControlProps) {
   const { name, type } = fact;
   const value = facts[name] ?? null;
   const tag = <Tag name={name} value={value} />;
@@ -94,7 +93,6 @@ export function FactControl({
   );
 }
 
-/** Renders the controls for the named facts. */
 export const Controls = ({ names, of }: { names: readonly string[]; of: FactPictureProps }) => (
   <div className="rule-controls">
     {of.exercise.facts
@@ -134,12 +132,12 @@ export function Handle({ label, values, at, trails = false, onMove, children }: 
     onMove({ currentTarget: handle, clientX }) {
       if (handle.parentElement === null) return;
       const { left, width } = handle.parentElement.getBoundingClientRect();
-      const place =
+      const position =
         ((clientX - left) / (width - (trails ? handle.offsetWidth : 0))) * values.length;
-      move(trails ? Math.round(place - 0.15) - 1 : Math.floor(place));
+      move(trails ? Math.round(position - 0.15) - 1 : Math.floor(position));
     },
   });
-  const press = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const by = KEYS[event.key];
     if (by === undefined) return;
     event.preventDefault();
@@ -156,7 +154,7 @@ export function Handle({ label, values, at, trails = false, onMove, children }: 
       aria-valuemax={values.at(-1)}
       aria-valuenow={values[at]}
       onPointerDown={drag}
-      onKeyDown={press}
+      onKeyDown={onKeyDown}
     >
       {children}
     </div>

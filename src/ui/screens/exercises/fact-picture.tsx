@@ -43,10 +43,10 @@ function reconcile(exercise: Exercise, facts: Facts, changed: Facts): Facts {
   const merged = { ...facts, ...changed };
   if (canOccur(exercise, merged)) return merged;
   const distance = (other: Facts): number => distanceBetween(exercise, other, merged);
-  const fitting = smallCases(exercise).filter((other) =>
+  const candidates = smallCases(exercise).filter((other) =>
     Object.keys(changed).every((name) => other[name] === changed[name]),
   );
-  return fitting.toSorted((a, b) => distance(a) - distance(b))[0] ?? facts;
+  return candidates.toSorted((a, b) => distance(a) - distance(b))[0] ?? facts;
 }
 
 export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {

@@ -31,12 +31,8 @@ const names = (): Readonly<Record<LogPicture, Names>> => ({
 
 const PHONE_COLUMNS = 4;
 
-export function TwoLogs({
-  picture,
-  facts,
-  set,
-  children,
-}: FactPictureProps & { picture: LogPicture }) {
+export function TwoLogs(props: FactPictureProps & { picture: LogPicture }) {
+  const { picture, facts, set, children } = props;
   const [logs, setLogs] = useState(() => logsOf(picture, facts));
   const change = (next: Logs): void => {
     setLogs(next);
@@ -81,7 +77,7 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
     (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
   );
   const used = [logs.theirs, logs.mine].flatMap((log) => log.terms.slice(0, log.last + 1));
-  const violets = [...new Set(used)].toSorted((a, b) => a - b).slice(-3);
+  const coloredTerms = [...new Set(used)].toSorted((a, b) => a - b).slice(-3);
   const isSent = picture === 'append' && side === 'theirs';
   return (
     <Card
@@ -99,7 +95,7 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
               {column <= last ? (
                 <LogCell
                   state="disk"
-                  tone={termHue({ terms: violets }, term)}
+                  tone={termHue({ terms: coloredTerms }, term)}
                   label={t('term {term}', { term })}
                   data-marked={column === marked || undefined}
                   aria-label={t('term {term}, entry {index}. Change the term', { term, index })}

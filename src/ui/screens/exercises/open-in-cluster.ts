@@ -1,5 +1,4 @@
-// Opens a new cluster on the workbench that runs a rule written by a student, or replays the run in which the rule
-// failed.
+// Opens a new workbench cluster that runs a student's rule, or replays the run in which that rule failed.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
@@ -32,9 +31,10 @@ function enter(done: Done, { warning }: ReturnOffer): boolean {
 }
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
-  const back = await returnOffer(session);
+  const offer = await returnOffer(session);
   const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
-  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made, back)) return;
+  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made, offer))
+    return;
   showSide('rules');
   session.play();
 }
@@ -46,12 +46,12 @@ export async function explainReproduction(
 ): Promise<void> {
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
   const { session } = live;
-  const back = await returnOffer(session);
+  const offer = await returnOffer(session);
   const opened = link.ok
     ? await asActor(session, 'referee', () => session.openLink(link.fragment))
     : link;
-  if (!enter(opened, back) || decision === null) return;
+  if (!enter(opened, offer) || decision === null) return;
   // Wait for a round trip to the cluster, to make sure that the page has received all of its records.
-  await live.session.run('hash');
+  await session.run('hash');
   askWhy(live, { type: 'event', key: `${decision.seq}` });
 }

@@ -1,5 +1,4 @@
-// Shows the three stages in which the referee tests a student's rule: a table of cases, prepared scenarios, and storms
-// (random fault runs).
+// Shows the three stages of testing a student's rule: a case table, prepared scenarios, and storms (random faults).
 
 import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
@@ -147,7 +146,7 @@ function Cases({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, compiled, facts } = attempt;
   // Fall back to a dummy rule if the student's does not compile, so that clicking a cell still loads its example.
   const cells = useMemo(
-    () => caseTable(exercise, compiled.ok ? compiled.rule : SILENT),
+    () => caseTable(exercise, compiled.ok ? compiled.rule : DUMMY_RULE),
     [exercise, compiled],
   );
   const shown = cellOf(exercise, facts);
@@ -194,7 +193,7 @@ function Cases({ attempt }: { attempt: ExerciseAttempt }) {
   );
 }
 
-const SILENT = {
+const DUMMY_RULE = {
   text: 'false',
   expression: { type: 'literal', value: false, from: 0, to: 5 },
 } as const;

@@ -49,12 +49,8 @@ function usePlayer(stop: number) {
   };
 }
 
-export function Refuted({
-  attempt,
-  rule,
-  verdict,
-  pictures: steps,
-}: Refutation & { attempt: ExerciseAttempt }) {
+export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
+  const { attempt, rule, verdict, pictures: steps } = props;
   const { exercise } = attempt;
   const { story: reproduction } = verdict;
   const live = useLive();
@@ -72,7 +68,7 @@ export function Refuted({
   const step = steps[at];
   const decision = step?.decision ?? undefined;
   const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
-  const between = (
+  const exchange = (
     <Exchange picture={exercise.picture} says={decision?.said ?? null}>
       {shown.map(({ node, facts, said }) => (
         <RuleEvaluation
@@ -134,7 +130,7 @@ export function Refuted({
         </header>
         {step !== undefined && (
           <Rows exercise={exercise} step={step} decision={decision}>
-            {decision !== undefined && between}
+            {decision !== undefined && exchange}
           </Rows>
         )}
       </section>
@@ -180,18 +176,16 @@ interface RowsProps {
   readonly children: ReactNode;
 }
 
-/**
- * Draws the rows of one step. `children` shows the student's rule, and goes below the row of the store that sent the
- * message. If there is no such row, it goes above all rows.
- */
+/** Draws one step's rows. `children`, the student's rule, goes below the sender's row, or on top if there is none. */
 function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
-  const asker = rows.find(({ id }) => id === decision?.from && id !== decision.node);
+  const sender = rows.find(({ id }) => id === decision?.from && id !== decision.node);
   const hasDecider = rows.some(({ id }) => id === decision?.node);
   const factsOf = (row: ReproRow): string[] => {
     const names = exercise.facts.map(({ name }) => name);
-    const isTheirs = (name: string): boolean => asker !== undefined && THEIRS.includes(name);
-    if (row === asker) return names.filter(isTheirs);
-    return row.id === decision?.node ? names.filter((name) => !isTheirs(name)) : [];
+    const isSenderFact = (name: string): boolean =>
+      sender !== undefined && SENDER_FACTS.includes(name);
+    if (row === sender) return names.filter(isSenderFact);
+    return row.id === decision?.node ? names.filter((name) => !isSenderFact(name)) : [];
   };
   const facts = decision?.facts ?? {};
   return (
@@ -203,7 +197,7 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
           {tags(Object.keys(facts), facts)}
         </p>
       )}
-      {asker === undefined && children}
+      {sender === undefined && children}
       {rows.map((row) => (
         <Fragment key={row.id}>
           <ReproductionRow
@@ -211,10 +205,10 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
             facts={facts}
             names={factsOf(row)}
             judged={row.id === decision?.node ? judged : null}
-            small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
+            small={row !== sender && row.id !== decision?.node && (hasDecider || rows.length > 3)}
             shows={!hasDecider}
           />
-          {row === asker && children}
+          {row === sender && children}
         </Fragment>
       ))}
     </>
@@ -225,7 +219,7 @@ const tags = (names: readonly string[], facts: Facts) =>
   names.map((name) => <Tag key={name} name={name} value={facts[name]} />);
 
 /** The names of the rule inputs that describe a message's sender. They are shown in the sender's row. */
-const THEIRS = [
+const SENDER_FACTS = [
   'index',
   'term',
   'candidate',

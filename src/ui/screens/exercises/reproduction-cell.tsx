@@ -1,5 +1,4 @@
-// Renders one cell in the replay of a run that broke a student's rule: a log entry, a key's version or lock, or a
-// client's step.
+// Renders one cell in the replay of a failing run: a log entry, a key's version or lock, or a client's step.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { ReproCell, ReproRow } from '../../../exercises/reproduction-rows.ts';

@@ -39,7 +39,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
   const rows = steps.flatMap((step) => step.rows);
   const cells = rows.flatMap((row) => row.cells);
   const first = cells.findLast(({ look, index }) => look === 'first' && index !== null);
-  const turn = (by: number, hint: string) => (
+  const stepButton = (by: number, hint: string) => (
     <Button
       icon={by < 0 ? 'left' : 'right'}
       aria-label={hint}
@@ -84,7 +84,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
           )}
         </p>
       </header>
-      {turn(-1, t('Previous step'))}
+      {stepButton(-1, t('Previous step'))}
       <ol ref={list}>
         {steps.map((step, i) => (
           <li
@@ -112,7 +112,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
           </li>
         ))}
       </ol>
-      {turn(1, t('Next step'))}
+      {stepButton(1, t('Next step'))}
     </section>
   );
 }

@@ -30,10 +30,7 @@ interface Props {
   readonly link?: string | undefined;
 }
 
-/**
- * Reads its props only on mount, because it then removes `answer` and `link` from the URL so that a reload does not
- * reapply them.
- */
+/** Reads its props only on mount, because it then removes `answer` and `link` from the URL so a reload skips them. */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);
   const [found, setFound] = useState<ExerciseLookup | null>(null);
@@ -50,7 +47,7 @@ export function RulePage(props: Props) {
   }, [name, link]);
   if (found === null) return null;
   if (found.ok)
-    return <Open key={found.exercise.name} exercise={found.exercise} offered={offered} />;
+    return <OpenExercise key={found.exercise.name} exercise={found.exercise} offered={offered} />;
   return (
     <div className="rules">
       <LearnBar back={{ words: t('Course'), go: openList }} title={t('Write the rule')} />
@@ -65,7 +62,7 @@ export function RulePage(props: Props) {
   );
 }
 
-function Open({ exercise, offered }: { exercise: Exercise; offered: string | null }) {
+function OpenExercise({ exercise, offered }: { exercise: Exercise; offered: string | null }) {
   const attempt = useExerciseAttempt(exercise, offered);
   const share = (): void =>
     void copy({

@@ -80,10 +80,10 @@ interface ExchangeProps {
 
 /** Shows the question as a down arrow and the answer as an up arrow, with the rule between them. */
 export function Exchange({ picture, says, children }: ExchangeProps) {
-  const [asks, yes, no] = exchanges()[picture];
+  const [question, yes, no] = exchanges()[picture];
   return (
     <div className="rule-exchange">
-      <span className="rule-arrow">{asks}</span>
+      <span className="rule-arrow">{question}</span>
       <div className="rule-between">{children}</div>
       <span className="rule-arrow" data-up data-waits={says === null || undefined}>
         {says === null ? '?' : says ? yes : no}
@@ -101,10 +101,10 @@ const PRECEDENCE = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map(
   signs.split(' '),
 );
 
-/** The tokens of a subexpression, parenthesized if its precedence is lower than `around`. */
-function tokensOf(node: Expression, around = -1): Token[] {
-  const wrapped = (level: number, words: Token[]): Token[] =>
-    level < around ? [{ sign: '(' }, ...words, { sign: ')' }] : words;
+/** The tokens of a subexpression, parenthesized if its precedence is lower than `outerLevel`. */
+function tokensOf(node: Expression, outerLevel = -1): Token[] {
+  const wrapped = (level: number, tokens: Token[]): Token[] =>
+    level < outerLevel ? [{ sign: '(' }, ...tokens, { sign: ')' }] : tokens;
   switch (node.type) {
     case 'name':
       return [{ fact: node.name }];
@@ -152,7 +152,7 @@ function linesOf(node: Expression, join = '', within = ''): Line[] {
   }));
 }
 
-const LONGEST_LARGE = 5;
+const LARGE_TOKENS_MAX = 5;
 
 export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
   <em>{says ? t('yes') : t('no')}</em>
@@ -166,24 +166,24 @@ interface EvaluationProps {
 }
 
 export function RuleEvaluation({ rule, facts, verdict }: EvaluationProps) {
-  const valueText = (word: Token): string =>
-    'sign' in word ? word.sign : String(facts[word.fact] ?? null);
+  const valueText = (token: Token): string =>
+    'sign' in token ? token.sign : String(facts[token.fact] ?? null);
   const lines = linesOf(rule.expression);
-  const words = tokensOf(rule.expression);
-  const named = (word: Token, i: number) => (
+  const tokens = tokensOf(rule.expression);
+  const named = (token: Token, i: number) => (
     <Fragment key={i}>
-      {'fact' in word ? <b className="rule-fact">{word.fact}</b> : word.sign}
-      {'sign' in word && word.sign === '!' ? '' : ' '}
+      {'fact' in token ? <b className="rule-fact">{token.fact}</b> : token.sign}
+      {'sign' in token && token.sign === '!' ? '' : ' '}
     </Fragment>
   );
   return (
     <div className="rule-answer">
-      {lines.length === 1 && words.length <= LONGEST_LARGE ? (
+      {lines.length === 1 && tokens.length <= LARGE_TOKENS_MAX ? (
         <div className="rule-large">
-          {words.map((word, i) => (
-            <span key={i} data-sign={'sign' in word || undefined}>
-              <code>{named(word, i)}</code>
-              <strong>{valueText(word)}</strong>
+          {tokens.map((token, i) => (
+            <span key={i} data-sign={'sign' in token || undefined}>
+              <code>{named(token, i)}</code>
+              <strong>{valueText(token)}</strong>
             </span>
           ))}
         </div>

@@ -1,5 +1,4 @@
-// Lays out the row of cards that shows each step of a run in which a student's rule failed. Only cards that fit
-// completely are shown.
+// Lays out the row of cards for the steps of a run that broke a student's rule. Only cards that fit whole are shown.
 
 const GAP = 8;
 const NARROWEST = 172;

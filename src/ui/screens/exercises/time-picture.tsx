@@ -1,5 +1,4 @@
-// An interactive picture of timestamps for a rule exercise. Each of two transactions has a time line with draggable
-// markers.
+// An interactive picture of timestamps for a rule exercise, with a line of draggable markers for each transaction.
 
 import type { Facts } from '../../../base/flat-rule.ts';
 import { canOccur } from '../../../exercises/cases.ts';
@@ -71,7 +70,7 @@ export function Timestamps({ picture, ...props }: FactPictureProps & { picture: 
   };
   const [theirs, mine] = participants()[picture].map((participant) => (
     <Card key={participant.name} name={participant.name} note={participant.note}>
-      <Line party={participant} facts={facts} set={set} />
+      <Line participant={participant} facts={facts} set={set} />
       <Controls
         names={[...Object.keys(participant.marks), ...(participant.more ?? [])]}
         of={{ ...props, set }}
@@ -87,11 +86,11 @@ export function Timestamps({ picture, ...props }: FactPictureProps & { picture: 
   );
 }
 
-function Line({
-  party: participant,
-  facts,
-  set,
-}: { party: Participant } & Pick<FactPictureProps, 'facts' | 'set'>) {
+interface LineProps extends Pick<FactPictureProps, 'facts' | 'set'> {
+  readonly participant: Participant;
+}
+
+function Line({ participant, facts, set }: LineProps) {
   const marks = Object.entries(participant.marks).filter(([name]) => facts[name] !== null);
   const [from, to] = marks.map(([name]) => numberOf(facts, name));
   return (

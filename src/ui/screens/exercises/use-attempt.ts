@@ -36,9 +36,7 @@ export interface ExerciseAttempt {
   readonly loads: number;
   /** The test status for the editor's current text. */
   readonly test: RuleTest;
-  /**
-   * The counterexample on the screen, which is a run in which the student's rule fails. Null if none is being shown.
-   */
+  /** The counterexample on the screen (a run in which the student's rule fails), or null if none is shown. */
   readonly refuted: Refutation | null;
   /** Whether the student has returned from the counterexample to the editor to fix the rule. */
   readonly isFixing: boolean;

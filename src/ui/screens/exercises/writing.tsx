@@ -37,7 +37,7 @@ export function Writing({ attempt }: { attempt: ExerciseAttempt }) {
       <section className="rule-words" aria-label={t('Your rule')}>
         <div className="rule-head" role="status">
           <RuleCount exercise={exercise} />
-          {verdict === null ? <Task exercise={exercise} /> : <Judged verdict={verdict} />}
+          {verdict === null ? <Task exercise={exercise} /> : <Verdict verdict={verdict} />}
         </div>
         <div className="rule-form">
           <Offer attempt={attempt} />
@@ -66,7 +66,7 @@ function Task({ exercise: { title, intro, number } }: { exercise: Exercise }) {
   );
 }
 
-function Judged({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) {
+function Verdict({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) {
   return (
     <>
       <h1 className="lesson-head" data-verdict={kind}>
@@ -111,38 +111,38 @@ const TYPING_PAUSE_MS = 600;
 
 function Editor({ attempt, viewRef }: { attempt: ExerciseAttempt; viewRef: View }) {
   const { exercise, work, compiled } = attempt;
-  const place = useRef<HTMLDivElement>(null);
-  const newest = useRef(attempt);
+  const container = useRef<HTMLDivElement>(null);
+  const latest = useRef(attempt);
   useEffect(() => {
-    newest.current = attempt;
+    latest.current = attempt;
   });
   useEffect(() => {
-    if (place.current === null) return undefined;
-    const made = newRuleEditor(place.current, exercise, newest.current.work.text, {
-      changed: (text) => newest.current.write(text),
-      test: () => newest.current.start(),
+    if (container.current === null) return undefined;
+    const editor = newRuleEditor(container.current, exercise, latest.current.work.text, {
+      changed: (text) => latest.current.write(text),
+      test: () => latest.current.start(),
     });
-    viewRef.current = made;
-    if (newest.current.isFixing) made.focus();
+    viewRef.current = editor;
+    if (latest.current.isFixing) editor.focus();
     // The text can also change through a link, or in another tab.
     const stop = useRuleWork.subscribe((works) =>
-      replaceText(made, workOn(exercise.name, works).text),
+      replaceText(editor, workOn(exercise.name, works).text),
     );
     return () => {
       stop();
-      made.destroy();
+      editor.destroy();
     };
   }, [exercise, viewRef]);
   const mistake =
     compiled.ok || work.text.trim() === '' ? '' : mistakeWords(compiled.problem.mistake);
-  const [lasting, setLasting] = useState(mistake);
-  useEffect(() => postpone(TYPING_PAUSE_MS, () => setLasting(mistake)), [mistake]);
+  const [settled, setSettled] = useState(mistake);
+  useEffect(() => postpone(TYPING_PAUSE_MS, () => setSettled(mistake)), [mistake]);
   return (
     <div>
       <h2 id={PROMPT_ID}>{exercise.prompt}</h2>
-      <div className="rule-editor" ref={place} data-wrong={mistake !== '' || undefined} />
+      <div className="rule-editor" ref={container} data-wrong={mistake !== '' || undefined} />
       <p id={MISTAKE_ID} className="rule-mistake" aria-live="polite">
-        <Ticked>{mistake === lasting ? mistake : ''}</Ticked>
+        <Ticked>{mistake === settled ? mistake : ''}</Ticked>
       </p>
     </div>
   );

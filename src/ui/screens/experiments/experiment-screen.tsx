@@ -1,5 +1,5 @@
-// Renders an experiment in three stages: the student guesses, the runs are computed, and the results are shown. A trial
-// is the store that holds this progress.
+// Renders an experiment in three stages: the student guesses, the runs are computed, and the results are shown. `trial`
+// is the state store that tracks this progress.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';

@@ -10,13 +10,12 @@ import { openRun } from './open-run.ts';
 
 const NAMED_MAX = 2;
 
-export function FailedRuns({
-  plotted,
-  runs,
-}: {
+interface Props {
   readonly plotted: PlotData;
   readonly runs: readonly ExperimentRun[];
-}): ReactNode {
+}
+
+export function FailedRuns({ plotted, runs }: Props): ReactNode {
   const failed = runs
     .filter((run) => !run.ok)
     .toSorted((a, b) => a.seed - b.seed || a.point - b.point);

@@ -78,13 +78,7 @@ export const Paragraphs = ({ of }: { readonly of: readonly (readonly TextPart[])
     </p>
   ));
 
-export function FootNote({
-  title,
-  children,
-}: {
-  readonly title: string;
-  readonly children: ReactNode;
-}): ReactNode {
+export function FootNote({ title, children }: { title: string; children: ReactNode }): ReactNode {
   return (
     <section className="plot-note">
       <h2>{title}</h2>
@@ -105,14 +99,8 @@ interface AreaProps {
   readonly children: ReactNode;
 }
 
-export function ChartArea({
-  title,
-  about,
-  switches,
-  status,
-  tools,
-  children,
-}: AreaProps): ReactNode {
+export function ChartArea(props: AreaProps): ReactNode {
+  const { title, about, switches, status, tools, children } = props;
   return (
     <section className="plot-area" aria-label={t('Chart')}>
       <div className="plot-head">
@@ -130,13 +118,7 @@ export function ChartArea({
 }
 
 /** The children are the table's head and body. */
-export function ChartTable({
-  label,
-  children,
-}: {
-  readonly label: string;
-  readonly children: ReactNode;
-}): ReactNode {
+export function ChartTable({ label, children }: { label: string; children: ReactNode }): ReactNode {
   return (
     <div className="plot-table" role="group" aria-label={label} tabIndex={0}>
       <table aria-label={label}>{children}</table>
