@@ -19,7 +19,7 @@ import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts'
 import { byPerson, withoutEchoes } from './roster-repeats.ts';
 
 /** Matches the non-student rows that Canvas adds to a class table. */
-const NOBODY =
+const NON_STUDENT =
   /^(?:points possible|student, test|test student|teststudent|estudiante de prueba|prueba, estudiante de|étudiant test|test, étudiant|测试学生)$/i;
 
 /** Matches the summary rows at the end of a spreadsheet. */
@@ -70,11 +70,11 @@ export function isSummary({ name, email, columns }: Student): boolean {
 /** Parses a roster, given as one name per line, a list of email recipients, or a table with a header, IDs or emails. */
 export const readRoster = (saved: string, layout: RosterLayout = {}): Student[] =>
   rosterTable(saved, layout)?.students ??
-  byPerson(listed(visible(saved)).map((person) => ({ person })))
-    .map(([{ person }, again]) => ({ ...person, isRepeated: again !== undefined }))
-    .filter(({ name }) => name !== '' && !NOBODY.test(name));
+  byPerson(parseList(cleaned(saved)).map((person) => ({ person })))
+    .map(([{ person }, repeat]) => ({ ...person, isRepeated: repeat !== undefined }))
+    .filter(({ name }) => name !== '' && !NON_STUDENT.test(name));
 
-const visible = (saved: string): string =>
+const cleaned = (saved: string): string =>
   normalizeLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
 /** Detects a line with two cells: it has a tab, or a separator next to an email or number, which no name would contain. */
@@ -94,8 +94,8 @@ function isTable(text: string, rows: readonly SheetRow[]): boolean {
 }
 
 /**
- * Chooses the CSV separator for exports. A roster with semicolons means that the teacher's spreadsheet expects them,
- * whereas tabs only mean that the cells were pasted.
+ * Chooses the CSV separator for exports. Semicolons in a roster mean that the teacher's spreadsheet expects them. Tabs
+ * only mean that the cells were pasted.
  */
 export const rosterSeparator = (saved: string, layout: RosterLayout = {}): ',' | ';' =>
   rosterTable(saved, layout) !== null && separatorOf(saved) === ';' ? ';' : ',';
@@ -109,18 +109,20 @@ const isPointsLabel = (cell: string): boolean =>
 function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   if (name === '') return email !== '';
   const isLabel = email === '' && id === '' && (isPointsLabel(name) || meaningOf(name) === 'date');
-  return !isLabel && !NOBODY.test(name);
+  return !isLabel && !NON_STUDENT.test(name);
 }
 
 /** Parses the roster as a table. Returns null for a plain list, unless the teacher has specified name columns or a header. */
 export function rosterTable(text: string, layout: RosterLayout = {}): RosterTable | null {
-  const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
-  return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
+  const isForced = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
+  return isForced || isTable(cleaned(text), readTable(cleaned(text)))
+    ? asTable(text, layout)
+    : null;
 }
 
 /** Reads any roster as a table, even one that looks like a list. */
 export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout): RosterTable {
-  const rows = readTable(visible(text));
+  const rows = readTable(cleaned(text));
   const known = headerOf(rows);
   const found = known ?? guessHeader(rows) ?? (hasHeader ? (rows[0] ?? null) : null);
   const table = peopleTableOf(rows, hasHeader === false ? null : found);
@@ -137,15 +139,15 @@ export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout):
     : nameColumnsOf(table, width);
   const people = peopleOf(table, names);
   const counted = new Set(withoutEchoes(people, table.header, names).filter(isStudent));
-  const students = byPerson([...counted]).map((own): Student => {
-    const [{ person, aliases, cells }] = own;
+  const students = byPerson([...counted]).map((ownRows): Student => {
+    const [{ person, aliases, cells }] = ownRows;
     return {
       ...person,
       name: person.name || person.email,
       aliases,
-      ids: own.flatMap(({ ids }) => ids),
-      rows: own,
-      isRepeated: own.length > 1,
+      ids: ownRows.flatMap(({ ids }) => ids),
+      rows: ownRows,
+      isRepeated: ownRows.length > 1,
       columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
     };
   });
@@ -161,7 +163,7 @@ export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout):
 }
 
 /** Parses a plain list of people. A comma separates entries only after an email address, since names may contain commas. */
-function listed(text: string): Student[] {
+function parseList(text: string): Student[] {
   const isOneLine = !text.trim().includes('\n');
   return text.split(isOneLine ? /;|(?<=@\S{1,200}>),/ : /\n|(?<=@\S{1,200}>)[;,]/).map((item) => {
     const email = /<(\S+@\S+)>/.exec(item)?.[1] ?? '';
@@ -302,10 +304,10 @@ export class Roster {
       .filter(({ name }) => name === person.name)
       .map(identifiersOf);
     if (others.length === 0) return student;
-    const mark = identifiersOf(person).find((each) =>
-      others.every((marks) => !marks.includes(each)),
+    const detail = identifiersOf(person).find((each) =>
+      others.every((details) => !details.includes(each)),
     );
-    return mark === undefined ? student : `${person.name} (${mark})`;
+    return detail === undefined ? student : `${person.name} (${detail})`;
   }
 
   /** Finds a student by email address, or by name and ID together. */
@@ -355,7 +357,7 @@ const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/(?:\
 export function nameOfLocation({ path, place }: Location): string {
   const parts = path.split('/').filter((part) => part !== '');
   const stem = stemOf(parts.at(-1) ?? '');
-  const isAnybodys = /^(?:online ?text|text|link|run|hand-?in|submission|index)$/i.test(stem);
-  const name = isAnybodys ? (parts.at(-2) ?? stem) : stem;
+  const isGeneric = /^(?:online ?text|text|link|run|hand-?in|submission|index)$/i.test(stem);
+  const name = isGeneric ? (parts.at(-2) ?? stem) : stem;
   return inEnglish(() => locationWords({ path: name || path, place }));
 }

@@ -40,10 +40,10 @@ export function withWork(
 ): ScoreSheet {
   const before = sheet.standings[key];
   const saved = sheet.work.tasks[key];
-  const hasMoved =
+  const isOtherRevision =
     saved?.kind === 'lesson' && work.kind === 'lesson' && saved.revision !== work.revision;
   // Work on an experiment or puzzle is cumulative, so the new version always replaces the saved one.
-  const replaces = hasMoved || saved?.kind === 'experiment' || saved?.kind === 'puzzle';
+  const replaces = isOtherRevision || saved?.kind === 'experiment' || saved?.kind === 'puzzle';
   if (before !== undefined && before[0] > progress[0] && !replaces) return sheet;
   return {
     ...sheet,
@@ -53,9 +53,8 @@ export function withWork(
 }
 
 /**
- * Adapts a stored score sheet to the current assignment, keeping all work. If the scoring of predictions has changed,
- * lessons keep only the credit earned just for answering. The page restores credit for correct answers after playing the
- * lesson.
+ * Adapts a stored sheet to the current assignment, keeping all work. If predictions are now scored differently, lessons
+ * keep only the credit for answering, until the page plays them and restores the credit for correct answers.
  */
 export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreSheet {
   const { work, earlierScore } = sheet;
@@ -121,15 +120,15 @@ export function readSheet(data: unknown): ScoreSheet | null {
   };
 }
 
-/** Packs a score sheet into at most `longest` characters by dropping work, longest runs first. Progress is never dropped. */
-export function packSheet(sheet: ScoreSheet, longest: number): string {
+/** Packs a sheet into at most `maxLength` characters by dropping work, longest runs first. Progress is never dropped. */
+export function packSheet(sheet: ScoreSheet, maxLength: number): string {
   const size = (work: TaskWork) =>
     canonicalJson(work).length + (work.kind === 'challenge' ? 1e9 : 0);
   const saved = Object.entries(sheet.work.tasks).toSorted(([, a], [, b]) => size(a) - size(b));
   for (; ; saved.pop()) {
     const work = { ...sheet.work, tasks: Object.fromEntries(saved) };
     const packed = writeBody(writeSheet({ ...sheet, work }));
-    if (packed.length <= longest || saved.length === 0) return packed;
+    if (packed.length <= maxLength || saved.length === 0) return packed;
   }
 }
 
@@ -138,9 +137,9 @@ export function unpackSheet(packed: string, local: ScoreSheet | null): ScoreShee
   const read = readBody(packed, 'sheet');
   const sheet = read.ok ? readSheet(read.content) : null;
   if (sheet === null || local === null) return sheet;
-  const left = Object.entries(local.work.tasks).filter(
+  const restorable = Object.entries(local.work.tasks).filter(
     ([key]) => key in sheet.standings && local.standings[key]?.[0] === sheet.standings[key]?.[0],
   );
-  const tasks = { ...Object.fromEntries(left), ...sheet.work.tasks };
+  const tasks = { ...Object.fromEntries(restorable), ...sheet.work.tasks };
   return { ...sheet, work: { ...sheet.work, tasks } };
 }

@@ -89,7 +89,6 @@ function responseCells(row: GradeRow, task: Task): string[] {
   return [guessWords(experiment, guess), optionWords(experiment, answer)];
 }
 
-/** A student's earned and possible points. */
 export function pointsIn({ cells }: GradeRow): [earned: number, possible: number] {
   const earned = cells.reduce((sum, cell) => sum + pointsOf(cell.task) * creditIn(cell), 0);
   const possible = cells.reduce((sum, { task }) => sum + pointsOf(task), 0);
@@ -112,10 +111,10 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
   ];
   const isWeighted = revisions.some(hasPoints);
   // Leave the cells empty for a task that is not in the student's revision, so that it is not mistaken for a zero.
-  const markCells = (cell: GradeCell | undefined): string[] =>
+  const gradeCells = (cell: GradeCell | undefined): string[] =>
     cell === undefined ? ['', ''] : [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
-  const listed = [...roster.students.values()].find((student) => student.columns?.length);
-  const headings = listed?.columns?.map(([heading]) => heading) ?? [];
+  const withColumns = [...roster.students.values()].find((student) => student.columns?.length);
+  const headings = withColumns?.columns?.map(([heading]) => heading) ?? [];
   const rosterCells = ({ name, unknown }: GradeRow): string[] => {
     const student = unknown === null ? roster.students.get(name) : undefined;
     return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
@@ -129,7 +128,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     row.name,
     `${solvedIn(row)}`,
     `${scoreIn(row)}`,
-    ...tasks.flatMap((task) => markCells(cellFor(row, task))),
+    ...tasks.flatMap((task) => gradeCells(cellFor(row, task))),
     paragraph([rowNote(row, short) || null, labelNote(row)]),
     row.entries.map(locationWords).join('; '),
     ...tasks.flatMap((task) => responseCells(row, task)),
@@ -150,7 +149,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     ...(isWeighted ? ['points', 'points possible'] : []),
     ...revisionHeading(book),
   ];
-  for (const heading of headings) columns.push(freeHeading(heading, columns));
+  for (const heading of headings) columns.push(uniqueHeading(heading, columns));
   return writeSpreadsheet(
     [columns, ...inEnglish(() => [...rows, ...waiting].map(lineOf))],
     separator,
@@ -159,10 +158,10 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
 
 // Renames a roster heading that clashes with another.
 // Untranslated: programs find the columns by these names.
-function freeHeading(heading: string, taken: readonly string[]): string {
-  let free = taken.includes(heading) ? `${heading} (roster)` : heading;
-  for (let n = 2; taken.includes(free); n++) free = `${heading} (roster ${n})`;
-  return free;
+function uniqueHeading(heading: string, taken: readonly string[]): string {
+  let unique = taken.includes(heading) ? `${heading} (roster)` : heading;
+  for (let n = 2; taken.includes(unique); n++) unique = `${heading} (roster ${n})`;
+  return unique;
 }
 
 /** A student's name, plus an email address or ID if the name is shared. */
@@ -228,7 +227,7 @@ export const handInsIn = (rows: readonly GradeRow[]): number =>
 export const handInCount = ({ rows, waiting }: Gradebook): number =>
   handInsIn([...rows, ...waiting]);
 
-/** Lists students who submitted nothing, except those whose name is on a submission that the teacher has yet to assign. */
+/** Lists students who submitted nothing, unless their name is on a submission that the teacher has yet to assign. */
 export function withoutHandIn({ rows, waiting }: Gradebook): string[] {
   const undecided = new Set(waiting.flatMap(({ unknown }) => unknown?.namesakes ?? []));
   return rows

@@ -6,7 +6,7 @@ import type { GradeCell, GradeRow } from './gradebook.ts';
 import type { WordedQuestion } from './work-grader.ts';
 import { cellFor } from './tables.ts';
 
-/** An answer is the id of an option, or null for “Show me the answer”. */
+/** The id of an option, or null for “Show me the answer”. */
 export type ChosenOption = string | null;
 
 export interface TallyLine {

@@ -17,14 +17,13 @@ import { exerciseOfTask, exerciseFileOf } from './custom-rule.ts';
 import { judgeRule } from '../exercises/referee.ts';
 
 export function judgesOf(build: string, onYield: YieldHook = () => undefined): TaskJudges {
-  // Students with the same seed share a grader, which plays the script only once. Only each challenge's latest grader is
-  // cached.
+  // Caches each challenge's latest grader, so that students with the same seed share one run of the script.
   const latest = new Map<string, { readonly json: string; readonly grader: Grader }>();
   return {
     run(scene, moment) {
       const json = JSON.stringify(scene);
-      const known = latest.get(scene.id);
-      const grader = known?.json === json ? known.grader : new Grader(scene, build);
+      const cached = latest.get(scene.id);
+      const grader = cached?.json === json ? cached.grader : new Grader(scene, build);
       latest.set(scene.id, { json, grader });
       return grader.grade(moment, onYield);
     },
@@ -59,6 +58,6 @@ export async function checkTask(
     exerciseFileOf(task.own.file ?? task.own.forStudents),
     exerciseOfTask(task),
   );
-  const wrong = checks.filter(({ ok }) => !ok);
-  return wrong.length > 0 ? wrong : [{ ok: true, says: t('your answer passes the referee') }];
+  const failed = checks.filter(({ ok }) => !ok);
+  return failed.length > 0 ? failed : [{ ok: true, says: t('your answer passes the referee') }];
 }

@@ -92,9 +92,9 @@ export const wordedQuestions = (
   played.flatMap(({ id, right, bound }) => {
     const ask = scene.script.find((step) => step.id === id)?.ask ?? null;
     if (ask === null) return [];
-    const say = sceneTextRenderer(scene, bound);
-    const options = ask.options.map((option) => ({ id: option.id, text: say(option.text) }));
-    return [{ id, text: say(ask.question), options, right }];
+    const render = sceneTextRenderer(scene, bound);
+    const options = ask.options.map((option) => ({ id: option.id, text: render(option.text) }));
+    return [{ id, text: render(ask.question), options, right }];
   });
 
 export function questionOf({ id, experiment }: ExperimentTask): WordedQuestion {
@@ -106,7 +106,7 @@ export function questionOf({ id, experiment }: ExperimentTask): WordedQuestion {
  * Returns the challenge revisions to replay a run against: just the one that the run names, if known. Otherwise all are
  * tried newest first, or oldest first if the run predates revisions.
  */
-function inOrderOfTrial(
+function revisionsToTry(
   revisions: readonly Scene[],
   { revision, moment }: RunWork,
 ): readonly Scene[] {
@@ -169,8 +169,7 @@ export class WorkGrader {
       marks.push([keyOf(task), mark]);
     }
     if (assignment !== null) return Object.fromEntries(marks);
-    // A standalone run may have been graded against several tasks. Credit it to only one, preferably a task that it
-    // matches.
+    // A standalone run may have been graded against several tasks. Credit it to only one, preferably one that it fits.
     const fitting = marks.filter(([, mark]) => fits(mark));
     return Object.fromEntries([...fitting, ...marks].slice(0, 1));
   }
@@ -205,7 +204,7 @@ export class WorkGrader {
     if (task.seed === 'name' && seed !== seedFor(this.assignment, task, by))
       return { kind: 'other-seed', seed, isOutside: seed === task.scene.seed, author: null };
     let first: Diagnosis | undefined;
-    for (const revision of inOrderOfTrial(revisionsOf(task, this.library), work)) {
+    for (const revision of revisionsToTry(revisionsOf(task, this.library), work)) {
       const scene = seededScene(this.assignment, task, by, revision);
       const { result, attempt, run } = await this.#judges.run(scene, moment);
       const mark = { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
@@ -226,10 +225,7 @@ export class WorkGrader {
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  /**
-   * Checks the step order and the fix with separate cache entries. Only fixes are slow to check, and a class submits far
-   * fewer distinct fixes than orders.
-   */
+  /** Caches the order and the fix separately: only fixes are slow to check, and far fewer of them are distinct. */
   async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
     const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
     const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });

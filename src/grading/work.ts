@@ -96,7 +96,7 @@ export const writeWork = (work: StudentWork): string => canonicalJson(workData(w
 export function writeWorkLink(work: StudentWork): Read<{ readonly rest: string }> {
   const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
-    (sign) => `%${sign.charCodeAt(0).toString(16)}`,
+    (char) => `%${char.charCodeAt(0).toString(16)}`,
   );
   const rest = `?by=${by}${WORK_MARK}${writeBody(writeWork(work))}`;
   return rest.length <= SHARED_LINK_MAX

@@ -69,16 +69,16 @@ export function beginLine(
   return actWithNotes(lab, action, read, allowance).then(answered);
 }
 
-type ActionNow = Exclude<LineAction, { type: 'wait' | 'until' | 'settle' | 'step' }>;
+type InstantAction = Exclude<LineAction, { type: 'wait' | 'until' | 'settle' | 'step' }>;
 
 async function actWithNotes(
   lab: LabCore,
-  action: ActionNow,
+  action: InstantAction,
   { background, warning }: ReturnType<typeof readLine> & { ok: true },
   allowance?: Allowance,
 ): Promise<RunAnswer> {
-  const noted = action.type === 'command' && action.note;
-  const note = typeof noted === 'function' ? await noted(lab.world) : noted;
+  const source = action.type === 'command' && action.note;
+  const note = typeof source === 'function' ? await source(lab.world) : source;
   const answer = await act(lab, action, allowance);
   if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
   const warned = { ...answer, ...(warning && { warning }) };
@@ -86,25 +86,18 @@ async function actWithNotes(
   return { ...warned, ...(background && { background }), ...(note && { note }) };
 }
 
-async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Promise<RunAnswer> {
+async function act(lab: LabCore, action: InstantAction, allowance?: Allowance): Promise<RunAnswer> {
   const at = lab.now();
   switch (action.type) {
     case 'nothing':
       return { ok: true, kind: 'nothing', at };
-    case 'help':
-      return {
-        ok: true,
-        kind: 'text',
-        text: helpText(action.word, lab.world),
-        at,
-        look: { type: 'help', word: action.word },
-      };
+    case 'help': {
+      const look = { type: 'help', word: action.word } as const;
+      return { ok: true, kind: 'text', text: helpText(action.word, lab.world), at, look };
+    }
     case 'look': {
-      const text = await action.tell({
-        world: lab.world,
-        records: lab.journal,
-        edition: lab.edition,
-      });
+      const { world, journal: records, edition } = lab;
+      const text = await action.tell({ world, records, edition });
       return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
     }
     case 'why':
@@ -124,11 +117,11 @@ async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Prom
           );
     case 'link': {
       const past = action.at;
-      const made =
+      const link =
         past === null ? linkToNow(lab) : await linkToPast(lab, { at: past, records: null });
-      if (!made.ok) return lineRefused(made, lab.now());
-      const { fragment } = made;
-      return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: lab.now() };
+      if (!link.ok) return lineRefused(link, lab.now());
+      const { fragment } = link;
+      return { ok: true, kind: 'link', fragment, moment: link.at / 1000, at: lab.now() };
     }
     case 'try':
       return runTry(lab, action.request, allowance);

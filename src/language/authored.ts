@@ -11,7 +11,7 @@ type Translations = { readonly [language: string]: string };
 
 const baseOf = (code: string): string => code.split('-')[0] ?? code;
 
-/** Sort the language codes as shared links do, so that a link and its file fall back to the same language. */
+/** Sorted as in shared links, so that a link and its file fall back to the same language. */
 const codesOf = (text: LocalizedText): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 
@@ -62,7 +62,6 @@ export function trimmed(text: LocalizedText): LocalizedText | null {
   return filled.length === 0 ? null : Object.fromEntries(filled);
 }
 
-/** Checks whether a stored value is a `LocalizedText`. */
 export const isText = (data: unknown): data is LocalizedText =>
   typeof data === 'string' ||
   (typeof data === 'object' &&

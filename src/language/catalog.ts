@@ -21,8 +21,8 @@ export interface Translations {
 }
 
 /**
- * Hashes English text to a key of about eight characters, enough to make collisions unlikely among tens of thousands of
- * texts. `owner` is empty for UI messages.
+ * Hashes English text to about eight characters, so that collisions are unlikely among tens of thousands of texts.
+ * `owner` is empty for UI messages.
  */
 function keyOf(owner: string, english: string): string {
   const hash = newHash();

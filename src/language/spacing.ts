@@ -107,13 +107,13 @@ export function withSpacing(plain: IntlMessageFormat): Formatter {
   const gapped = new IntlMessageFormat(withGaps(plain.getAst()), locale, FORMATS);
   return {
     format(values = {}) {
-      const waiting: Record<string, unknown> = { [GAP_NAME]: GAP };
+      const deferred: Record<string, unknown> = { [GAP_NAME]: GAP };
       for (const [name, value] of Object.entries(values))
-        waiting[name] =
+        deferred[name] =
           typeof value === 'function'
             ? (chunks: unknown[]) => new Tagged(value as Tag, chunks)
             : value;
-      const chunks = gapped.formatToParts<unknown>(waiting).map(({ value }) => value);
+      const chunks = gapped.formatToParts<unknown>(deferred).map(({ value }) => value);
       const pieces = filled(chunks, spacesOf(chunks));
       const [only = ''] = pieces;
       return pieces.length <= 1 && typeof only === 'string' ? only : pieces;

@@ -13,9 +13,9 @@ const ADVANCES = (
   .split(' ')
   .map(Number);
 
-/** The estimated width of a character that is not in the table. */
-const OTHER = 70;
-const SQUARE = 100;
+/** For a character that is not in the table. */
+const DEFAULT_ADVANCE = 70;
+const WIDE_ADVANCE = 100;
 const CODE_LETTER = 60;
 /** Widths of punctuation common in diagrams. They apply to Chinese text too, because Inter is first in the font stack. */
 const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
@@ -41,8 +41,8 @@ function advanceBeyondTable(char: string, font: FontKind): number {
     measured[font].set(char, advance);
     return advance;
   }
-  if (WIDE.test(char)) return SQUARE;
-  return font === 'text' ? (SPECIAL[char] ?? OTHER) : CODE_LETTER * char.length;
+  if (WIDE.test(char)) return WIDE_ADVANCE;
+  return font === 'text' ? (SPECIAL[char] ?? DEFAULT_ADVANCE) : CODE_LETTER * char.length;
 }
 
 /** Returns the width of `text` in pixels at font size `size`. Bold is a few percent wider. */

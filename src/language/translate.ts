@@ -75,12 +75,12 @@ export const languageNow = (): Language => current.language;
 
 /** Runs the synchronous `write` in English regardless of the UI language, for text that is stored or read by programs. */
 export function inEnglish<Result>(write: () => Result): Result {
-  const chosen = current;
+  const previous = current;
   current = english;
   try {
     return write();
   } finally {
-    current = chosen;
+    current = previous;
   }
 }
 
@@ -96,8 +96,8 @@ export function perLanguage<Result extends object>(build: () => Result): () => R
 
 function parsed(message: string, hasTags: boolean): Formatter {
   const cache = hasTags ? current.tagged : current.plain;
-  const known = cache.get(message);
-  if (known !== undefined) return known;
+  const cached = cache.get(message);
+  if (cached !== undefined) return cached;
   const { locale, translate, refine } = current.language;
   const translation = translate(message, hasTags);
   const plain = new IntlMessageFormat(

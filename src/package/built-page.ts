@@ -1,5 +1,4 @@
-// Locates the built web app. An installed package includes it. In a source checkout, it is rebuilt if any source has
-// changed.
+// Locates the built web app. An installed package includes it, and a source checkout rebuilds it after any change.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

@@ -44,11 +44,11 @@ export class DemoCursor {
     await this.#approach(stage, handle, pace);
     const { x, y } = await centerOf(handle);
     const from = y - (await top());
-    const by = (await centerOf(target)).y - y;
+    const distance = (await centerOf(target)).y - y;
     await mouse.move(x, y);
     await mouse.down();
-    for (const part of partsOf(DRAG_FRAMES / pace)) {
-      this.#at = { x, y: (await top()) + from + by * ease(part) };
+    for (const progress of progressOf(DRAG_FRAMES / pace)) {
+      this.#at = { x, y: (await top()) + from + distance * ease(progress) };
       await mouse.move(x, this.#at.y);
       await stage.cursor(this.#at, 0.6);
       await stage.remote('settle');
@@ -61,25 +61,25 @@ export class DemoCursor {
 
   async #approach(stage: DemoStage, locator: Locator, pace: number): Promise<void> {
     const from = this.#at ?? (await centerOf(stage.page.locator('iframe')));
-    for (const part of partsOf(GLIDE_FRAMES / pace)) {
+    for (const progress of progressOf(GLIDE_FRAMES / pace)) {
       // Measure the target on every frame, because it may be moving.
       const to = await centerOf(locator);
-      const eased = ease(part);
+      const eased = ease(progress);
       this.#at = { x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
       await stage.cursor(this.#at);
       await this.#take.frame(stage);
     }
-    for (const part of partsOf(PRESS_FRAMES / pace)) {
-      await stage.cursor(this.#at, part);
+    for (const progress of progressOf(PRESS_FRAMES / pace)) {
+      await stage.cursor(this.#at, progress);
       await this.#take.frame(stage);
     }
   }
 }
 
-const ease = (part: number): number => part * part * (3 - 2 * part);
+const ease = (progress: number): number => progress * progress * (3 - 2 * progress);
 
 /** Returns the progress fraction for each frame of an animation, ending at 1. */
-function partsOf(frames: number): number[] {
+function progressOf(frames: number): number[] {
   const length = Math.ceil(frames);
   return Array.from({ length }, (_, i) => (i + 1) / length);
 }

@@ -6,7 +6,7 @@ import type { Page } from 'playwright';
 import { isLink } from '../lab/recording/is-link.ts';
 
 /** The default engine version for `exact` (reproducible) demos. Older demo scripts rely on it, so it must never change. */
-const UNNAMED_EDITION = 4;
+const DEFAULT_EDITION = 4;
 
 export function demoUrlOf(loom: string, query: string, exact: boolean, edition?: number): URL {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
@@ -31,7 +31,7 @@ export function demoUrlOf(loom: string, query: string, exact: boolean, edition?:
     );
   if (edition !== undefined) searchParams.set('edition', String(edition));
   else if (exact && !searchParams.has('edition') && opensCluster(address))
-    searchParams.set('edition', String(UNNAMED_EDITION));
+    searchParams.set('edition', String(DEFAULT_EDITION));
   return address;
 }
 

@@ -60,7 +60,7 @@ export class Demo {
   readonly #take: Take;
   readonly #cursor: DemoCursor;
   #opened: DemoStage | null = null;
-  #isUnseen = false;
+  #isOffCamera = false;
   #isPointing = false;
   #hasHeadlines = false;
   #lastGist = '';
@@ -113,7 +113,7 @@ export class Demo {
 
   /** Runs a console line, such as `kill s1`. Throws if Loom refuses it. */
   async run(line: string): Promise<Extract<RunAnswer, { ok: true }>> {
-    needText('run', line, 'kill s1');
+    requireText('run', line, 'kill s1');
     await this.#endCaption();
     const answer = await this.loom.evaluate((text) => window.lab.run(text), line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -122,10 +122,10 @@ export class Demo {
 
   /** Plays until the condition is true. An exact demo stops at that event, and measures the timeout in virtual time. */
   async see(condition: string, { seconds = 60 }: { seconds?: number } = {}): Promise<void> {
-    needText('see', condition, 'locks().length == 2');
-    const isVirtual = this.#isExact || this.#isUnseen;
+    requireText('see', condition, 'locks().length == 2');
+    const isVirtual = this.#isExact || this.#isOffCamera;
     const answer = await (isVirtual
-      ? this.#reach(condition, seconds * 1000)
+      ? this.#advanceTo(condition, seconds * 1000)
       : this.#poll(condition, seconds * 1000));
     if (answer.met) return;
     if (answer.kind !== 'timed-out') throw new Error(`${condition}: ${answer.why}`);
@@ -137,14 +137,14 @@ export class Demo {
   /** Plays this much virtual time, such as `'1.5s'`. Only available in an exact demo. */
   async wait(duration: string): Promise<void> {
     if (!this.#isExact) throw new Error('wait needs open(query, { exact: true }). Use rest.');
-    const answer = typeof duration === 'string' ? await this.#reach('false', duration) : null;
+    const answer = typeof duration === 'string' ? await this.#advanceTo('false', duration) : null;
     if (answer?.met !== false || answer.kind !== 'timed-out')
       throw new Error(`Cannot wait ${duration}. Give a duration of at most a day, such as '1.5s'.`);
   }
 
   /** Shows a transaction schedule such as `r1(x) w2(x) c1 c2`, by default in the current mode. Throws if it is invalid. */
   async schedule(text: string, { mode }: { mode?: Mode } = {}): Promise<void> {
-    needText('schedule', text, 'r1(x) w2(x) c1 c2');
+    requireText('schedule', text, 'r1(x) w2(x) c1 c2');
     await this.#endCaption();
     throwIf(await this.#stage.remote('schedule', text, mode));
   }
@@ -190,11 +190,9 @@ export class Demo {
 
   /** Shows a sentence below the picture, and waits long enough for viewers to read it. */
   async say(words: string): Promise<void> {
-    if (this.#isUnseen) return;
-    if (
-      this.#hasHeadlines &&
-      (await this.loom.locator('.present-words, .schedule-wall').count()) === 0
-    )
+    if (this.#isOffCamera) return;
+    const largeType = this.loom.locator('.present-words, .schedule-wall');
+    if (this.#hasHeadlines && (await largeType.count()) === 0)
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
@@ -204,7 +202,7 @@ export class Demo {
 
   /** Shows a title card over the whole picture. In a video, it starts a chapter. */
   async chapter(title: string): Promise<void> {
-    if (this.#isUnseen) return;
+    if (this.#isOffCamera) return;
     await this.#endCaption();
     await this.point();
     this.chapters.push({ at: this.#take.now(), title });
@@ -217,7 +215,7 @@ export class Demo {
   /** Pauses the script. Virtual time stops in an exact demo, and otherwise keeps running. A higher pace shortens the pause. */
   async rest(seconds: number): Promise<void> {
     if (this.#isExact) await this.#stage.remote('settle');
-    if (!this.#isUnseen) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
+    if (!this.#isOffCamera) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
   }
 
   /** Highlights entities such as `store:s1` or `key:ann`, until the next `point`, chapter or step. */
@@ -242,14 +240,14 @@ export class Demo {
 
   /** Runs `setup` at full speed, and hides it from viewers. */
   async unseen(setup: () => Promise<unknown>): Promise<void> {
-    if (this.#isUnseen) return void (await setup());
+    if (this.#isOffCamera) return void (await setup());
     await this.#take.skip(async () => {
       await this.#opened?.hide(true);
-      this.#isUnseen = true;
+      this.#isOffCamera = true;
       try {
         await setup();
       } finally {
-        this.#isUnseen = false;
+        this.#isOffCamera = false;
         await this.#opened?.hide(false);
       }
     });
@@ -265,25 +263,25 @@ export class Demo {
 
   /** Plays the lesson's next step. A question is shown, and then answered with "I don't know". */
   async next(): Promise<void> {
-    let place = await this.#standing();
+    let place = await this.#awaitPause();
     const { done, steps } = place;
     // Outside presentation mode, a schedule shows all of its steps at once, so there is no next step.
     if (steps === 0) return;
     if (done === steps) throw new Error('The scene is at its last step.');
     await this.point();
     while (place.done <= done) {
-      if (place.asking) await (this.#isExact ? this.#read() : this.rest(QUESTION_SECONDS));
+      if (place.asking) await (this.#isExact ? this.#pauseToRead() : this.rest(QUESTION_SECONDS));
       await this.#endCaption();
       await this.#stage.remote('onward');
-      place = await this.#standing();
+      place = await this.#awaitPause();
     }
   }
 
   /** Plays all remaining steps of the lesson. An exact demo leaves time to read each of them. */
   async toTheEnd(): Promise<void> {
     for (;;) {
-      const { done, steps, asking } = await this.#standing();
-      if (this.#isExact && !asking) await this.#read();
+      const { done, steps, asking } = await this.#awaitPause();
+      if (this.#isExact && !asking) await this.#pauseToRead();
       if (done === steps) return;
       await this.next();
     }
@@ -299,7 +297,7 @@ export class Demo {
 
   /** The current value of an expression, such as `leader('r1')`. */
   async value(expression: string): Promise<unknown> {
-    needText('value', expression, 'leader()');
+    requireText('value', expression, 'leader()');
     const found = await this.#stage.remote('evaluate', expression);
     if (!found.ok) throw new Error(`${expression}: ${found.reason}`);
     return found.value;
@@ -323,7 +321,7 @@ export class Demo {
   }
 
   get #isHurried(): boolean {
-    return this.#isUnseen || this.#pace === Infinity;
+    return this.#isOffCamera || this.#pace === Infinity;
   }
 
   async #clickOnOrdinaryPage(name: string): Promise<void> {
@@ -336,7 +334,7 @@ export class Demo {
   }
 
   /** Advances time to the exact event that makes the condition true. */
-  async #reach(condition: string, within: number | string): Promise<UntilAnswer> {
+  async #advanceTo(condition: string, within: number | string): Promise<UntilAnswer> {
     await this.#endCaption();
     await this.#stage.remote('aim', condition, within);
     await this.#play();
@@ -374,9 +372,9 @@ export class Demo {
   /** Polls the condition for up to this many real milliseconds while the page runs on its own. */
   async #poll(condition: string, ms: number): Promise<UntilAnswer> {
     const end = Date.now() + ms;
-    const look = (text: string): Promise<UntilAnswer> => window.lab.until(text, { within: 0 });
+    const check = (text: string): Promise<UntilAnswer> => window.lab.until(text, { within: 0 });
     for (;;) {
-      const answer = await this.loom.evaluate(look, condition);
+      const answer = await this.loom.evaluate(check, condition);
       if (answer.met || answer.kind !== 'timed-out' || Date.now() > end) return answer;
       await this.page.waitForTimeout(POLL_MS);
     }
@@ -406,7 +404,7 @@ export class Demo {
   }
 
   /** Pauses long enough to read the lesson's text, and adds that text to the subtitles. */
-  async #read(): Promise<void> {
+  async #pauseToRead(): Promise<void> {
     if (this.#isHurried) return;
     await this.#endCaption();
     await this.#stage.remote('settle');
@@ -416,7 +414,7 @@ export class Demo {
   }
 
   async #openScene(): Promise<void> {
-    await this.#standing();
+    await this.#awaitPause();
     if (this.#pace !== Infinity || this.#isExact) return;
     await this.loom.evaluate(async () => {
       await window.lab.play('max');
@@ -425,7 +423,7 @@ export class Demo {
   }
 
   /** Plays until the lesson is between two steps. */
-  async #standing(): Promise<RemoteSceneStatus> {
+  async #awaitPause(): Promise<RemoteSceneStatus> {
     for (;;) {
       const place = await this.#stage.remote('scene');
       if (place === null) {
@@ -436,13 +434,13 @@ export class Demo {
       throwIf(place.failure);
       if (!place.busy) return place;
       // Do not advance time before the first step, because a lesson reaches it on its own.
-      if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
+      if (place.done > 0 && (this.#isExact || this.#isOffCamera)) await this.#play();
       await this.page.waitForTimeout(POLL_MS);
     }
   }
 }
 
-function needText(method: string, given: unknown, example: string): void {
+function requireText(method: string, given: unknown, example: string): void {
   if (typeof given !== 'string')
     throw new TypeError(`${method} needs a string. Try demo.${method}('${example}').`);
 }

@@ -20,13 +20,9 @@ export async function findChromium({ headless = true } = {}) {
   const named = process.env['LOOM_CHROMIUM'];
   if (named) return existsSync(named) ? named : null;
   const { chromium } = await import('playwright');
-  return (
-    [
-      chromium.executablePath(),
-      ...onPath(headless ? [SHELL, ...NAMES] : NAMES),
-      ...usualPlaces(),
-    ].find((path) => path && existsSync(path)) ?? null
-  );
+  const names = headless ? [SHELL, ...NAMES] : NAMES;
+  const candidates = [chromium.executablePath(), ...onPath(names), ...usualPlaces()];
+  return candidates.find((path) => path && existsSync(path)) ?? null;
 }
 
 /** @param {string[]} names */

@@ -40,7 +40,7 @@ export interface MeasuredOdds {
   readonly svg: string;
 }
 
-async function published(odds: Odds): Promise<MeasuredOdds> {
+async function toMeasuredOdds(odds: Odds): Promise<MeasuredOdds> {
   const { headline, paragraphs } = oddsAnswerOf(odds);
   const other = oppositeRun(odds);
   return {
@@ -66,7 +66,7 @@ async function published(odds: Odds): Promise<MeasuredOdds> {
  */
 export async function measureOdds(recording: string, options: OddsOptions): Promise<MeasuredOdds> {
   const example = "Try measureOdds(lab.export(), { outcome: 'split-vote' }).";
-  const { outcome, runs: asked, ...others } = { ...options };
+  const { outcome, runs: requested, ...others } = { ...options };
   const [unknown] = Object.keys(others);
   if (unknown !== undefined)
     throw new TypeError(`measureOdds has no option \`${unknown}\`. ${example}`);
@@ -75,8 +75,8 @@ export async function measureOdds(recording: string, options: OddsOptions): Prom
   const read = readRecording(recording);
   const surveyed = read.ok ? await scanRun({ recording: read.recording, outcome }) : read;
   if (!surveyed.ok) throw new TypeError(surveyed.reason);
-  const runs = asked ?? usualRuns(surveyed.survey);
+  const runs = requested ?? usualRuns(surveyed.survey);
   const problem = runsProblem(runs, surveyed.survey);
   if (problem !== null) throw new TypeError(`runs: ${problem}`);
-  return published(await searchOdds(surveyed.survey, { threads: THIS_THREAD, runs }));
+  return toMeasuredOdds(await searchOdds(surveyed.survey, { threads: THIS_THREAD, runs }));
 }

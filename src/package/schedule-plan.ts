@@ -13,6 +13,7 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import { MODES } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { ScheduleRefused } from './schedule-types.ts';
+import { isRecord } from '../base/plain.ts';
 
 export interface ReadPlan {
   readonly ok: true;
@@ -32,16 +33,14 @@ export function readPlan(
   extra: readonly string[] = [],
 ): ReadPlan | ScheduleRefused {
   if (typeof source !== 'string') return refused(`The schedule must be a string. ${EXAMPLE}`);
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
-    return refused(`The options must be an object. ${EXAMPLE}`);
+  if (!isRecord(options)) return refused(`The options must be an object. ${EXAMPLE}`);
   const known = ['mode', 'edition', 'without', ...extra];
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined)
     return refused(
       `There is no option \`${unknown}\`. ${suggestion(closestWord(unknown, known), known)}`,
     );
-  const given = options as Record<string, unknown>;
-  const { mode: named = 'optimistic', edition = NEWEST_EDITION, without: rule } = given;
+  const { mode: named = 'optimistic', edition = NEWEST_EDITION, without: rule } = options;
   const mode = MODES.find((each) => each === named);
   if (mode === undefined) return refused(`mode: There is no such mode. ${suggestion(null, MODES)}`);
   if (typeof edition !== 'number') return refused('edition: It must be a number, such as 1.');
@@ -53,7 +52,7 @@ export function readPlan(
   const read = readSource(source);
   if (!read.ok) return read;
   const { schedule } = read;
-  const { transaction = busiestWriter(schedule) } = given;
+  const { transaction = busiestWriter(schedule) } = options;
   const txn = txnsOf(schedule).find((each) => each === transaction);
   if (txn === undefined)
     return refused(

@@ -27,7 +27,7 @@ import type {
 const valuesOf = (pairs: readonly ReadPair[]): ScheduleResults['end'] =>
   Object.fromEntries(pairs.map(([key, value]) => [textOf(key), value && textOf(value)]));
 
-const played = ({ schedule, mode }: RunPlan, runs: readonly Pick<OrderResult, 'broken'>[]) => ({
+const common = ({ schedule, mode }: RunPlan, runs: readonly Pick<OrderResult, 'broken'>[]) => ({
   ok: true as const,
   schedule: printSchedule(schedule),
   mode,
@@ -57,7 +57,7 @@ export async function scheduleResults(plan: RunPlan): Promise<ScheduleResults> {
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
   const test = testConflicts(plan.schedule);
   return {
-    ...played(plan, [picture]),
+    ...common(plan, [picture]),
     outcome,
     transactions,
     reads: txns.map((txn) => readsOf(player, txn)),
@@ -95,7 +95,7 @@ export async function orderResults(
     outcome: must(results.get(order), 'an order’s result').outcome,
   }));
   const counts = countOutcomes(orders.map(({ outcome }) => outcome));
-  return { ...played(plan, [...results.values()]), counts, total, isSample, orders };
+  return { ...common(plan, [...results.values()]), counts, total, isSample, orders };
 }
 
 export async function crashResults(
@@ -121,5 +121,5 @@ export async function crashResults(
   );
   const runs = grid.squares.flat().filter((square) => square !== undefined);
   const transaction = nameOfTxn(txn);
-  return { ...played(plan, runs), transaction, counts, crashes, table: crashTable(grid) };
+  return { ...common(plan, runs), transaction, counts, crashes, table: crashTable(grid) };
 }

@@ -41,7 +41,7 @@ export async function serveFolder(
 ): Promise<Served> {
   const compress = compression();
   // With `dev`, sirv checks the disk on each request, so a new build or lesson is served without a restart.
-  const files = sirv(folder, { dev: true, etag: true, brotli: true, setHeaders: keepHashedFiles });
+  const files = sirv(folder, { dev: true, etag: true, brotli: true, setHeaders: cacheHashedFiles });
   const server = createServer((request, response) => {
     if (extras?.answers(request, response) === true) return;
     // Drop the Range header, because the page never needs it and sirv throws on a reversed range.
@@ -66,7 +66,7 @@ export async function serveFolder(
 }
 
 /** Lets browsers cache build assets indefinitely, which is safe because their names contain a content hash. */
-function keepHashedFiles(response: ServerResponse, path: string): void {
+function cacheHashedFiles(response: ServerResponse, path: string): void {
   if (/^\/(?:assets|embed)\/[^/]+-[\w-]{8}\.(?:js|json|css|webp|woff2)$/.test(path))
     response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
 }

@@ -6,9 +6,9 @@ import { EXACT_FRAME, type Remote } from '../browser/protocol/remote.ts';
 import './page.ts';
 
 /** The height in pixels of the caption bar, which sits below Loom so that captions cover nothing. */
-const BAND = 88;
+const BAR_HEIGHT = 88;
 export const PICTURE_SIZE = { width: 1280, height: 720 };
-export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAND };
+export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAR_HEIGHT };
 
 export interface StageOptions {
   readonly exact: boolean;
@@ -23,21 +23,21 @@ export interface PagePoint {
 }
 
 /** Gives the caption bar the page's color, so that it does not flash in an exact demo, where captions come and go often. */
-const PLAIN_BAND = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
+const PLAIN_BAR = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
 const FIXED_SIZE = `body { width: ${STAGE_SIZE.width}px; height: ${STAGE_SIZE.height}px }`;
 
 const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!doctype html>
 <meta charset="utf-8">
 <style>
   html, body { height: 100%; margin: 0; background: var(--paper); color: var(--ink) }
-  iframe { display: block; width: 100%; height: calc(100% - ${captions ? BAND : 0}px); border: 0 }
-  p { display: ${captions ? 'grid' : 'none'}; align-items: center; height: ${BAND}px; margin: 0; padding: 0 48px;
+  iframe { display: block; width: 100%; height: calc(100% - ${captions ? BAR_HEIGHT : 0}px); border: 0 }
+  p { display: ${captions ? 'grid' : 'none'}; align-items: center; height: ${BAR_HEIGHT}px; margin: 0; padding: 0 48px;
       background: #1b1f24; color: #fbfaf7; font: 500 26px/1.2 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
   h1 { position: fixed; inset: 0; display: grid; place-items: center; margin: 0; background: var(--paper);
       font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center }
   h1:empty, svg:not([style]) { display: none }
   svg { position: fixed; top: 0; left: 0; width: 1px; height: 1px; overflow: visible; pointer-events: none }
-  ${exact ? PLAIN_BAND : ''}
+  ${exact ? PLAIN_BAR : ''}
   ${fills ? '' : FIXED_SIZE}
 </style>
 <iframe name="${exact ? EXACT_FRAME : ''}"></iframe><p></p><h1></h1>
@@ -117,7 +117,7 @@ export class DemoStage {
       content: `${unseen} { display: none !important } ${SILENT} { opacity: 0 }`,
     });
     await loom.evaluate(keepUnshownSentence, SHOWN_WORDS);
-    await page.evaluate(borrowStyles);
+    await page.evaluate(copyStyles);
     return new DemoStage(page, loom, look);
   }
 
@@ -127,9 +127,9 @@ export class DemoStage {
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     return this.loom.evaluate(
       async (call) => {
-        const answer = (await (window as WithRemote).loomRemote?.())?.[call.name];
-        if (answer === undefined) throw new Error('This Loom is too old for this demo. Update it.');
-        return Reflect.apply(answer, undefined, call.args);
+        const method = (await (window as WithRemote).loomRemote?.())?.[call.name];
+        if (method === undefined) throw new Error('This Loom is too old for this demo. Update it.');
+        return Reflect.apply(method, undefined, call.args);
       },
       { name, args },
     );
@@ -150,11 +150,8 @@ export class DemoStage {
     );
   }
 
-  async voice(perspective: NarrationLevel): Promise<void> {
-    await this.loom.evaluate(
-      (it) => void (document.documentElement.dataset['voice'] = it),
-      perspective,
-    );
+  async voice(level: NarrationLevel): Promise<void> {
+    await this.loom.evaluate((to) => void (document.documentElement.dataset['voice'] = to), level);
   }
 
   /** Returns the headline shown in presentation mode. It is empty during a lesson, which already pauses for the reader. */
@@ -206,7 +203,7 @@ function keepUnshownSentence(shown: string): void {
 }
 
 /** Runs in the wrapper page, and copies Loom's fonts and colors into it. */
-async function borrowStyles(): Promise<void> {
+async function copyStyles(): Promise<void> {
   const inner = frames[0]?.document ?? document;
   document.documentElement.dataset['theme'] = inner.documentElement.dataset['theme'];
   // Copy the inline `@font-face` rules too, because the text font is declared in Loom's HTML rather than a stylesheet.

@@ -45,28 +45,28 @@ export class ClientCalls {
       get: (_, name) => {
         const member: unknown = Reflect.get(original, name);
         return typeof member === 'function' && name !== 'constructor'
-          ? (...args: unknown[]) => this.#handOut(member.apply(original, args))
-          : this.#handOut(member);
+          ? (...args: unknown[]) => this.#wrap(member.apply(original, args))
+          : this.#wrap(member);
       },
     });
   }
 
-  #handOut(value: unknown): unknown {
-    if (value instanceof Promise) return this.#follow(value);
+  #wrap(value: unknown): unknown {
+    if (value instanceof Promise) return this.#track(value);
     return value instanceof RawClient || value instanceof Snapshot ? this.watch(value) : value;
   }
 
-  #follow(coming: Promise<Answer<unknown>>): Promise<Answer<unknown>> {
+  #track(pending: Promise<Answer<unknown>>): Promise<Answer<unknown>> {
     const call = { isAwaited: false, isParked: this.#startsParked };
     this.#open.add(call);
-    const handedOut = coming
+    const wrapped = pending
       .finally(() => this.#open.delete(call))
       .then((answer) =>
         answer.ok && answer.value instanceof Transaction
           ? { ...answer, value: this.watch(answer.value) }
           : answer,
       );
-    const watched = new WatchedPromise<Answer<unknown>>((resolve) => resolve(handedOut));
+    const watched = new WatchedPromise<Answer<unknown>>((resolve) => resolve(wrapped));
     watched.onAwaited = () => {
       call.isAwaited = true;
       this.#onAwaited();

@@ -39,11 +39,11 @@ const BEGIN_OPTIONS = {
 } as const;
 
 export class Client {
-  readonly #ask: SendRequest;
+  readonly #send: SendRequest;
   readonly raw: RawClient;
 
   constructor(send: SendRequest, sendsPartsSingly = false) {
-    this.#ask = send;
+    this.#send = send;
     this.raw = new RawClient((request, isPart) => send(request, null, isPart), sendsPartsSingly);
   }
 
@@ -51,36 +51,32 @@ export class Client {
   async begin(options: BeginOptions = {}): Promise<Answer<Transaction>> {
     const problem = optionsRefusal('begin', options ?? {}, BEGIN_OPTIONS);
     if (problem !== null) return problem;
-    // Include only the enabled options in the request.
-    const given = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
+    const enabled = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
     const implied = options?.readCommitted && options.pessimistic !== false;
-    return this.#begin({ ...(implied && { pessimistic: true }), ...Object.fromEntries(given) });
+    return this.#begin({ ...(implied && { pessimistic: true }), ...Object.fromEntries(enabled) });
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {
-    const response = await this.#ask({ type: 'begin', name: null, ...mode }, null);
+    const response = await this.#send({ type: 'begin', name: null, ...mode }, null);
     const client = response.ok ? response.client : null;
     return answerOf(
       response,
       'begin',
-      ({ startTs }) => new Transaction((request) => this.#ask(request, client), startTs),
+      ({ startTs }) => new Transaction((request) => this.#send(request, client), startTs),
     );
   }
 
   /** Returns a snapshot at a timestamp that PD has issued. */
   snapshot(at: number): Snapshot {
     if (typeof at !== 'number') {
-      const response = {
-        ok: false,
-        reason: 'The timestamp of a snapshot must be a number.',
-      } as const;
+      const reason = 'The timestamp of a snapshot must be a number.';
       return new Snapshot(
-        async () => response,
-        async () => errorAnswer('misuse', response.reason),
+        async () => ({ ok: false, reason }),
+        async () => errorAnswer('misuse', reason),
       );
     }
     return new Snapshot(
-      (keys) => this.#ask({ type: 'read', keys: keys.map(bytesOf), at }, null),
+      (keys) => this.#send({ type: 'read', keys: keys.map(bytesOf), at }, null),
       () => this.#begin({ at }),
     );
   }
@@ -93,7 +89,7 @@ export class Client {
     const path = argumentRefusal('staleRead', ['keys'], [keys]) ?? stalePathOf(options ?? {});
     if (!path.ok) return path;
     const request = { type: 'read', keys: keys.map(bytesOf), at: null, read: path.value } as const;
-    const response = await this.#ask(request, options.client ?? null);
+    const response = await this.#send(request, options.client ?? null);
     return answerOf(response, 'read', ({ pairs, readTs = 0 }) => ({
       pairs: pairsOf(pairs),
       timestamp: readTs,

@@ -49,17 +49,17 @@ export class Program {
   #reads = 0;
   /** The number of `hold` calls in progress. Virtual time is frozen while it is nonzero. */
   #holds = 0;
-  /** Incremented by each `#goOn` call, so that only the most recently scheduled idle check takes effect. */
+  /** Incremented by each `#resume` call, so that only the most recently scheduled idle check takes effect. */
   #changes = 0;
   /** Whether a call is being started, so that later ones must wait in `#queue`. */
-  #isInTurn = false;
+  #isBusy = false;
   #isMoving = false;
 
   constructor(host: ProgramHost) {
     this.#host = host;
-    this.#clientCalls = new ClientCalls(host.isLazy === true, () => this.#goOn());
-    const ask: SendRequest = (...asked) =>
-      this.#call<RequestResult>({ type: 'ask', asked }, (refused) => refused);
+    this.#clientCalls = new ClientCalls(host.isLazy === true, () => this.#resume());
+    const ask: SendRequest = (...params) =>
+      this.#call<RequestResult>({ type: 'ask', asked: params }, (refused) => refused);
     this.client = this.#clientCalls.watch(new Client(ask, host.sendsPartsSingly));
   }
 
@@ -91,16 +91,13 @@ export class Program {
       if (this.hasOpenCalls && ++this.#reads > READS_MAX) {
         const ids = [...this.#open.keys()];
         this.#reads = 0;
-        this.#inTurn(() => this.#move(ids));
+        this.#enqueue(() => this.#move(ids));
       }
-      this.#inTurn(() => work().then(resolve, reject));
+      this.#enqueue(() => work().then(resolve, reject));
     });
   }
 
-  /**
-   * Freezes virtual time while `work` runs. Other calls are not blocked, because `work` may be slow or may need to end a
-   * stuck call.
-   */
+  /** Freezes virtual time while `work` runs. Other calls go ahead, since `work` may be slow or need to end a stuck one. */
   hold<T>(work: () => Promise<T>): Promise<T> {
     this.#holds += 1;
     const held = new Promise<T>((resolve, reject) => {
@@ -110,7 +107,7 @@ export class Program {
     });
     return held.finally(() => {
       this.#holds -= 1;
-      this.#goOn();
+      this.#resume();
     });
   }
 
@@ -124,29 +121,29 @@ export class Program {
   }
 
   #start(id: number, call: ProgramCall): void {
-    this.#inTurn(() => this.#hear(this.#host.start(id, call), [id]));
+    this.#enqueue(() => this.#deliver(this.#host.start(id, call), [id]));
   }
 
-  #inTurn(work: () => Promise<void>): void {
+  #enqueue(work: () => Promise<void>): void {
     const start = (): void => {
-      this.#isInTurn = true;
+      this.#isBusy = true;
       void work().finally(() => {
-        this.#isInTurn = false;
-        this.#goOn();
+        this.#isBusy = false;
+        this.#resume();
       });
     };
-    if (this.#isInTurn || this.#queue.length > 0) this.#queue.push(start);
+    if (this.#isBusy || this.#queue.length > 0) this.#queue.push(start);
     else start();
   }
 
   /** Lets the program handle its results, and then starts its next call or advances time. */
-  #goOn(): void {
+  #resume(): void {
     const changes = ++this.#changes;
-    if (this.#isInTurn || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
+    if (this.#isBusy || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
     void this.#host.quiet().then(() => {
       if (changes !== this.#changes) return;
-      while (!this.#isInTurn && this.#queue.length > 0) this.#queue.shift()?.();
-      if (!this.#isInTurn && this.#holds === 0 && this.#needsTime()) void this.#move();
+      while (!this.#isBusy && this.#queue.length > 0) this.#queue.shift()?.();
+      if (!this.#isBusy && this.#holds === 0 && this.#needsTime()) void this.#move();
     });
   }
 
@@ -160,15 +157,15 @@ export class Program {
     this.#reads = 0;
     if (this.#isMoving) return;
     this.#isMoving = true;
-    await this.#hear(this.#host.move(), ids);
+    await this.#deliver(this.#host.move(), ids);
     this.#isMoving = false;
-    this.#goOn();
+    this.#resume();
   }
 
   /** Delivers the cluster's results to the program. If the cluster fails or is gone, ends the calls listed in `ids`. */
-  async #hear(coming: Promise<ProgramProgress>, ids: readonly number[]): Promise<void> {
+  async #deliver(pending: Promise<ProgramProgress>, ids: readonly number[]): Promise<void> {
     try {
-      const progress = await coming;
+      const progress = await pending;
       if (!progress.ok) {
         for (const { resolve, lost } of this.#close(ids)) resolve(lost(progress));
         return;

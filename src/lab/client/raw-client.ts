@@ -26,7 +26,7 @@ export function combineAnswers<T>(answers: readonly Answer<T>[]): Answer<T[]> {
 }
 
 /** Splits a batch into chunks of at most `KEYS_MAX` keys, the limit for one request. */
-const inRequests = <T>(items: readonly T[]): T[][] =>
+const chunksOf = <T>(items: readonly T[]): T[][] =>
   Array.from({ length: Math.ceil(items.length / KEYS_MAX) }, (_, i) =>
     items.slice(i * KEYS_MAX, (i + 1) * KEYS_MAX),
   );
@@ -54,8 +54,8 @@ function writtenBy(
  */
 function allWritten(parts: readonly [Answer<void>, number][], keys: number): Answer<void> {
   const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));
-  const unknown = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
-  const error = unknown ?? errors[0];
+  const uncertain = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
+  const error = uncertain ?? errors[0];
   if (error === undefined) return { ok: true, value: undefined };
   const written = parts.reduce((sum, [, count]) => sum + count, 0);
   const part = written === 0 ? '' : ` ${written} of the batch’s ${keys} writes succeeded.`;
@@ -82,30 +82,30 @@ export class RawClient {
     });
   }
 
-  readonly #ask: SendRaw;
+  readonly #send: SendRaw;
   readonly #sendsPartsSingly: boolean;
 
   constructor(send: SendRaw, sendsPartsSingly = false) {
-    this.#ask = send;
+    this.#send = send;
     this.#sendsPartsSingly = sendsPartsSingly;
   }
 
   /** Sends a batch as one or more requests, and returns each response with its number of keys. */
-  async #askInParts<T>(
+  async #sendInParts<T>(
     items: readonly T[],
     requestOf: (part: T[]) => RawClientRequest,
   ): Promise<[RequestResult, number][]> {
-    const parts = inRequests(items);
+    const parts = chunksOf(items);
     if (parts.length > 1 && !this.#sendsPartsSingly)
       return Promise.all(
         parts.map(async (part): Promise<[RequestResult, number]> => [
-          await this.#ask(requestOf(part), true),
+          await this.#send(requestOf(part), true),
           part.length,
         ]),
       );
     const answers: [RequestResult, number][] = [];
     for (const part of parts) {
-      const response = await this.#ask(requestOf(part));
+      const response = await this.#send(requestOf(part));
       answers.push([response, part.length]);
       // Stop if the request was abandoned. The cluster may have been replaced, and the new one must not receive the rest.
       if (response.ok && response.outcome === null) break;
@@ -114,24 +114,24 @@ export class RawClient {
   }
 
   async put(key: string, value: string): Promise<Answer<void>> {
-    const response = await this.#ask({ type: 'put', key: bytesOf(key), value: bytesOf(value) });
+    const response = await this.#send({ type: 'put', key: bytesOf(key), value: bytesOf(value) });
     return answerOf(response, 'put', () => undefined);
   }
 
   /** Reads a key. The value is null if the key does not exist. */
   async get(key: string): Promise<Answer<string | null>> {
-    const response = await this.#ask({ type: 'get', key: bytesOf(key) });
+    const response = await this.#send({ type: 'get', key: bytesOf(key) });
     return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
   async delete(key: string): Promise<Answer<void>> {
-    const response = await this.#ask({ type: 'delete', key: bytesOf(key) });
+    const response = await this.#send({ type: 'delete', key: bytesOf(key) });
     return answerOf(response, 'delete', () => undefined);
   }
 
   /** Scans in key order from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
-    const response = await this.#ask(scanOf(from, to, limit));
+    const response = await this.#send(scanOf(from, to, limit));
     return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
@@ -141,7 +141,7 @@ export class RawClient {
     previous: string | null,
     value: string,
   ): Promise<Answer<{ readonly swapped: boolean; readonly previous: string | null }>> {
-    const response = await this.#ask({
+    const response = await this.#send({
       type: 'cas',
       key: bytesOf(key),
       previous: previous === null ? null : bytesOf(previous),
@@ -155,20 +155,20 @@ export class RawClient {
 
   /** Scans the same range as `scan`, in reverse order. */
   async reverseScan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
-    const response = await this.#ask({ ...scanOf(from, to, limit), reverse: true });
+    const response = await this.#send({ ...scanOf(from, to, limit), reverse: true });
     return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Like `scan`, without the values. */
   async scanKeys(from: string, to: string, limit: number): Promise<Answer<string[]>> {
-    const response = await this.#ask({ ...scanOf(from, to, limit), keyOnly: true });
+    const response = await this.#send({ ...scanOf(from, to, limit), keyOnly: true });
     return answerOf(response, 'keys', ({ keys }) => keys.map(textOf));
   }
 
   /** A batch is not atomic: the writes may succeed in one Region and fail in another. */
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
     const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
-    const parts = await this.#askInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
+    const parts = await this.#sendInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
     return allWritten(
       parts.map(([response, count]) => writtenBy(response, 'put', count)),
       last.length,
@@ -177,7 +177,7 @@ export class RawClient {
 
   /** Returns the key-value pairs for the keys that exist, in the order of `keys`. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
-    const parts = await this.#askInParts(keys.map(bytesOf), (part) => ({
+    const parts = await this.#sendInParts(keys.map(bytesOf), (part) => ({
       type: 'batch-get',
       keys: part,
     }));
@@ -189,7 +189,7 @@ export class RawClient {
 
   async batchDelete(keys: readonly string[]): Promise<Answer<void>> {
     const distinct = [...new Set(keys)].map(bytesOf);
-    const parts = await this.#askInParts(distinct, (part) => ({
+    const parts = await this.#sendInParts(distinct, (part) => ({
       type: 'batch-delete',
       keys: part,
     }));
@@ -201,7 +201,7 @@ export class RawClient {
 
   /** Deletes the keys from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async deleteRange(from: string, to: string): Promise<Answer<void>> {
-    const response = await this.#ask({
+    const response = await this.#send({
       type: 'delete-range',
       from: bytesOf(from),
       to: bytesOf(to),

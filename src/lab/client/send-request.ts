@@ -17,8 +17,8 @@ import { answered, type StartedCall } from '../core/waits.ts';
 import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
-/** The timeout, in virtual time. Only a lock that is never released takes this long. */
-const WITHIN = '10m';
+/** In virtual time. Only a request that waits for a lock that is never released takes this long. */
+const TIMEOUT = '10m';
 
 /** Sends a request through `client` or, if that is null, through any client with no open transaction, adding one if needed. */
 export async function beginRequest(
@@ -36,7 +36,7 @@ export async function beginRequest(
   const { op, command } = issued;
   // Also stop waiting if newer operations have evicted this one, which makes `op()` null.
   // Untranslated: This is an expression.
-  const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, WITHIN);
+  const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, TIMEOUT);
   assert(typeof goal !== 'string', 'the end of an operation is a valid condition');
   const answer = (): RequestResult => {
     const outcome = outcomeOf(lab, op);
@@ -49,12 +49,14 @@ export async function beginRequest(
 /** Builds error messages on the cluster's side, so that the client in the page does not have to load every failure message. */
 function messagesOf(outcome: ClientOutcome | null, hiddenCause: HiddenCause | null) {
   if (outcome === null || outcome.status === 'ok') return {};
-  const say = (failed: typeof outcome): string =>
+  const explain = (failed: typeof outcome): string =>
     inEnglish(() => `${capital(whyWords(failed, hiddenCause))}.`);
   const { why } = outcome;
   return {
-    message: say(outcome),
-    ...(why.type === 'partly-done' && { restMessage: say({ status: 'failed', why: why.rest }) }),
+    message: explain(outcome),
+    ...(why.type === 'partly-done' && {
+      restMessage: explain({ status: 'failed', why: why.rest }),
+    }),
   };
 }
 

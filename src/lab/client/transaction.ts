@@ -47,40 +47,40 @@ export class Transaction {
     this.startTs = startTs;
   }
 
-  async #ask(request: ClientRequest): Promise<RequestResult> {
+  async #send(request: ClientRequest): Promise<RequestResult> {
     return this.#isOver
       ? { ok: false, reason: 'This transaction is over. Begin another one.' }
       : this.#client(request);
   }
 
   async #end(type: 'commit' | 'rollback'): Promise<RequestResult> {
-    const response = this.#ask({ type, name: null });
+    const response = this.#send({ type, name: null });
     this.#isOver = true;
     return response;
   }
 
   /** The value is null if the key does not exist in this transaction's view. */
   async get(key: string): Promise<Answer<string | null>> {
-    const response = await this.#ask({ type: 'txn-get', key: bytesOf(key) });
+    const response = await this.#send({ type: 'txn-get', key: bytesOf(key) });
     return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
   /** Returns the key-value pairs for the keys that exist. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
-    const response = await this.#ask({ type: 'read', keys: keys.map(bytesOf), at: null });
+    const response = await this.#send({ type: 'read', keys: keys.map(bytesOf), at: null });
     return answerOf(response, 'read', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Scans from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
     const range = { from: bytesOf(from), to: bytesOf(to), limit };
-    const response = await this.#ask({ type: 'txn-scan', ...range });
+    const response = await this.#send({ type: 'txn-scan', ...range });
     return answerOf(response, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
   /** Buffers a write until the transaction commits. */
   async set(key: string, value: string): Promise<Answer<void>> {
-    const response = await this.#ask({
+    const response = await this.#send({
       type: 'txn-put',
       key: bytesOf(key),
       value: bytesOf(value),
@@ -90,12 +90,12 @@ export class Transaction {
 
   /** Like `set`, but the key must not already exist. */
   async insert(key: string, value: string): Promise<Answer<void>> {
-    const response = await this.#ask({ type: 'insert', key: bytesOf(key), value: bytesOf(value) });
+    const response = await this.#send({ type: 'insert', key: bytesOf(key), value: bytesOf(value) });
     return answerOf(response, 'buffered', () => undefined);
   }
 
   async delete(key: string): Promise<Answer<void>> {
-    const response = await this.#ask({ type: 'txn-delete', key: bytesOf(key) });
+    const response = await this.#send({ type: 'txn-delete', key: bytesOf(key) });
     return answerOf(response, 'buffered', () => undefined);
   }
 
@@ -113,7 +113,7 @@ export class Transaction {
     });
     if (problem !== null) return problem;
     const { wait, onlyIfExists = false } = options;
-    const response = await this.#ask({
+    const response = await this.#send({
       type: 'lock',
       keys: keys.map(bytesOf),
       wait: wait ?? null,

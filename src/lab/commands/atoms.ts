@@ -11,20 +11,18 @@ import { parseNodeId } from '../../tikv/ids.ts';
 export const integer = (
   min: number,
   max: number,
-  wrong = (): string => t('must be a whole number from {min} to {max}', { min, max }),
+  message = (): string => t('must be a whole number from {min} to {max}', { min, max }),
 ) =>
   v.pipe(
-    v.number(wrong),
-    v.check((value) => Number.isSafeInteger(value) && value >= min && value <= max, wrong),
+    v.number(message),
+    v.check((value) => Number.isSafeInteger(value) && value >= min && value <= max, message),
   );
 
 /** A count, or a duration in microseconds, for which `sim/commands` enforces a tighter bound. */
 export const count = integer(0, Number.MAX_SAFE_INTEGER);
 /** A point in time or a duration. */
 export const time = integer(0, TIME_MAX, () => t('must be a time of at most 300 days'));
-/** A store number. */
 export const store = integer(1, 9999);
-/** A Region ID. */
 export const region = integer(1, Number.MAX_SAFE_INTEGER);
 
 export const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>

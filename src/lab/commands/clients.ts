@@ -59,8 +59,8 @@ function printStaleness({ agoMs, isBound }: StalePath, at: number | null): strin
 }
 
 const read = v.exactOptional(path.schema);
-const printPath = (by: ReadPath | undefined): string =>
-  by === undefined ? '' : path.line(by, null);
+const printPath = (readPath: ReadPath | undefined): string =>
+  readPath === undefined ? '' : path.line(readPath, null);
 
 const ofPair = entry(
   { key: bytes, value: bytes },
@@ -90,8 +90,8 @@ const request = unionSpec<ClientRequest>(
     get: entry({ key: bytes, read }, (req) => `get ${wordOf(req.key)}${printPath(req.read)}`),
     delete: ofKey,
     scan: entry({ ...range, read, reverse: flag, keyOnly: flag }, (req) => {
-      const how = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
-      return `scan ${printRange(req)}${how}${printPath(req.read)}`;
+      const flags = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
+      return `scan ${printRange(req)}${flags}${printPath(req.read)}`;
     }),
     'batch-put': entry(
       {
@@ -140,9 +140,9 @@ const request = unionSpec<ClientRequest>(
       { keys, at: v.nullable(timestamp), read: v.exactOptional(snapshotPath.schema) },
       (req) => {
         const age = req.read?.type === 'stale' ? printStaleness(req.read, req.at) : '';
-        const how = req.read === undefined ? '' : snapshotPath.line(req.read, null);
+        const flags = req.read === undefined ? '' : snapshotPath.line(req.read, null);
         const at = req.at === null ? '' : ` at ${req.at}`;
-        return `read ${req.keys.map(wordOf).join(' ')}${at}${age}${how}`;
+        return `read ${req.keys.map(wordOf).join(' ')}${at}${age}${flags}`;
       },
     ),
     move: entry(

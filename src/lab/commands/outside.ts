@@ -26,14 +26,14 @@ const plainTs = v.union([ts, v.literal('max')], () => t('must be a timestamp or 
 const amount = integer(0, OUTSIDE_COUNT_MAX);
 const flag = v.boolean(() => t('must be true or false'));
 const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, () => t('must be a list'));
-const some = <Item extends v.GenericSchema>(item: Item) =>
+const nonEmptyList = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(
     list(item),
     v.minLength(1, () => t('must not be empty')),
   );
 const optionalTrue = v.exactOptional(v.literal(true));
 const key = bytes;
-const keys = some(key);
+const keys = nonEmptyList(key);
 
 const raw = unionSpec<RawRequest>(
   {
@@ -85,12 +85,12 @@ const unset = <T>() =>
     (given) => given === null,
     () => t('must be null'),
   );
-type Found = Extract<TxnRequest, { type: 'resolve-lock' }>['keys'];
+type FoundKeys = Extract<TxnRequest, { type: 'resolve-lock' }>['keys'];
 
 const txn = unionSpec<TxnRequest>(
   {
     prewrite: part({
-      mutations: some(mutation),
+      mutations: nonEmptyList(mutation),
       primary: key,
       startTs,
       lockTtl: amount,
@@ -119,13 +119,13 @@ const txn = unionSpec<TxnRequest>(
     }),
     'check-secondary-locks': part({ keys, startTs }),
     'resolve-lock': part({
-      txns: some(v.strictObject({ startTs, commitTs: ts })),
+      txns: nonEmptyList(v.strictObject({ startTs, commitTs: ts })),
       scanKey: unset<string>(),
-      keys: unset<Found>(),
+      keys: unset<FoundKeys>(),
     }),
     'resolve-lock-lite': part({ startTs, commitTs: ts, keys }),
     'acquire-pessimistic-lock': part({
-      keys: some(v.strictObject({ key, shouldNotExist: flag })),
+      keys: nonEmptyList(v.strictObject({ key, shouldNotExist: flag })),
       primary: key,
       startTs,
       forUpdateTs: startTs,
@@ -174,7 +174,7 @@ const context = v.strictObject({
   }),
   term: count,
   read: v.exactOptional(oneOf(['lease', 'read-index', 'replica', 'stale'])),
-  isUnchecked: v.exactOptional(v.literal(true)),
+  isUnchecked: optionalTrue,
 });
 
 const message = unionSpec<OutsideMessage>(

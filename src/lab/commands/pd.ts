@@ -69,8 +69,8 @@ const onStore = entry(
 );
 const ofScheduler = (word: 'add' | 'remove') =>
   entry({ name: scheduler, store: v.nullable(store) }, (req) => {
-    const of = req.store === null ? '' : ` s${req.store}`;
-    return `scheduler ${word} ${req.name}${of}`;
+    const suffix = req.store === null ? '' : ` s${req.store}`;
+    return `scheduler ${word} ${req.name}${suffix}`;
   });
 
 const request = unionSpec<PdCommand>(
@@ -131,10 +131,9 @@ const request = unionSpec<PdCommand>(
       { store, labels },
       (req) => `store label s${req.store}${printLabels(req.labels)}`,
     ),
-    'isolation-level': entry({ label: v.union([v.literal(''), locationLabel]) }, (req) =>
-      req.label === ''
-        ? "config set isolation-level ''"
-        : `config set isolation-level ${req.label}`,
+    'isolation-level': entry(
+      { label: v.union([v.literal(''), locationLabel]) },
+      (req) => `config set isolation-level ${req.label || "''"}`,
     ),
     'set-rules': entry(
       {
@@ -160,9 +159,9 @@ const request = unionSpec<PdCommand>(
         rate: v.nullable(integer(1, 999_999)),
       },
       (req) => {
-        const of = req.store === null ? 'all' : `s${req.store}`;
+        const stores = req.store === null ? 'all' : `s${req.store}`;
         const kind = req.limit === null ? '' : ` ${req.limit}`;
-        return `store limit ${of} ${req.rate ?? 'none'}${kind}`;
+        return `store limit ${stores} ${req.rate ?? 'none'}${kind}`;
       },
     ),
     'location-labels': entry({ labels: listOf(locationLabel, LOCATION_LABELS_MAX) }, (req) =>
@@ -174,8 +173,8 @@ const request = unionSpec<PdCommand>(
   () => t('is not a request that PD knows'),
 );
 
-function printRules({ group, rules, ...of }: Omit<SetRules, 'type'>): string {
-  return `config placement-rules set ${group} ${ruleGroupWords({ rules })}${printRange(of)}`;
+function printRules({ group, rules, ...keyRange }: Omit<SetRules, 'type'>): string {
+  return `config placement-rules set ${group} ${ruleGroupWords({ rules })}${printRange(keyRange)}`;
 }
 
 function printRange({ from, to, space }: Pick<SetRules, 'from' | 'to' | 'space'>): string {

@@ -18,10 +18,10 @@ type FieldsOf<Union extends Typed, Type> = Union extends Typed
 type Frozen<T> = { readonly [Name in keyof T]: Frozen<T[Name]> };
 type DeepRequired<T> = { readonly [Name in keyof T]-?: DeepRequired<T[Name]> };
 
-/** Defines how one command type is validated and printed. `Around` is data that `line` needs from the enclosing command. */
-export interface CommandSpec<Fields, Around = unknown, All = DeepRequired<Fields>> {
+/** How one command type is validated and printed. `Context` is data that `line` needs from the enclosing command. */
+export interface CommandSpec<Fields, Context = unknown, All = DeepRequired<Fields>> {
   readonly fields: v.ObjectEntries;
-  readonly line: (command: Fields & Typed, context: Around) => string;
+  readonly line: (command: Fields & Typed, context: Context) => string;
   /** Never set. It exists only so that the compiler rejects an entry that omits an optional field. */
   readonly all?: All;
 }
@@ -29,9 +29,9 @@ export interface CommandSpec<Fields, Around = unknown, All = DeepRequired<Fields
 export type SpecTable<
   Union extends Typed,
   Type extends Union['type'] = Union['type'],
-  Around = unknown,
+  Context = unknown,
 > = {
-  readonly [Each in Type]: CommandSpec<FieldsOf<Union, Each>, Around>;
+  readonly [Each in Type]: CommandSpec<FieldsOf<Union, Each>, Context>;
 };
 
 type Read<Fields extends v.ObjectEntries> = Frozen<
@@ -39,23 +39,23 @@ type Read<Fields extends v.ObjectEntries> = Frozen<
 >;
 
 /** Creates a table entry from the schemas of the stored fields and a function that prints the line. */
-export const entry = <Fields extends v.ObjectEntries, Around = unknown>(
+export const entry = <Fields extends v.ObjectEntries, Context = unknown>(
   fields: Fields,
-  line: (command: Read<Fields> & Typed, context: Around) => string,
-): CommandSpec<Read<Fields>, Around> => ({ fields, line });
+  line: (command: Read<Fields> & Typed, context: Context) => string,
+): CommandSpec<Read<Fields>, Context> => ({ fields, line });
 
 /** The schema and line printer for a whole union. */
-export interface UnionSpec<Union, Around = unknown> {
+export interface UnionSpec<Union, Context = unknown> {
   readonly schema: v.GenericSchema<unknown, Union>;
-  readonly line: (command: Union, context: Around) => string;
+  readonly line: (command: Union, context: Context) => string;
 }
 
 /** Combines a table's entries. `unknownType` builds the error for a type that is not in the table. */
-export function unionSpec<Union extends Typed, Around = unknown>(
-  table: SpecTable<Union, Union['type'], Around>,
+export function unionSpec<Union extends Typed, Context = unknown>(
+  table: SpecTable<Union, Union['type'], Context>,
   unknownType: () => string,
-): UnionSpec<Union, Around> {
-  type Any = CommandSpec<never, Around, unknown>;
+): UnionSpec<Union, Context> {
+  type Any = CommandSpec<never, Context, unknown>;
   const entries = new Map(Object.entries(table as Readonly<Record<string, Any>>));
   const schemas = new Map(
     [...entries].map(([type, { fields }]) => [
@@ -66,9 +66,9 @@ export function unionSpec<Union extends Typed, Around = unknown>(
   const none = v.looseObject({ type: v.never(unknownType) }, () =>
     t('must be a record with a `type`'),
   );
-  const schemaOf = (given: unknown) => schemas.get((given as Partial<Typed> | null)?.type ?? '');
+  const schemaOf = (input: unknown) => schemas.get((input as Partial<Typed> | null)?.type ?? '');
   return {
-    schema: v.lazy((given) => schemaOf(given) ?? none) as v.GenericSchema<unknown, Union>,
+    schema: v.lazy((input) => schemaOf(input) ?? none) as v.GenericSchema<unknown, Union>,
     line: (command, context) => entries.get(command.type)?.line(command as never, context) ?? '',
   };
 }

@@ -20,18 +20,18 @@ export function comparisonText({ transfer, ways }: Comparison): string {
   const head = transfer.kill
     ? t('c1 died in all three, and no money is lost:')
     : t('{counts} round trips until the client hears yes:', {
-        counts: listed(ways.map((way) => String(roundTrips(way)))),
+        counts: listed(ways.map((run) => String(roundTrips(run)))),
       });
-  return [head, ...ways.map(wayLine)].join('\n');
+  return [head, ...ways.map(runLine)].join('\n');
 }
 
-function wayLine(way: ProtocolRun): string {
-  const { trace, reader } = way;
-  const protocol = PROTOCOL_NAMES[way.path]();
+function runLine(run: ProtocolRun): string {
+  const { trace, reader } = run;
+  const protocol = PROTOCOL_NAMES[run.path]();
   if (reader === null)
     return t('{protocol}: {trips, plural, one {# round trip} other {# round trips}}, {time}', {
       protocol,
-      trips: roundTrips(way),
+      trips: roundTrips(run),
       time: duration(trace.to - trace.from),
     });
   const pairs = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));

@@ -72,15 +72,12 @@ class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/**
- * Runs the transfer with each commit protocol. Jitter and zones are disabled so that the runs are comparable. Returns an
- * error message on failure.
- */
+/** Runs the transfer with each protocol, without jitter or zones so that runs are comparable. A string is an error. */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
 ): Promise<Comparison | string> {
-  const same: Settings = {
+  const uniform: Settings = {
     ...settings,
     'network.jitter': 0,
     'network.zones': 1,
@@ -89,7 +86,7 @@ export async function compareTransfer(
   };
   const ways: ProtocolRun[] = [];
   try {
-    for (const path of PATHS) ways.push(await runProtocol(same, transfer, path));
+    for (const path of PATHS) ways.push(await runProtocol(uniform, transfer, path));
   } catch (error) {
     if (!(error instanceof Stuck)) throw error;
     return t(
@@ -106,7 +103,7 @@ async function runProtocol(
 ): Promise<ProtocolRun> {
   const run = await Run.start(settings);
   const balance = Math.max(100, amount);
-  const both = [from, to].toSorted();
+  const accounts = [from, to].toSorted();
   const write = async (name: string, values: readonly [number, number]) => {
     await run.ask('c1', { type: 'txn-put', key: from, value: `${values[0]}` });
     await run.ask('c1', { type: 'txn-put', key: to, value: `${values[1]}` });
@@ -115,28 +112,29 @@ async function runProtocol(
   await run.ask('c1', { type: 'begin', name: 'open' });
   await run.ask('c1', await write('open', [balance, balance]));
   // Put the accounts in separate Regions, except for one-phase commit, which must write all keys in one log entry.
-  if (path !== '1pc') await run.split(must(both[1], 'two accounts'));
+  if (path !== '1pc') await run.split(must(accounts[1], 'two accounts'));
   // Warm up, so that both clients have the Regions cached and the leaders hold their leases.
-  for (const client of ['c1', 'c2']) await run.ask(client, { type: 'read', keys: both, at: null });
+  for (const client of ['c1', 'c2'])
+    await run.ask(client, { type: 'read', keys: accounts, at: null });
   await run.ask('c1', { type: 'begin', name: 'A', ...MODES[path] });
-  await run.ask('c1', { type: 'read', keys: both, at: null });
+  await run.ask('c1', { type: 'read', keys: accounts, at: null });
   const commit = await write('A', [balance - amount, balance + amount]);
   await run.pass(SETTLE_TIME);
 
-  const begun = run.records.length;
+  const start = run.records.length;
   const op = await run.give({ type: 'request', client: 'c1', request: commit });
-  await run.until(() => isDecided(run.records.slice(begun), path, both));
+  await run.until(() => isDecided(run.records.slice(start), path, accounts));
   const committedAt = run.now;
   let reader: FollowUpRead | null = null;
   if (kill) {
     await run.give({ type: 'kill', node: 'c1' });
-    const found = await run.ask('c2', { type: 'read', keys: both, at: null });
+    const found = await run.ask('c2', { type: 'read', keys: accounts, at: null });
     reader = { took: run.now - committedAt, pairs: found.type === 'read' ? found.pairs : [] };
   } else {
     await run.result(op);
     await run.pass(SETTLE_TIME);
   }
-  return { path, keys: both, trace: run.trace(op), committedAt, reader };
+  return { path, keys: accounts, trace: run.trace(op), committedAt, reader };
 }
 
 /** Drives an in-memory cluster and collects its journal records. */
@@ -175,8 +173,8 @@ class Run {
     await this.#conductor.advance(this.now + micros);
   }
 
-  async until(holds: () => boolean): Promise<void> {
-    const isMet = holds() || (await this.#conductor.advance(this.now + TIMEOUT, holds));
+  async until(condition: () => boolean): Promise<void> {
+    const isMet = condition() || (await this.#conductor.advance(this.now + TIMEOUT, condition));
     if (!isMet) throw new Stuck();
   }
 

@@ -46,29 +46,25 @@ export const notTextWords = (): string =>
     example: '"locks().length == 2"',
   });
 
+const badExpression = (reason: string): Refused => ({ ok: false, kind: 'bad-expression', reason });
+
 /** Parses and evaluates an expression with the given names and functions. Bad input never throws. */
 export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation {
-  if (typeof text !== 'string')
-    return { ok: false, kind: 'bad-expression', reason: notTextWords() };
+  if (typeof text !== 'string') return badExpression(notTextWords());
   const parsed = parseExpression(text, vocabulary);
-  const result = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
-  if (!result.ok || !parsed.ok) {
-    const { problem } = result as Exclude<typeof result, { ok: true }>;
-    return { ok: false, kind: 'bad-expression', reason: placedMistakeWords(problem) };
-  }
+  if (!parsed.ok) return badExpression(placedMistakeWords(parsed.problem));
+  const result = evaluate(parsed.expression, vocabulary);
+  if (!result.ok) return badExpression(placedMistakeWords(result.problem));
   if (isTrue(result.value))
     return isTooLarge(result.value)
       ? { ok: false, kind: 'value-too-large', reason: tooLargeWords() }
       : { ok: true, value: result.value, parts: [] };
-  const parts = deciding(parsed.expression, vocabulary)
+  const parts = decidingParts(parsed.expression, vocabulary)
     .slice(0, PARTS_MAX)
     .flatMap((part) => {
       const found = evaluate(part, vocabulary);
       const value = found.ok ? valueWords(found.value) : mistakeWords(found.problem.mistake);
-      return [
-        { text: text.slice(part.from, part.to), value },
-        ...reasonOf(part, { text, vocabulary }),
-      ];
+      return [{ text: text.slice(part.from, part.to), value }, ...reasonOf(part, text, vocabulary)];
     });
   return { ok: true, value: result.value, parts: parts.slice(0, PARTS_MAX) };
 }
@@ -76,26 +72,26 @@ export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation 
 /** Whether the value would be too long to print, counting every occurrence of a shared part. */
 function isTooLarge(value: Value): boolean {
   const rest: Value[] = [value];
-  let written = 0;
-  while (rest.length > 0 && written + rest.length <= LARGEST_VALUE) {
+  let size = 0;
+  while (rest.length > 0 && size + rest.length <= LARGEST_VALUE) {
     const part = rest.pop() ?? null;
-    written += typeof part === 'string' ? part.length : 1;
+    size += typeof part === 'string' ? part.length : 1;
     if (typeof part === 'object' && part !== null)
       for (const inner of Object.values(part)) rest.push(inner);
   }
-  return written + rest.length > LARGEST_VALUE;
+  return size + rest.length > LARGEST_VALUE;
 }
 
 /** Returns the parts that make an expression false: the false operand of `&&`, or both sides of a comparison. */
-function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] {
+function decidingParts(expression: Expression, vocabulary: Vocabulary): Expression[] {
   if (expression.type === 'unary' && expression.operator === '!') return [expression.operand];
   if (expression.type !== 'binary') return isConstant(expression) ? [] : [expression];
   const { operator, left, right } = expression;
   if (operator === '&&') {
     const first = evaluate(left, vocabulary);
-    return deciding(first.ok && isTrue(first.value) ? right : left, vocabulary);
+    return decidingParts(first.ok && isTrue(first.value) ? right : left, vocabulary);
   }
-  if (operator === '||') return [left, right].flatMap((side) => deciding(side, vocabulary));
+  if (operator === '||') return [left, right].flatMap((side) => decidingParts(side, vocabulary));
   return [left, right].filter((side) => !isConstant(side));
 }
 
@@ -103,26 +99,23 @@ function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] 
  * Returns extra detail for a false subexpression: `op(2).reason` for `op(2).ok`, the available fields if a field does not
  * exist, or similar events if an event never happened.
  */
-function reasonOf(
-  part: Expression,
-  { text, vocabulary }: { text: string; vocabulary: Vocabulary },
-): PartValue[] {
-  if (part.type === 'call') return insteadOf(part, vocabulary);
+function reasonOf(part: Expression, text: string, vocabulary: Vocabulary): PartValue[] {
+  if (part.type === 'call') return alternativesTo(part, vocabulary);
   if (part.type !== 'member' || part.field === 'reason') return [];
   const found = evaluate(part.of, vocabulary);
-  const of = found.ok ? found.value : null;
+  const object = found.ok ? found.value : null;
   const name = text.slice(part.of.from, part.of.to);
-  if (of === null) return [{ text: name, value: valueWords(null) }];
-  if (typeof of !== 'object' || Array.isArray(of)) return [];
-  if (!Object.hasOwn(of, part.field))
+  if (object === null) return [{ text: name, value: valueWords(null) }];
+  if (typeof object !== 'object' || Array.isArray(object)) return [];
+  if (!Object.hasOwn(object, part.field))
     return [
-      { text: name, value: t('a record with {fields}', { fields: series(Object.keys(of)) }) },
+      { text: name, value: t('a record with {fields}', { fields: series(Object.keys(object)) }) },
     ];
-  const { reason } = of as { readonly [field: string]: Value };
+  const { reason } = object as { readonly [field: string]: Value };
   return typeof reason === 'string' ? [{ text: `${name}.reason`, value: `'${reason}'` }] : [];
 }
 
-function insteadOf(
+function alternativesTo(
   { name, args }: Expression & { type: 'call' },
   vocabulary: Vocabulary,
 ): PartValue[] {

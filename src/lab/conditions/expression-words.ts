@@ -102,16 +102,15 @@ interface Word {
   readonly means: string;
 }
 
-/** Returns the completions for event names. */
 export const eventWords = (): Word[] =>
   Object.entries(EVENTS).map(([text, means]) => ({ text, means: means() }));
 
-const now = (world: World) =>
+const vocabularyFor = (world: World) =>
   vocabularyOf({ world, journal: new JournalTail(), now: () => world.at });
 
 /** Returns the fields of an expression's value, each with its current value. */
 export function fieldWords(expression: string, world: World): Word[] {
-  const found = evaluateText(expression, now(world));
+  const found = evaluateText(expression, vocabularyFor(world));
   const value = found.ok ? found.value : null;
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return [];
   return Object.entries(value).map(([text, field]) => ({
@@ -122,7 +121,7 @@ export function fieldWords(expression: string, world: World): Word[] {
 
 /** Returns the completions for functions, with descriptions of their results. */
 export function expressionWords(world: World): Word[] {
-  const { functions } = now(world);
+  const { functions } = vocabularyFor(world);
   const calls = Object.entries(functions).map(([name, { usage, max }]) => ({
     text: max === 0 ? `${name}()` : `${name}(`,
     means:

@@ -69,7 +69,7 @@ export class Goal {
     return this.#settled;
   }
 
-  /** Like `look`, but also times out if `now` has reached the limit. */
+  /** Like `check`, but also times out if `now` has reached the limit. */
   lookAt(now: Micros): boolean {
     if (!this.look() && now >= this.limit) {
       this.end(

@@ -42,7 +42,6 @@ export class JournalTail {
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
-  /** The record number from which the per-type lists are complete. */
   #wholeFrom = 0;
 
   /** Returns the record counts, overall and per type. */
@@ -60,11 +59,9 @@ export class JournalTail {
 
   /** Refills the records after `load`, by copying whatever another `JournalTail` of the same journal still retains. */
   recall(other: JournalTail): void {
+    const isEarlier = ({ n }: JournalRecord): boolean => n < this.#total;
     const before = (records: readonly JournalRecord[]): JournalRecord[] =>
-      records.slice(
-        0,
-        countWhile(records, ({ n }) => n < this.#total),
-      );
+      records.slice(0, countWhile(records, isEarlier));
     this.#newest = before(other.#newest);
     this.#wholeFrom = Math.min(this.#total, other.#wholeFrom);
     for (const [type, { total }] of this.#byType) {

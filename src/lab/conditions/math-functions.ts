@@ -82,8 +82,7 @@ function binomial(n: number, k: number): number {
   if (k < 0 || k > n) return 0;
   const fewer = Math.min(k, n - k);
   let ways = 1;
-  // The loop is short even for a huge n, because each step at least doubles `ways`, which overflows within about 1,000
-  // steps.
+  // Even for a huge n, the loop ends within about 1,000 steps: each at least doubles `ways`, until it overflows.
   for (let i = 1; i <= fewer && ways < Infinity; i++) ways = (ways * (n - fewer + i)) / i;
   return Math.round(ways);
 }

@@ -56,12 +56,12 @@ function viewOf(world: World, txn: TrackedTxn): Value {
 export function lockView(world: World, key: CallArgument | undefined): Value {
   const wanted = bytesOf(keyArgument(key, 'lock'));
   const held = heldLocks(world).find((each) => each.key === wanted);
-  return held === undefined ? null : heldView(held);
+  return held === undefined ? null : lockedKeyView(held);
 }
 
-export const lockViews = (world: World): Value => heldLocks(world).map(heldView);
+export const lockViews = (world: World): Value => heldLocks(world).map(lockedKeyView);
 
-const heldView = ({ key, region, lock, txn, isExpired, waiting }: LockedKey): Value => ({
+const lockedKeyView = ({ key, region, lock, txn, isExpired, waiting }: LockedKey): Value => ({
   key: textOf(key),
   region,
   txn: txn?.name ?? null,
@@ -79,8 +79,8 @@ export const versionViews = (world: World, key: CallArgument | undefined): Value
 export function positionView(world: World, ts: CallArgument | undefined): Value {
   if (typeof ts !== 'number')
     throw new BadArgument(t("Give a timestamp, such as position(txn('A').commitTs)."));
-  const place = tsPosition(world.transactions, ts);
-  return place === null ? null : Math.floor(place);
+  const position = tsPosition(world.transactions, ts);
+  return position === null ? null : Math.floor(position);
 }
 
 /** Returns the newest committed version of a transactional key, or null if it has none. */

@@ -25,17 +25,13 @@ export function unknownFields(
 const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 const itemOf = (shape: Shape): Shape => (isList(shape) ? shape[0] : shape === 0 ? 0 : null);
 
-/** Returns the union of two shapes. */
-function either(a: Shape, b: Shape): Shape {
+function union(a: Shape, b: Shape): Shape {
   if (a === null || b === null) return null;
   if (a === 0 || b === 0 || a === b) return a === 0 ? b : a;
-  if (isList(a) || isList(b)) return isList(a) && isList(b) ? [either(a[0], b[0])] : null;
+  if (isList(a) || isList(b)) return isList(a) && isList(b) ? [union(a[0], b[0])] : null;
   const shared = Object.keys(a).filter((field) => Object.hasOwn(b, field));
-  const both = shared.map((field): [string, Shape] => [
-    field,
-    either(a[field] ?? null, b[field] ?? null),
-  ]);
-  return { ...a, ...b, ...Object.fromEntries(both) };
+  const merged = shared.map((field) => [field, union(a[field] ?? null, b[field] ?? null)] as const);
+  return { ...a, ...b, ...Object.fromEntries(merged) };
 }
 
 const JOURNAL_FUNCTIONS: ReadonlySet<string> = new Set(['seen', 'count', 'first', 'last', 'ev']);
@@ -58,27 +54,27 @@ class Walk {
   }
 
   shape(node: Expression, scope: Scope): Shape {
-    const of = (inner: Expression) => this.shape(inner, scope);
+    const visit = (inner: Expression) => this.shape(inner, scope);
     switch (node.type) {
       case 'literal':
         return 0;
       case 'list':
-        return [node.items.map(of).reduce(either, 0)];
+        return [node.items.map(visit).reduce(union, 0)];
       case 'name':
         return scope.get(node.name) ?? (node.name === 'now' ? 0 : null);
       case 'member':
-        return this.#member(node, of(node.of));
+        return this.#member(node, visit(node.of));
       case 'unary':
-        of(node.operand);
+        visit(node.operand);
         return 0;
       case 'binary': {
-        const left = of(node.left);
-        const right = of(node.right);
-        return ['&&', '||', '??'].includes(node.operator) ? either(left, right) : 0;
+        const left = visit(node.left);
+        const right = visit(node.right);
+        return ['&&', '||', '??'].includes(node.operator) ? union(left, right) : 0;
       }
       case 'choice':
-        of(node.condition);
-        return either(of(node.then), of(node.otherwise));
+        visit(node.condition);
+        return union(visit(node.then), visit(node.otherwise));
       case 'call':
         return this.#call(node, scope);
       case 'method':
@@ -109,7 +105,7 @@ class Walk {
   #event(type: ArgumentNode | undefined): Shape {
     if (type?.type !== 'literal' || typeof type.value !== 'string') return null;
     if (Object.hasOwn(EVENT_SHAPES, type.value))
-      return either({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);
+      return union({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);
     const near = closestWord(type.value, Object.keys(EVENT_SHAPES));
     const remedy = near === null ? t('The manual lists all events.') : suggestion(near, []);
     this.problems.add(

@@ -85,7 +85,8 @@ const fn = (usage: string, call: Call): VocabularyFunction => {
 
 function stateFunctions(context: ConditionContext): Record<string, VocabularyFunction> {
   const { world } = context;
-  const store = (given: CallArgument | undefined) => nodeId(world, given, 'store');
+  const store = (arg: CallArgument | undefined) => nodeId(world, arg, 'store');
+  const region = (id: CallArgument | undefined) => regionId(id, oldestRegion(world));
   return {
     region: fn('region(id)', ([id]) => regionView(context, regionId(id))),
     regions: fn('regions()', () =>
@@ -94,23 +95,16 @@ function stateFunctions(context: ConditionContext): Record<string, VocabularyFun
     store: fn('store(id)', ([id]) => storeView(world, store(id))),
     stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
     node: fn('node(id)', ([id]) => nodeView(world, nodeId(world, id, null))),
-    leader: fn(
-      'leader([region])',
-      ([id]) => leaderOf(world, regionId(id, oldestRegion(world)))?.store ?? null,
-    ),
-    leaders: fn('leaders([region])', ([id]) =>
-      leadersOf(world, regionId(id, oldestRegion(world))).map(peerStore),
-    ),
-    peer: fn('peer(store, [region])', ([at, id]) =>
-      peerView(world, store(at), regionId(id, oldestRegion(world))),
-    ),
+    leader: fn('leader([region])', ([id]) => leaderOf(world, region(id))?.store ?? null),
+    leaders: fn('leaders([region])', ([id]) => leadersOf(world, region(id)).map(peerStore)),
+    peer: fn('peer(store, [region])', ([at, id]) => peerView(world, store(at), region(id))),
     // Untranslated: the usage string is code.
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),
     safeTs: fn(
       'safeTs(store, [region])',
-      ([at, id]) => world.replicas[store(at)]?.[regionId(id, oldestRegion(world))]?.safeTs ?? null,
+      ([at, id]) => world.replicas[store(at)]?.[region(id)]?.safeTs ?? null,
     ),
     client: fn('client(id)', ([id]) => clientView(world, nodeId(world, id, 'client'))),
     op: fn('op(number)', ([number]) => operationView(opOf(world, number))),
@@ -162,7 +156,7 @@ function journalFunctions({ journal }: ConditionContext): Record<string, Vocabul
         );
       return call(eventType(journal, type), predicate ?? null);
     },
-    instead: (type) => othersOf(journal, type),
+    instead: (type) => similarEvents(journal, type),
   });
   return {
     seen: overJournal('seen', (type, predicate) => journal.matches(type, predicate).count > 0),
@@ -177,7 +171,7 @@ function journalFunctions({ journal }: ConditionContext): Record<string, Vocabul
 }
 
 /** If an event type never occurred, returns a hint listing the types with the same prefix (such as `raft/`) that did. */
-function othersOf(journal: JournalTail, type: Value): { text: string; value: string } | null {
+function similarEvents(journal: JournalTail, type: Value): { text: string; value: string } | null {
   if (typeof type !== 'string' || journal.types().includes(type)) return null;
   const chapter = type.replace(/\/.*/, '/');
   const others = journal.types().filter((each) => each.startsWith(chapter));
@@ -188,8 +182,8 @@ function othersOf(journal: JournalTail, type: Value): { text: string; value: str
 
 const regionNumber = memoizeByText((text) => Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN));
 
-function regionId(value: CallArgument | undefined, otherwise?: number): number {
-  if (value === undefined && otherwise !== undefined) return otherwise;
+function regionId(value: CallArgument | undefined, fallback?: number): number {
+  if (value === undefined && fallback !== undefined) return fallback;
   const text = typeof value === 'number' ? `${value}` : typeof value === 'string' ? value : '';
   const id = regionNumber(text);
   if (Number.isNaN(id)) throw new BadArgument(t("Name a Region as 'r1' or 1."));
@@ -233,11 +227,11 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
   const text = typeof value === 'string' ? value : '';
   if (EVENT.test(text)) return text;
   const near = closestWord(text, journal.types());
-  const meant =
+  const hint =
     near === null
       ? t('An event has a chapter and a name, such as raft/became-leader.')
       : t("Did you mean ''{event}''?", { event: near });
-  throw new BadArgument(paragraph([t("''{text}'' is not an event.", { text }), meant]));
+  throw new BadArgument(paragraph([t("''{text}'' is not an event.", { text }), hint]));
 }
 
 const peerStore = (replica: Replica) => replica.store;
@@ -245,7 +239,7 @@ const peerStore = (replica: Replica) => replica.store;
 /** Up to this engine version, `region().stores` included removed replicas on dead stores, and old scripts may rely on that. */
 const LAST_EDITION_WITH_GHOSTS = 2;
 
-/** Checks for a removed replica that lingers in the state because its store is permanently gone and never saw the removal. */
+/** Detects a removed replica that lingers in the state because its store is gone for good and never saw the removal. */
 function isGhost(world: World, { store, region }: Replica): boolean {
   const id = parseNodeId(store)?.number ?? 0;
   const isGone =
@@ -419,7 +413,7 @@ function operationView(operation: Operation | null): Value {
     ok: outcome === null ? null : outcome.status === 'ok',
     status: operation.abandoned ? 'abandoned' : (outcome?.status ?? null),
     value: value === null ? null : textOf(value),
-    pairs: pairsIn(result)?.map(([key, at]) => [textOf(key), textOf(at)]) ?? null,
+    pairs: pairsIn(result)?.map((pair) => pair.map(textOf)) ?? null,
     sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
     // Conditions may compare against the reason, so it must not depend on the UI language.
@@ -437,8 +431,8 @@ const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
     : null;
 
 /** Returns the value that a key will have once every replica catches up, or a transactional key's committed value. */
-function keyView(world: World, given: CallArgument | undefined): Value {
-  const key = keyArgument(given, 'key');
+function keyView(world: World, arg: CallArgument | undefined): Value {
+  const key = keyArgument(arg, 'key');
   const bytes = bytesOf(key);
   for (const region of Object.values(world.regions)) {
     const value = dataAt(region, bytes);
@@ -482,11 +476,10 @@ export function isQuiet(world: World): boolean {
   });
 }
 
-/** Implements `operators()`: the running operators, oldest first. */
+/** The running operators, oldest first. */
 const operatorViews = (world: World): Value[] =>
   Object.values(world.pd.operators).map(operatorView);
 
-/** Implements `schedulers()`: the active schedulers. */
 const schedulerViews = (world: World): Value[] =>
   world.pd.schedulers.map(({ name, pausedUntil, stores }) => ({
     name,

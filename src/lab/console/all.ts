@@ -28,7 +28,7 @@ import { WHY_VERBS } from '../verbs/why.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import { allowanceWords } from '../commands/allowance.ts';
 
-const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
+const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
   [() => t('Transactions'), [...TXN_VERBS, ...TXN_QUERY_VERBS]],
   [() => t('Nodes'), NODE_VERBS],
@@ -45,10 +45,7 @@ const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]]
 const named = (verb: Verb) => ({ aliases: [], ...verb, word: verb.usage.split(' ')[0] ?? '' });
 export type NamedVerb = ReturnType<typeof named>;
 
-export const GROUPS = FAMILIES.map(([title, verbs]) => ({
-  title,
-  verbs: verbs.map(named),
-}));
+export const GROUPS = SECTIONS.map(([title, verbs]) => ({ title, verbs: verbs.map(named) }));
 
 export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
 
@@ -69,8 +66,8 @@ export function whyVerbForbidden(verb: string, words: readonly string[] = []): s
   const limit = adviceLimit();
   if (limit === null || mayAdvise(verb)) return null;
   const { isFree, mixed } = verbOf(verb) ?? {};
-  const mayLook = mixed && !words.some((word) => mixed.changes.includes(word.toLowerCase()));
-  return isFree || mayLook ? null : allowanceWords({ kind: 'verb-not-allowed', verb }, limit);
+  const mayQuery = mixed && !words.some((word) => mixed.changes.includes(word.toLowerCase()));
+  return isFree || mayQuery ? null : allowanceWords({ kind: 'verb-not-allowed', verb }, limit);
 }
 
 const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
@@ -81,20 +78,20 @@ export function advised(verb: NamedVerb): NamedVerb | null {
   const limit = adviceLimit();
   if (limit === null) return verb;
   if (whyVerbForbidden(verb.word) !== null) return null;
-  const look = mayAdvise(verb.word) ? undefined : verb.mixed?.example;
+  const query = mayAdvise(verb.word) ? undefined : verb.mixed?.example;
   const what = (): string => t('Here it can only look.');
   const rule = limit.rules[0]?.replace(/^mut:/, '');
   return {
     ...verb,
     before: verb.before?.filter((line) => isAdvised(line.split(' '))) ?? [],
-    ...(look !== undefined && { usage: look, example: look, what }),
+    ...(query !== undefined && { usage: query, example: query, what }),
     // Untranslated: The example is a console line.
     ...(verb.word === 'mutate' && { example: `mutate ${rule} on` }),
   };
 }
 
 /** The maximum length of an unknown word in an error message. */
-const LONGEST = 24;
+const SHOWN_MAX = 24;
 
 /** Maps other tools' command names to Loom's. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -106,25 +103,26 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
 
 /** Builds an error such as "`kil` is not a command. Did you mean `kill`?" */
 export function unknownWord(word: string): string {
-  if (word.toLowerCase() === 'edition')
+  const lower = word.toLowerCase();
+  if (lower === 'edition')
     return t(
       'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.',
     );
-  if (word.toLowerCase() === 'in-order')
+  if (lower === 'in-order')
     return t(
       'In a script’s header, in-order makes each line take effect before the next. To wait for the clients in the console, use `settle`.',
     );
-  if (word.toLowerCase() === 'cluster')
+  if (lower === 'cluster')
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
     );
-  const near = SYNONYMS.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
-  const meant =
+  const near = SYNONYMS.get(lower) ?? closestWord(word, VERBS.flatMap(wordsOf));
+  const hint =
     near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
       ? t('Type `help` to see all commands.')
       : t('Did you mean `{word}`?', { word: near });
-  const shown = clipped(escapeControls(word), LONGEST);
-  return paragraph([t('`{word}` is not a command.', { word: shown }), meant]);
+  const shown = clipped(escapeControls(word), SHOWN_MAX);
+  return paragraph([t('`{word}` is not a command.', { word: shown }), hint]);
 }
 
 /** Returns a command's description, plus a tip about `leader` if the command takes a store. */

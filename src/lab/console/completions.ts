@@ -46,7 +46,6 @@ export interface Completions {
   readonly open: boolean;
 }
 
-/** The maximum number of completions to offer. */
 const OPTIONS_MAX = 60;
 
 /** Returns the completions for the cursor's position in a console line. */
@@ -57,29 +56,28 @@ export function completions(line: string, cursor: number, world: World): Complet
   // The word that is being typed. For `s1,s2|s`, only the part after the last separator.
   const typed = /[^\s]*$/.exec(before)?.[0] ?? '';
   const expected = expectedAt(before.slice(0, before.length - typed.length), world);
-  const list = expected.some((slot) => slot.type === 'change' || ('many' in slot && slot.many));
-  const piece = list ? typed.replace(/^.*[,|]/, '') : typed.replace(/^(c\d+:)/i, '');
+  const isList = expected.some((slot) => slot.type === 'change' || ('many' in slot && slot.many));
+  const piece = isList ? typed.replace(/^.*[,|]/, '') : typed.replace(/^(c\d+:)/i, '');
   const words = expected.flatMap((slot) => completionsOf(slot, world, before));
   const start = before.slice(0, cursor - piece.length);
   const options = distinct(words).filter(
-    ({ text }) => fits(text, piece) && whyForbidden(world, { line: start + text }) === null,
+    ({ text }) => matches(text, piece) && whyForbidden(world, { line: start + text }) === null,
   );
   return {
     from: cursor - piece.length,
     to: cursor,
     options: options.slice(0, OPTIONS_MAX),
-    open: list,
+    open: isList,
   };
 }
 
 /** Checks whether `text` or one of its segments starts with `typed`, so that `balance` matches `client.…-balance`. */
-function fits(text: string, typed: string): boolean {
+function matches(text: string, typed: string): boolean {
   const all = text.toLowerCase();
   const part = typed.toLowerCase();
-  return all.startsWith(part) || (part.length > 1 && all.split(/[./-]/).some(startsWith(part)));
+  const isPrefixOf = (word: string): boolean => word.startsWith(part);
+  return isPrefixOf(all) || (part.length > 1 && all.split(/[./-]/).some(isPrefixOf));
 }
-
-const startsWith = (part: string) => (word: string) => word.startsWith(part);
 
 function distinct(options: readonly Completion[]): Completion[] {
   const seen = new Set<string>();
@@ -97,14 +95,12 @@ export function expectedAt(before: string, world: World): ArgSlot[] {
     if (word === undefined) return [{ type: 'verb' }];
     const verb = verbOf(word.text.toLowerCase());
     if (verb === null) return [];
-    verb.read(
-      new Args(rest, { end: before.length, usage: verb.usage, names, wants: expected }),
-      client,
-    );
-  } catch (thrown) {
+    const options = { end: before.length, usage: verb.usage, names, wants: expected };
+    verb.read(new Args(rest, options), client);
+  } catch (error) {
     // A word before the cursor is invalid, so nothing can be predicted after it.
-    if (thrown instanceof LineProblem) return [];
-    if (!(thrown instanceof EndOfLine)) throw thrown;
+    if (error instanceof LineProblem) return [];
+    if (!(error instanceof EndOfLine)) throw error;
   }
   return withVerb(before, expected);
 }
@@ -128,7 +124,7 @@ export function namesOf(world: World): ConsoleNames {
   };
 }
 
-type Of = (world: World) => readonly Completion[];
+type Completer = (world: World) => readonly Completion[];
 
 /** Returns the completions for one expected argument. `before` is the line up to that argument. */
 export function completionsOf(slot: ArgSlot, world: World, before: string): readonly Completion[] {
@@ -157,7 +153,7 @@ export function completionsOf(slot: ArgSlot, world: World, before: string): read
 }
 
 const OPTIONS: Readonly<
-  Record<Exclude<ArgSlot['type'], 'words' | 'option' | 'node' | 'change' | 'free'>, Of>
+  Record<Exclude<ArgSlot['type'], 'words' | 'option' | 'node' | 'change' | 'free'>, Completer>
 > = {
   region: (world) =>
     Object.values(world.regions).map(({ region }) => ({
@@ -181,7 +177,7 @@ const OPTIONS: Readonly<
   rule: () =>
     (adviceLimit()?.rules ?? RULE_NAMES).map((text) => ({
       text: text.replace(/^mut:/, ''),
-      means: means(text),
+      means: ruleMeans(text),
     })),
   setting: (world) =>
     (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
@@ -211,7 +207,7 @@ const OPTIONS: Readonly<
       .map(({ word, what }) => ({ text: word, means: what() })),
 };
 
-const means = (rule: string): string =>
+const ruleMeans = (rule: string): string =>
   rule.startsWith('mut:') ? brokenWords(rule) : ruleWords(rule);
 
 const storeNodes = (world: World): NodeState[] =>
@@ -238,13 +234,13 @@ function nodesFor(
   world: World,
   before: string,
 ): Completion[] {
-  const can = CAN_ACT_ON[slot.word ?? ''] ?? (() => true);
+  const canActOn = CAN_ACT_ON[slot.word ?? ''] ?? (() => true);
   // A node that the line already names is not offered again, except after `at`.
   const named = new Set((before.toLowerCase().match(/\b(?:s|c|pd)\d*\b/g) ?? []).map(asNode));
-  const again = /\bat\s+$/i.test(before);
+  const allowsRepeat = /\bat\s+$/i.test(before);
   const found = Object.values(world.nodes)
-    .filter(({ kind, id }) => slot.kinds.includes(kind) && (again || !named.has(id)))
-    .filter((node) => can(node, world));
+    .filter(({ kind, id }) => slot.kinds.includes(kind) && (allowsRepeat || !named.has(id)))
+    .filter((node) => canActOn(node, world));
   const leader = found.find(({ id }) => id === leaderOf(world, 1)?.store);
   // Do not offer `leader` if the line already contains that word, as in `transfer-leader`, where it would be pointless.
   const offersLeader = leader !== undefined && !before.includes('leader');
@@ -344,10 +340,11 @@ function durationOptions(): Completion[] {
 }
 
 /** Returns completions for the keys that need no quoting. */
-const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.startsWith("'"));
+const plainKeys: Completer = (world) =>
+  keyOptions(world).filter(({ text }) => !text.startsWith("'"));
 
 /** Completions for each function's quoted argument. Other functions take an event name. */
-const QUOTED: Readonly<Record<string, Of>> = {
+const QUOTED: Readonly<Record<string, Completer>> = {
   txn: (world) => world.transactions.list.map(txnOption).toReversed(),
   key: plainKeys,
   lock: plainKeys,
@@ -357,16 +354,16 @@ const QUOTED: Readonly<Record<string, Of>> = {
 /** Completes inside an expression: functions, the fields of their results, and quoted names. */
 function expressionAt(text: string, cursor: number, world: World): Completions {
   const [, call = '', name] = /(\w*)\(\s*'([^']*)$/.exec(text) ?? [];
-  const [, of, field] = /(\w+\([^()]*\)(?:\.\w+)*)\.([a-z]*)$/i.exec(text) ?? [];
+  const [, target, field] = /(\w+\([^()]*\)(?:\.\w+)*)\.([a-z]*)$/i.exec(text) ?? [];
   const typed = name ?? field ?? /[a-z]*$/i.exec(text)?.[0] ?? '';
   const words =
     name !== undefined
       ? (QUOTED[call]?.(world) ?? eventWords())
-      : of !== undefined
-        ? fieldWords(of, world)
+      : target !== undefined
+        ? fieldWords(target, world)
         : expressionWords(world);
   const options = distinct(words)
-    .filter((word) => fits(word.text, typed))
+    .filter((word) => matches(word.text, typed))
     .slice(0, OPTIONS_MAX);
   return { from: cursor - typed.length, to: cursor, options, open: true };
 }

@@ -32,7 +32,7 @@ export type LineRead =
 export const LINE_LENGTH_MAX = 100_000;
 
 /** Matches a prefix such as `pd-ctl -u ADDRESS`, so that commands pasted from TiKV's documentation work. */
-const TOOLS =
+const CTL_PREFIX =
   /^\s*(?:(?:tiup|tikv-ctl|pd-ctl|ctl)(?::\S*)?\s+)+(?:(?:pd|tikv)\s+)*(?:(?:-u|--pd|--host|--data-dir|--config)\s+\S+\s+)*/i;
 
 /** Matches `pd-ctl store` and `tiup ctl:v8 pd store`. */
@@ -40,7 +40,7 @@ const PD_CTL = /^\s*(?:pd-ctl|(?:tiup\s+)?ctl(?::\S*)?\s+pd)\s/i;
 
 /** Blanks out a prefix such as `tiup ctl:v8 pd -u http://127.0.0.1:2379`, which is irrelevant with only one cluster. */
 export const withoutTools = (line: string): string =>
-  line.replace(TOOLS, (tools) => ' '.repeat(tools.length));
+  line.replace(CTL_PREFIX, (prefix) => ' '.repeat(prefix.length));
 
 /** Parses a line, resolving names against `names`. Bad input never throws. */
 export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDITION): LineRead {
@@ -53,14 +53,14 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
       to: null,
     };
   const read = readAsTyped(line, names);
-  const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  const newest = again.ok ? again : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
-  const meant = edition === FIRST_EDITION ? asFirstEdition(line, names, newest) : newest;
-  if (meant.ok || !looksLikeSchedule(line)) return meant;
+  const retry = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
+  const newest = retry.ok ? retry : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
+  const result = edition === FIRST_EDITION ? asFirstEdition(line, names, newest) : newest;
+  if (result.ok || !looksLikeSchedule(line)) return result;
   const reason = t(
     'This looks like a schedule, which the console does not run. Give it to `loom schedule`, or paste it into the page’s palette.',
   );
-  return { ...meant, reason };
+  return { ...result, reason };
 }
 
 /** Parses a line with full-width characters. Retries with straight quotes, because CJK input methods also type curly ones. */
@@ -68,37 +68,31 @@ function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
   const readFrom = (typed: string): LineRead =>
     readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
   const read = readFrom(line);
-  const again = read.ok || !CURLY.test(line) ? read : readFrom(straightened(line));
-  return again.ok ? again : read;
+  const retry = read.ok || !CURLY.test(line) ? read : readFrom(straightened(line));
+  return retry.ok ? retry : read;
 }
 
-/**
- * Parses a line as engine version 1 did, so that old scripts keep their meaning. If that fails, uses the current parser's
- * result.
- */
+/** Parses a line as engine version 1 did, so that old scripts keep their meaning. Falls back to `newest`. */
 function asFirstEdition(line: string, names: ConsoleNames, newest: LineRead): LineRead {
-  const then = readAsTyped(line, names, { isFirstEdition: true });
-  if (!then.ok) return newest;
-  const meant = commandLine(then.action);
+  const old = readAsTyped(line, names, { isFirstEdition: true });
+  if (!old.ok) return newest;
+  const oldLine = commandLine(old.action);
   const first =
-    meant === null
+    oldLine === null
       ? t('Edition 1 accepts this line.')
-      : t('Edition 1 reads this line as `{line}`.', { line: meant });
-  const now = newest.ok ? commandLine(newest.action) : null;
-  if (newest.ok && now === meant) return newest;
+      : t('Edition 1 reads this line as `{line}`.', { line: oldLine });
+  const newLine = newest.ok ? commandLine(newest.action) : null;
+  if (newest.ok && newLine === oldLine) return newest;
   const later = newest.ok
-    ? t('Later editions read `{line}`.', { line: String(now) })
+    ? t('Later editions read `{line}`.', { line: String(newLine) })
     : t('Later editions refuse it: {reason}', { reason: newest.reason });
-  return { ...then, warning: paragraph([first, later]) };
+  return { ...old, warning: paragraph([first, later]) };
 }
 
 const commandLine = (action: LineAction): string | null =>
   action.type === 'command' ? printCommand(action.command) : null;
 
-/**
- * Parses a line without attempting corrections. `typed` is the original input, from which keys and values are taken so
- * that they keep any full-width characters.
- */
+/** Parses a line without corrections. Keys and values come from `typed`, to keep any full-width characters. */
 function readAsTyped(
   line: string,
   names: ConsoleNames,
@@ -118,9 +112,9 @@ function readAsTyped(
     });
     const placed = action.type === 'until' ? { ...action, from: typedAt(action.from) } : action;
     return { ok: true, action: placed, background };
-  } catch (thrown) {
-    if (!(thrown instanceof LineProblem)) throw thrown;
-    const { message: reason, from, to } = thrown;
+  } catch (error) {
+    if (!(error instanceof LineProblem)) throw error;
+    const { message: reason, from, to } = error;
     const [first, last] = [from, to].map((at) => (at === null ? null : typedAt(at)));
     return { ok: false, kind: 'bad-line', reason, from: first ?? null, to: last ?? null };
   }
@@ -168,9 +162,9 @@ export function readClientPrefix(words: Token[], names: ConsoleNames): NodeId {
   const first = words[0];
   const parts = first?.type === 'word' ? /^([a-z]+\d*):(.*)$/i.exec(first.text) : null;
   if (first === undefined || parts === null) return 'c1';
-  const name = { ...first, text: parts[1] as string, to: first.from + (parts[1] as string).length };
+  const [, client = '', rest = ''] = parts;
+  const name = { ...first, text: client, to: first.from + client.length };
   words.shift();
-  const rest = parts[2] as string;
   if (rest !== '') words.unshift({ ...first, text: rest, from: name.to + 1 });
   // `try step` may name a client that does not exist yet, because it starts that client itself.
   const isStep = words[0]?.text === 'try' && words[1]?.text === 'step';

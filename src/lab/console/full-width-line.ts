@@ -17,10 +17,7 @@ const DATA_OR_CHARACTER =
 const corrected = (words: string): string =>
   words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? toHalfWidth(char) : all));
 
-/**
- * Adds a note to a parse error about the full-width character that was converted, because the error quotes only its ASCII
- * form.
- */
+/** Adds the original full-width character to a parse error, which quotes only its ASCII form. */
 function withCause(read: Refused, typed: string, line: string): Refused {
   for (let at = read.from ?? 0; at < (read.to ?? 0); at++) {
     if (typed[at] === line[at]) continue;

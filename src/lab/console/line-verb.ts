@@ -29,9 +29,9 @@ export function usageLeft({ verb, words }: LineVerb): string {
   if (words.length === 0) return partsOf(usage).join(' ').replace(/^\| /, '');
   const forms = usage.split(' | ').map(partsOf);
   // If the command has several forms, pick one by the first keyword typed.
-  const meant = forms.length === 1 ? forms : forms.filter(([first]) => first === typed[0]);
-  const [parts = []] = meant;
+  const matching = forms.length === 1 ? forms : forms.filter(([first]) => first === typed[0]);
+  const [parts = []] = matching;
   // Give up after an optional or repeated part, because it could match any number of the typed words.
-  const isClear = meant.length === 1 && !/[[…]/.test(parts.slice(0, words.length).join());
+  const isClear = matching.length === 1 && !/[[…]/.test(parts.slice(0, words.length).join());
   return isClear ? parts.slice(words.length).join(' ') : '';
 }

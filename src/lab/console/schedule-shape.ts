@@ -7,19 +7,19 @@ const VERB = String.raw`(?<![\p{L}_])(?:[rwlids]|[xsrw]l|read|write)(?:_item)?`;
 /** Matches a numbered step such as `r1(`, `R_1[` or `w_{2}(`, but not `S1 (`, which refers to a store. */
 const NUMBERED = String.raw`(?!s\d+ )${VERB} ?_?\{?T?\d+\}? ?[(\[]`;
 /** Matches an unnumbered step that follows `T1:` or a `T1` column heading. */
-const OWNED = String.raw`\bT_?\d.*?${VERB} ?[(\[]`;
+const UNNUMBERED = String.raw`\bT_?\d.*?${VERB} ?[(\[]`;
 
 /**
- * Matches two steps anywhere, or one step at the start or after a label or initial value. A single step elsewhere does
- * not count, because a question may mention one.
+ * Matches two steps anywhere, or one at the start or after a label or initial value. A single step elsewhere does not
+ * count, because a question may mention one.
  */
 const SHAPE = new RegExp(
-  String.raw`^(?:\S+ ?[:=].*?|[bca]\d+\W+|\W*)(?:${NUMBERED}|${OWNED})|(?:${NUMBERED}|${OWNED}).*${VERB}[ _{}\d]*[(\[]`,
+  String.raw`^(?:\S+ ?[:=].*?|[bca]\d+\W+|\W*)(?:${NUMBERED}|${UNNUMBERED})|(?:${NUMBERED}|${UNNUMBERED}).*${VERB}[ _{}\d]*[(\[]`,
   'isu',
 );
 
 /** Only this many characters are checked, because the pattern would be slow on long text. */
-const SEARCHED = 400;
+const SEARCH_LENGTH = 400;
 
 /** Checks whether text looks like a transaction schedule. Comments and lines that begin with a console verb never do. */
 export function looksLikeSchedule(text: string): boolean {
@@ -27,7 +27,7 @@ export function looksLikeSchedule(text: string): boolean {
     .normalize('NFKC')
     .replace(/#[^\n↵]*/g, '')
     .trim()
-    .slice(0, SEARCHED);
+    .slice(0, SEARCH_LENGTH);
   const [, word = ''] = /^(?:c\d+ ?: *)?(\S*)/i.exec(start) ?? [];
   return verbOf(word.toLowerCase()) === null && SHAPE.test(start);
 }

@@ -23,35 +23,29 @@ export interface LineSuggestion {
   /** Null if no single line does what the user intended. */
   readonly line: string | null;
   readonly reason: string;
-  /**
-   * A warning about what the typed line actually does. Omitted for plain reads, whose result already says why nothing was
-   * found.
-   */
+  /** A warning about what the typed line does. Omitted for plain reads, whose result says why nothing was found. */
   readonly effect?: string;
 }
 
 export function suggestionFor(world: World, read: LineRead): LineSuggestion | null {
-  const meant = meantLine(world, read);
-  const isForbidden = meant?.line && whyForbidden(world, { line: meant.line }) !== null;
-  return isForbidden ? { ...meant, line: null } : meant;
+  const suggestion = forLine(world, read);
+  const isForbidden = suggestion?.line && whyForbidden(world, { line: suggestion.line }) !== null;
+  return isForbidden ? { ...suggestion, line: null } : suggestion;
 }
 
-function meantLine(world: World, read: LineRead): LineSuggestion | null {
+function forLine(world: World, read: LineRead): LineSuggestion | null {
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;
-  if (command?.type === 'request') return meantRequest(world, command.client, command.request);
+  if (command?.type === 'request') return forRequest(world, command.client, command.request);
   if (command?.type !== 'pd' || command.request.type !== 'split-region') return null;
-  const {
-    keys: [key],
-    space,
-  } = command.request;
-  return key === undefined ? null : meantSplit(world, space, key);
+  const [key] = command.request.keys;
+  return key === undefined ? null : forSplit(world, command.request.space, key);
 }
 
 /** Returns the warning to show with the typed line's output. */
 export function otherKindNote(world: World, read: LineRead): string | null {
-  const meant = suggestionFor(world, read);
-  if (meant?.effect === undefined) return null;
-  const { line, reason, effect } = meant;
+  const suggestion = suggestionFor(world, read);
+  if (suggestion?.effect === undefined) return null;
+  const { line, reason, effect } = suggestion;
   return paragraph([reason, effect, line && t('You probably meant the line `{line}`.', { line })]);
 }
 
@@ -72,7 +66,7 @@ const isInOtherSpace = (world: World, space: KeySpace, key: Bytes): boolean =>
 const isEmptyKind = (world: World, space: KeySpace): boolean =>
   !keySpacesOf(world)[space] && keySpacesOf(world)[otherThan(space)];
 
-function meantSplit(world: World, space: KeySpace, key: Bytes): LineSuggestion | null {
+function forSplit(world: World, space: KeySpace, key: Bytes): LineSuggestion | null {
   const isEmpty = isEmptyKind(world, space);
   if (!isEmpty && !isInOtherSpace(world, space, key)) return null;
   return {
@@ -85,33 +79,33 @@ function meantSplit(world: World, space: KeySpace, key: Bytes): LineSuggestion |
   };
 }
 
-function meantRequest(world: World, client: NodeId, request: ClientRequest): LineSuggestion | null {
-  const isInside = isInTransaction(world, client);
-  if (isInside && isRawOnly(request)) return null;
-  const fitted = printTry({ type: 'request', client, request });
-  if (isStaleRead(request)) return meantStaleRead(world, request.keys, fitted);
-  if (request.type === 'begin' && !isInside && world.samples.raw.length > 0)
-    return { line: fitted, reason: t('First makes the sample keys transactional.') };
-  const space = isRaw(request) && !isInside ? 'raw' : 'txn';
+function forRequest(world: World, client: NodeId, request: ClientRequest): LineSuggestion | null {
+  const isInTxn = isInTransaction(world, client);
+  if (isInTxn && isRawOnly(request)) return null;
+  const tryLine = printTry({ type: 'request', client, request });
+  if (isStaleRead(request)) return forStaleRead(world, request.keys, tryLine);
+  if (request.type === 'begin' && !isInTxn && world.samples.raw.length > 0)
+    return { line: tryLine, reason: t('First makes the sample keys transactional.') };
+  const space = isRaw(request) && !isInTxn ? 'raw' : 'txn';
   if (request.type === 'scan' && space === 'raw' && !isRawOnly(request))
     return isEmptyKind(world, space) && newKeyKind(world) === 'txn'
-      ? { line: fitted, reason: allKeysWords('txn') }
+      ? { line: tryLine, reason: allKeysWords('txn') }
       : null;
   const key = keysNamed(request).find((each) => isInOtherSpace(world, space, each));
   if (key === undefined) return null;
   const effect = effectOf(request, space, shown(key));
   return {
-    line: isInside ? null : lineFor(world, client, request),
+    line: isInTxn ? null : lineFor(world, client, request),
     reason: kindWords(key, otherThan(space)),
     ...(effect !== null && { effect }),
   };
 }
 
-function meantStaleRead(world: World, keys: readonly Bytes[], line: string): LineSuggestion | null {
+function forStaleRead(world: World, keys: readonly Bytes[], line: string): LineSuggestion | null {
   const raw = keys.filter((key) => isInOtherSpace(world, 'txn', key));
-  const own = raw.find((key) => !world.samples.raw.includes(key));
+  const userKey = raw.find((key) => !world.samples.raw.includes(key));
   const effect = t('A stale read sees only transactional keys.');
-  if (own !== undefined) return { line: null, reason: kindWords(own, 'raw'), effect };
+  if (userKey !== undefined) return { line: null, reason: kindWords(userKey, 'raw'), effect };
   if (!world.settings['resolved-ts.enable'])
     return { line, reason: t('First switches stale reads on.') };
   return raw[0] === undefined ? null : { line, reason: kindWords(raw[0], 'raw'), effect };

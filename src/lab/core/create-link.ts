@@ -24,18 +24,15 @@ export async function linkToPast(lab: LabCore, cut: Cut): Promise<LinkMade> {
     return { ok: false, kind: 'no-such-moment', reason, recording: null };
   }
   const hosts = memoryHosts({ images: recording.base ?? [] });
-  const then = await withProgress(lab.watcher(), (report) =>
+  const past = await withProgress(lab.watcher(), (report) =>
     replayTo(recording, cut, {
       hosts,
       onProgress: ({ at }) => report({ done: Math.min(at, cut.at), of: cut.at }),
     }),
   );
-  if (then === null)
-    return {
-      ok: false,
-      kind: 'canceled',
-      reason: t('You stopped waiting for the link.'),
-      recording: null,
-    };
-  return writeLink({ recording: then.recording(), hash: then.hash(), build: lab.version.build });
+  if (past === null) {
+    const reason = t('You stopped waiting for the link.');
+    return { ok: false, kind: 'canceled', reason, recording: null };
+  }
+  return writeLink({ recording: past.recording(), hash: past.hash(), build: lab.version.build });
 }

@@ -1,8 +1,9 @@
-// The core of the lab (the API to a running cluster), without the console and links, which the page's first screen does
-// not need. It issues commands to the conductor (simulation driver), advances time until a condition holds, and tracks
-// the current state. It owns no clock or thread: the page calls it through `browser`, and the CLI and tests call it
-// directly. Calls are served in order. While a condition is waiting, other calls may run between inputs, and their
-// commands are recorded at that point. Programs, which may have several calls in progress, go through client/program.ts.
+// The core of the lab (the API to a running cluster). It issues commands to the conductor (simulation driver), advances
+// time until a condition holds, and tracks the current state. The console and links live elsewhere, because the page's
+// first screen does not need them. The lab owns no clock or thread: the page calls it through `browser`, and the CLI
+// and tests call it directly. Calls are served in order. While a condition is waiting, other calls may run between
+// inputs, and their commands are recorded at that point. Programs, which may have several calls in progress, go through
+// client/program.ts.
 
 import { isDrawnFrom, type FigureRun } from '../../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -104,11 +105,11 @@ export class LabCore {
   readonly #options: LabOptions;
   /** Returns the lazily loaded code from deferred-parts.ts. */
   readonly #parts: () => typeof labParts;
-  /** The cached vocabulary: the names and functions that conditions can use. */
-  #known: Vocabulary | null = null;
+  /** The names and functions that conditions can use. */
+  #cachedVocabulary: Vocabulary | null = null;
   /** Variables such as `$term` that expressions can use, in addition to the built-in names. */
   readonly #bound: Record<string, () => Value> = {};
-  #gate = new CommandValidator();
+  #validator = new CommandValidator();
   #supervisor: Supervisor | null = null;
   #conductor: Conductor | null = null;
   /** The call in progress, which the next call waits for. */
@@ -125,7 +126,7 @@ export class LabCore {
   }
 
   get #vocabulary(): Vocabulary {
-    return (this.#known ??= this.#newVocabulary());
+    return (this.#cachedVocabulary ??= this.#newVocabulary());
   }
 
   #newVocabulary(): Vocabulary {
@@ -134,10 +135,10 @@ export class LabCore {
       this.waits.wasClockRead = true;
       return this.conductor.now;
     };
-    const known = this.#parts().vocabularyOf({ world, journal, edition, now });
+    const builtIn = this.#parts().vocabularyOf({ world, journal, edition, now });
     return {
-      names: Object.assign(this.#bound, known.names),
-      functions: Object.assign(known.functions, this.#options.functions),
+      names: Object.assign(this.#bound, builtIn.names),
+      functions: Object.assign(builtIn.functions, this.#options.functions),
     };
   }
 
@@ -155,7 +156,7 @@ export class LabCore {
     this.cancel();
     Object.assign(this.world, newWorld());
     this.journal.clear();
-    this.#gate = new CommandValidator();
+    this.#validator = new CommandValidator();
   }
 
   /** Initializes the state from existing disk contents. Call this before the first record. */
@@ -283,19 +284,18 @@ export class LabCore {
    * bypass this method. Pass a function if the command depends on the state at the time that it runs.
    */
   async give(requested: Command | (() => Command), options: IssueOptions = {}): Promise<RunAnswer> {
-    const made = (): Command => (typeof requested === 'function' ? requested() : requested);
-    if (this.upstream !== null) return this.upstream.give(made());
-    return this.serve(() => this.giveInTurn(made(), options));
+    const resolve = (): Command => (typeof requested === 'function' ? requested() : requested);
+    if (this.upstream !== null) return this.upstream.give(resolve());
+    return this.serve(() => this.giveInTurn(resolve(), options));
   }
 
   /** Like `give`, for a caller that is already inside `serve`. */
   async giveInTurn(command: Command, options: IssueOptions): Promise<RunAnswer> {
     const { mark, inLanguage = (write) => write() } = options;
-    const unfit = inLanguage(() => this.#unfit(command));
-    if (unfit !== null) return lineRefused(unfit, this.now());
-    // Engine version 1 accepts commands that exceed a limit, so prepare a warning. Later versions have already rejected
-    // them.
-    const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
+    const refusal = inLanguage(() => this.#refusalOf(command));
+    if (refusal !== null) return lineRefused(refusal, this.now());
+    // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
+    const overLimit = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
     const { refused } = this.world.pd;
     const before = this.journal.total;
     const issued = await this.conductor.give(command, { mark });
@@ -305,10 +305,8 @@ export class LabCore {
     if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
       return this.#pdRefused(pd.refused.reason);
     if (!issued.ok) {
-      return this.refuse(
-        issued.refusal.kind,
-        inLanguage(() => refusalWords(issued.refusal)),
-      );
+      const reason = inLanguage(() => refusalWords(issued.refusal));
+      return this.refuse(issued.refusal.kind, reason);
     }
     // Find the command's record by type, because an automatic `upgrade` command may have been recorded before it.
     const commandRecord = this.journal
@@ -316,22 +314,22 @@ export class LabCore {
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
     const record = must(commandRecord, 'the record of a command').n;
     const line = printCommand(command);
-    const warned = beyond !== null && {
+    const warning = overLimit !== null && {
       warning: paragraph([
         t('Edition 1 accepts this line.'),
-        t('Later editions refuse it: {reason}', { reason: beyond.reason }),
+        t('Later editions refuse it: {reason}', { reason: overLimit.reason }),
       ]),
     };
-    return { ok: true, kind: 'command', line, command, record, op: issued.op, at, ...warned };
+    return { ok: true, kind: 'command', line, command, record, op: issued.op, at, ...warning };
   }
 
   /** Returns why the command must not be sent to the cluster, or null if it is allowed. */
-  #unfit(command: Command): Refused | null {
+  #refusalOf(command: Command): Refused | null {
     const forbidden =
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
     if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
     const problem =
-      this.#gate.problem(command, this.conductor.commands) ?? this.#nothingHeld(command);
+      this.#validator.problem(command, this.conductor.commands) ?? this.#nothingHeld(command);
     return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
   }
 
@@ -443,11 +441,11 @@ export class LabCore {
   }
 
   names(): ConsoleNames {
-    return { value: (expression) => this.#nameMeant(expression), ...consoleNamesIn(this.world) };
+    return { value: (expression) => this.#resolveName(expression), ...consoleNamesIn(this.world) };
   }
 
   /** Resolves an expression to a name, as in `kill {leader('r1')}`. Only the resolved name is recorded. */
-  #nameMeant(expression: string): NameMeant {
+  #resolveName(expression: string): NameMeant {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
     if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };

@@ -4,20 +4,20 @@ class Canceled extends Error {
   override readonly name = 'Canceled';
 }
 
-interface Watcher<Place> {
+interface Watcher<Progress> {
   /** Called with null when the replay ends. */
-  readonly onProgress: ((place: Place | null) => Promise<void>) | undefined;
+  readonly onProgress: ((progress: Progress | null) => Promise<void>) | undefined;
   readonly isCanceled: () => boolean;
 }
 
 /** Runs `work` with a progress callback. Returns null if it was canceled. */
-export async function withProgress<Place, Result>(
-  { onProgress, isCanceled }: Watcher<Place>,
-  work: (report: (place: Place) => Promise<void>) => Promise<Result>,
+export async function withProgress<Progress, Result>(
+  { onProgress, isCanceled }: Watcher<Progress>,
+  work: (report: (progress: Progress) => Promise<void>) => Promise<Result>,
 ): Promise<Result | null> {
   try {
-    return await work(async (place) => {
-      await onProgress?.(place);
+    return await work(async (progress) => {
+      await onProgress?.(progress);
       if (isCanceled()) throw new Canceled();
     });
   } catch (error) {

@@ -15,14 +15,14 @@ const POLL_INTERVAL: Micros = 20_000;
 
 type SettleEnd = 'done' | 'timed-out' | 'canceled';
 
-interface Settling {
+interface SettleOptions {
   readonly within?: Micros;
   readonly isDone?: () => boolean;
 }
 
 export function beginSettle<Answer>(
   lab: LabCore,
-  { within = WITHIN, isDone = () => isSettled(lab.world) }: Settling,
+  { within = WITHIN, isDone = () => isSettled(lab.world) }: SettleOptions,
   answerOf: (end: SettleEnd) => Answer,
 ): StartedCall<Answer> {
   const limit = Math.min(lab.conductor.now + within, TIME_MAX);
@@ -34,10 +34,7 @@ export function beginSettle<Answer>(
     : answered(answer(false));
 }
 
-/**
- * Waits until the clients are idle, or returns false on timeout. Call it from inside `serve`, or on a lab that mirrors a
- * remote playground.
- */
+/** Waits until the clients are idle; false on timeout. Call it inside `serve`, or on a mirror of a remote playground. */
 export async function settleInTurn(
   lab: LabCore,
   within: Micros = WITHIN,

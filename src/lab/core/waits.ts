@@ -40,8 +40,8 @@ interface Pending {
   readonly wait: TimeWait<unknown>;
   readonly end: () => void;
   /**
-   * When the wait ends. A duration's end is set only once the wait starts advancing time, because an animation frame may
-   * still be advancing it until then.
+   * When the wait ends. For a duration, this is set only once the wait starts advancing time, because an animation
+   * frame may advance it until then.
    */
   limit: Micros;
   isCanceled: boolean;
@@ -97,12 +97,12 @@ export class Waits {
   async finish<Answer>(
     begin: () => StartedCall<Answer> | Promise<StartedCall<Answer>>,
   ): Promise<Answer> {
-    const beginning = begin();
-    const begun = beginning instanceof Promise ? await beginning : beginning;
-    if (begun.type === 'again') return this.finish(begin);
-    if (begun.type === 'answered') return begun.answer;
+    const starting = begin();
+    const started = starting instanceof Promise ? await starting : starting;
+    if (started.type === 'again') return this.finish(begin);
+    if (started.type === 'answered') return started.answer;
     const answers: Answer[] = [];
-    this.add(begun, (answer) => answers.push(answer));
+    this.add(started, (answer) => answers.push(answer));
     while (answers.length === 0) await this.move();
     return answers[0] as Answer;
   }
@@ -110,14 +110,14 @@ export class Waits {
   /** Advances time until at least one wait has ended. */
   async move(): Promise<void> {
     const ended = this.#ended;
-    const goesOn = (): boolean => this.#ended === ended && !this.isEmpty;
+    const isWaiting = (): boolean => this.#ended === ended && !this.isEmpty;
     const mayMove = (): boolean => {
       this.#startDurations();
       this.sweep();
-      return goesOn();
+      return isWaiting();
     };
     try {
-      while (goesOn()) {
+      while (isWaiting()) {
         const { upstream } = this.#lab;
         if (upstream === null) await this.#lab.serve(async () => mayMove() && this.#slice());
         else if (mayMove()) await upstream.more();
@@ -128,7 +128,7 @@ export class Waits {
     }
   }
 
-  /** Ends all finished waits, oldest first. Does nothing while simulation inputs are running, as it is called again afterward. */
+  /** Ends all finished waits, oldest first. Does nothing during a slice of inputs, which calls it again at its end. */
   sweep(): void {
     if (this.#isInSlice) return;
     for (const pending of this.#pending) {

@@ -38,8 +38,8 @@ export async function runExplainAction(lab: LabCore, action: Question): Promise<
   switch (action.type) {
     case 'why': {
       const subject = subjectIn(lab.world, action.subject);
-      const asked = queryOf(lab.world, lab.journal, lab.conductor.now);
-      const answer = why({ ...asked, firstEdition: lab.conductor.recording().edition }, subject);
+      const query = queryOf(lab.world, lab.journal, lab.conductor.now);
+      const answer = why({ ...query, firstEdition: lab.conductor.recording().edition }, subject);
       return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
     }
     case 'trace':
@@ -67,14 +67,10 @@ function subjectIn(world: World, subject: WhySubject | null): WhySubject {
 function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   const at = lab.now();
   const found = explainTrace(queryOf(lab.world, lab.journal, lab.conductor.now), subject);
-  if (found !== null)
-    return {
-      ok: true,
-      kind: 'text',
-      text: explainedTraceText(found),
-      look: { type: 'trace', subject, ...found },
-      at,
-    };
+  if (found !== null) {
+    const look = { type: 'trace', subject, ...found } as const;
+    return { ok: true, kind: 'text', text: explainedTraceText(found), look, at };
+  }
   const text =
     subject.type === 'operation'
       ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', {
@@ -91,29 +87,21 @@ function traffic(lab: LabCore, seconds: number): RunAnswer {
   const measure = measureTraffic(world, seconds);
   const bottleneck = bottleneckOf(world);
   const diagnosis = narrateBottleneck(world, bottleneck);
-  const text = trafficText(
-    world,
-    measure,
-    diagnosis && paragraph([diagnosis.what, diagnosis.then]),
-  );
-  return {
-    ok: true,
-    kind: 'text',
-    text,
-    look: { type: 'traffic', measure, bottleneck },
-    at: lab.now(),
-  };
+  const summary = diagnosis && paragraph([diagnosis.what, diagnosis.then]);
+  const text = trafficText(world, measure, summary);
+  const look = { type: 'traffic', measure, bottleneck } as const;
+  return { ok: true, kind: 'text', text, look, at: lab.now() };
 }
 
 function figureAnswer(lab: LabCore, { name, region }: LineAction & { type: 'figure' }): string {
-  const ask = { region: region ?? mapRegions(lab.world)[0]?.id ?? 1, show: [], highlight: [] };
-  return figureText(name, lab.figureRun(), ask, false).join('\n');
+  const options = { region: region ?? mapRegions(lab.world)[0]?.id ?? 1, show: [], highlight: [] };
+  return figureText(name, lab.figureRun(), options, false).join('\n');
 }
 
 async function inside(lab: LabCore, action: LineAction & { type: 'inside' }): Promise<RunAnswer> {
   const { world } = lab;
-  const held = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
-  const result = { ...action, region: action.region ?? held?.id ?? 1 };
+  const hosted = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
+  const result = { ...action, region: action.region ?? hosted?.id ?? 1 };
   const text = insideText(insideOf(world, await lookInside(lab, result)));
   return { ok: true, kind: 'text', text, look: result, at: lab.now() };
 }
@@ -126,10 +114,10 @@ async function compare(lab: LabCore, transfer: TransferToCompare): Promise<RunAn
 }
 
 async function whatIf(lab: LabCore, change: WhatIfChange | null): Promise<RunAnswer> {
-  const of = lab.conductor.now;
+  const total = lab.conductor.now;
   const answer = await withProgress(lab.watcher(), (report) =>
     answerWhatIf(lab.conductor.recording(), change, (share) =>
-      report({ done: share * of, of, comparing: true }),
+      report({ done: share * total, of: total, comparing: true }),
     ),
   );
   if (answer === null) return lab.refuse('canceled', t('You stopped waiting for the comparison.'));

@@ -23,7 +23,7 @@ export function inspectorOf({ conductor }: LabCore, options?: InspectorOptions):
 
 export async function lookInside(
   lab: LabCore,
-  asked: ReplicaQuery,
+  query: ReplicaQuery,
   cut: Cut | null = null,
 ): Promise<ReplicaDisk> {
   const inspector = inspectorOf(lab);
@@ -35,5 +35,5 @@ export async function lookInside(
       at === conductor.now ? (records ?? Infinity) < conductor.records : at < conductor.now;
     return { recording: conductor.recording(), isPast: isEarlier };
   });
-  return replicaDisk(await inspector.inspect(recording, isPast ? cut : null, asked.store), asked);
+  return replicaDisk(await inspector.inspect(recording, isPast ? cut : null, query.store), query);
 }

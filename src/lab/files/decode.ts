@@ -33,9 +33,7 @@ export const binaryName = (kind: BinaryKind): string => BINARY_NAMES[kind]();
 export const guessNote = (guess: string): string =>
   t(
     'This file is not valid UTF-8, so it was read as {encoding}. If a letter looks wrong, save it as UTF-8.',
-    {
-      encoding: guess === 'UTF-8' ? t('UTF-8 with damaged letters') : guess,
-    },
+    { encoding: guess === 'UTF-8' ? t('UTF-8 with damaged letters') : guess },
   );
 
 /** Reads a lesson, script or recording. A script may have a zero byte in a key, so only known binary formats are refused. */
@@ -51,7 +49,7 @@ export function readFileText(bytes: Uint8Array): Read<DecodedText> {
 export function decodeText(bytes: Uint8Array): DecodedText {
   const unicode = unicodeOf(bytes);
   if (unicode !== null) return { text: normalizeLines(unicode), guess: null };
-  const [guess, text] = guessed(bytes);
+  const [guess, text] = guessEncoding(bytes);
   return { text: normalizeLines(text), guess };
 }
 
@@ -73,7 +71,7 @@ export function decodeAs(encoding: string, bytes: Uint8Array, fatal = true): str
 }
 
 function unicodeOf(bytes: Uint8Array): string | null {
-  const begins = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
+  const begins = (...bom: number[]) => bom.every((byte, i) => bytes[i] === byte);
   // Without a byte order mark, the zero bytes in ASCII characters reveal the width and byte order.
   const head = bytes.subarray(0, 4096);
   const [a, b, c, d] = [0, 1, 2, 3].map(
@@ -90,9 +88,9 @@ function utf32(bytes: Uint8Array, isLittle: boolean): string | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let text = '';
   for (let at = 0; at + 4 <= bytes.length; at += 4) {
-    const point = view.getUint32(at, isLittle);
-    if (point > 0x10ffff) return null;
-    text += String.fromCodePoint(point);
+    const codePoint = view.getUint32(at, isLittle);
+    if (codePoint > 0x10ffff) return null;
+    text += String.fromCodePoint(codePoint);
   }
   return text;
 }
@@ -100,7 +98,7 @@ function utf32(bytes: Uint8Array, isLittle: boolean): string | null {
 /** The Windows-1252 characters from 0x80 to 0x9F. Some Node releases treat that encoding as Latin-1, which lacks them. */
 const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008DŽ\u008F\u0090‘’“”•–—˜™š›œ\u009DžŸ';
 
-const western = (bytes: Uint8Array): string =>
+const decodeWestern = (bytes: Uint8Array): string =>
   (decodeAs('latin1', bytes) ?? '').replace(
     /[\u0080-\u009F]/g,
     (char) => WINDOWS[char.charCodeAt(0) - 0x80] ?? char,
@@ -108,34 +106,34 @@ const western = (bytes: Uint8Array): string =>
 
 /** Encodings whose non-ASCII bytes tend to be consecutive, unlike Western text. Each has a pattern for plausible text. */
 // Untranslated: these are the names of encodings.
-const IN_RUNS: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
+const NON_WESTERN: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
   ['Shift JIS', 'shift_jis', /[\u3041-\u30FF]{2}/],
   ['Windows-1251', 'windows-1251', /^(?:[^\u0080-\uFFFF]|[«»—–№]|[А-ЯЁ]?[а-яё]+(?![А-ЯЁа-яё]))*$/],
   ['GB 18030', 'gb18030', /^[^\uE000-\uF8FF]*$/],
   ['Windows-1251', 'windows-1251', /[а-я]{3}/],
 ];
 
-function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
+function guessEncoding(bytes: Uint8Array): readonly [name: string, text: string] {
   const head = bytes.subarray(0, 65_536);
-  const sample = western(head);
+  const sample = decodeWestern(head);
   const count = (pattern: RegExp) => (sample.match(pattern) ?? []).join('').length;
   // Prefer UTF-8 if only a few bytes are invalid, as when a file was truncated in the middle of a character.
   const loose = decodeAs('utf-8', head, false) ?? '';
   if ((loose.match(/[^\0-\x7F\uFFFD]/g) ?? []).length > 2 * (loose.split('\uFFFD').length - 1))
     return ['UTF-8', decodeAs('utf-8', bytes, false) ?? ''];
   if (count(/[^\0-\x7F]{3,}/g) > count(/[^\0-\x7F]/g) / 2)
-    for (const [name, encoding, looks] of IN_RUNS) {
+    for (const [name, encoding, plausible] of NON_WESTERN) {
       const text = decodeAs(encoding, bytes);
-      if (text !== null && looks.test(text.slice(0, 4096))) return [name, text];
+      if (text !== null && plausible.test(text.slice(0, 4096))) return [name, text];
     }
   // Detect Mac OS Roman, whose accented lowercase letters appear in Windows-1252 as capitals or symbols in mid-word.
   const isMac = count(/[à-ÿ]/g) === 0 && /[a-z][ŠŽŸˆ‡‰ƒ\u008D\u008F\u0090]/.test(sample);
   const mac = isMac ? decodeAs('macintosh', bytes) : null;
   // Untranslated: these are the names of encodings.
-  return mac === null ? ['Windows-1252', western(bytes)] : ['Mac OS Roman', mac];
+  return mac === null ? ['Windows-1252', decodeWestern(bytes)] : ['Mac OS Roman', mac];
 }
 
-const KINDS: readonly (readonly [begins: RegExp, kind: BinaryKind])[] = [
+const SIGNATURES: readonly (readonly [begins: RegExp, kind: BinaryKind])[] = [
   [/^%PDF-/, 'pdf'],
   [/^(?:‰PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s, 'picture'],
   [/^PK[^ -~\s]{2}/, 'zip'],
@@ -144,8 +142,8 @@ const KINDS: readonly (readonly [begins: RegExp, kind: BinaryKind])[] = [
 ];
 
 function knownKind(bytes: Uint8Array): BinaryKind | null {
-  const start = western(bytes.subarray(0, 512));
-  return KINDS.find(([begins]) => begins.test(start))?.[1] ?? null;
+  const start = decodeWestern(bytes.subarray(0, 512));
+  return SIGNATURES.find(([begins]) => begins.test(start))?.[1] ?? null;
 }
 
 /** Returns the kind of binary file, or null if the file is text. */

@@ -39,16 +39,16 @@ export function divergenceTime(
 }
 
 /**
- * Checks whether undoing this action requires adapting later ones, because it or a later action converted the sample keys
- * between raw and transactional.
+ * Whether undoing this action means adapting later ones, because it or a later one converted the sample keys between
+ * raw and transactional.
  */
-const needsFitting = ({ commands }: Recording, index: number): boolean =>
+const needsAdapting = ({ commands }: Recording, index: number): boolean =>
   actionAround(commands, index).to < commands.length &&
   commands.slice(index).some(({ mark }) => mark?.role === 'convert');
 
 /**
- * Advances a conductor to the destination. Returns a sentence for each command that no longer applies. @throws
- * ReplayRefused if the recording does not replay as it was recorded.
+ * Advances a conductor to the destination. Returns a sentence for each command that no longer applies.
+ * @throws ReplayRefused if the recording does not replay as it was recorded.
  */
 export async function runTo(
   conductor: Conductor,
@@ -59,7 +59,7 @@ export async function runTo(
     await replayOnTo(conductor, recording, cut, progress);
     return [];
   }
-  if (without !== undefined && needsFitting(recording, without))
+  if (without !== undefined && needsAdapting(recording, without))
     return (await import('../what-if/undo.ts')).runWithout(conductor, recording, without, progress);
   const edit = without === undefined ? null : ({ type: 'remove', index: without } as const);
   const { fits, dropped } = await rebaseOn(conductor, recording, edit, progress);

@@ -67,7 +67,7 @@ export interface Switched {
 export type GivenAt = Pick<TimedCommand, 'at' | 'command'>;
 
 /** Computes the two rows that a history switch stores: one for the outgoing history and one for the incoming one. */
-type Rows = (
+type ChooseRows = (
   live: NumberedHistory,
   rows: readonly NumberedHistory[],
 ) => Read<{ readonly left: NumberedHistory; readonly entered: NumberedHistory }>;
@@ -126,34 +126,29 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
 
-  /**
-   * Copies the cluster in its current state, so that the caller can try commands without affecting the original. The copy
-   * runs on the given engine version.
-   */
+  /** Copies the cluster as it is now, on the given engine version, so that commands can be tried on the copy. */
   async draftOfNow(edition: number): Promise<D | null> {
-    const made = await this.#host.draft({
-      recording: this.#host.conductor().recording(),
-      isTrial: true,
-    });
-    if (!made.ok) return null;
-    made.draft.conductor.goLive(edition);
-    return made.draft;
+    const recording = this.#host.conductor().recording();
+    const drafted = await this.#host.draft({ recording, isTrial: true });
+    if (!drafted.ok) return null;
+    drafted.draft.conductor.goLive(edition);
+    return drafted.draft;
   }
 
   /** Stores the draft as a new history that branches off the live one, and switches to it. */
   branch(
     draft: D,
-    facts: Pick<NumberedHistory, 'name' | 'line'> & { readonly from: Micros },
+    fields: Pick<NumberedHistory, 'name' | 'line'> & { readonly from: Micros },
   ): Promise<Read<Switched>> {
-    return this.#enter(draft, (live, rows) => this.#withChild(live, rows, draft, facts));
+    return this.#enter(draft, (live, rows) => this.#withChild(live, rows, draft, fields));
   }
 
   #withChild(
     live: NumberedHistory,
     rows: readonly NumberedHistory[],
     { conductor }: HistoryDraft,
-    facts: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
-  ): ReturnType<Rows> {
+    fields: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
+  ): ReturnType<ChooseRows> {
     const all = [...rows.filter((row) => row.key !== live.key), live];
     if (all.length >= HISTORIES_MAX)
       return refuse(
@@ -176,40 +171,36 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       kind: 'earlier' as const,
       commands: 0,
       until: 0,
-      ...facts,
+      ...fields,
       ...(commands !== null && { parent: { key: live.key, commands } }),
     };
     return { ok: true, left: live, entered };
   }
 
-  #enter(draft: D, decide: Rows): Promise<Read<Switched>> {
+  #enter(draft: D, choose: ChooseRows): Promise<Read<Switched>> {
     const store = async (storage: HistoryStorage): Promise<Read<Switched>> => {
       const rows = await fixNumbers(storage);
-      const decided = decide(liveRow(this.#host, rows), rows);
-      if (!decided.ok) return decided;
-      const left = await this.#storeLive(storage, decided.left);
+      const chosen = choose(liveRow(this.#host, rows), rows);
+      if (!chosen.ok) return chosen;
+      const left = await this.#storeLive(storage, chosen.left);
       const { conductor, dropped } = draft;
-      const row = { ...decided.entered, generation: this.#host.generations().next };
+      const row = { ...chosen.entered, generation: this.#host.generations().next };
       const history = await putRecording(storage, row, conductor.recording(), conductor.hash());
-      return {
-        ok: true,
-        history: { ...history, live: true },
-        left: { ...left, live: false },
-        dropped,
-      };
+      const entered = { ...history, live: true };
+      return { ok: true, history: entered, left: { ...left, live: false }, dropped };
     };
     return draft.enter(() => this.#host.historyStore('write', store));
   }
 
   /** Begins a new history at a past moment. */
   async backTo(cut: Cut): Promise<Read<Switched>> {
-    const made = await this.draftAt(cut);
-    return made.ok ? this.branch(made.draft, { from: cut.at }) : made;
+    const drafted = await this.draftAt(cut);
+    return drafted.ok ? this.branch(drafted.draft, { from: cut.at }) : drafted;
   }
 
   /** Begins a new history from this recording, and continues from its end. */
-  async adopt(given: unknown, name: string): Promise<Read<Switched>> {
-    const read = readRecording(given);
+  async adopt(data: unknown, name: string): Promise<Read<Switched>> {
+    const read = readRecording(data);
     if (!read.ok) return read;
     const { recording } = read;
     const live = this.#host.conductor().recording();
@@ -219,8 +210,8 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         t('This recording begins with another seed or cluster. Open it on its own.'),
         'other-cluster',
       );
-    const made = await this.#host.draft({ recording });
-    return made.ok ? this.branch(made.draft, { from, ...named(name) }) : made;
+    const drafted = await this.#host.draft({ recording });
+    return drafted.ok ? this.branch(drafted.draft, { from, ...named(name) }) : drafted;
   }
 
   /** Switches to a stored history, and continues from its end. */
@@ -234,13 +225,13 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         'replay-differs',
       );
     const read = await this.recording(number);
-    const made = read.ok ? await this.#host.draft({ recording: read.recording }) : read;
-    if (!made.ok) return made;
-    return this.#enter(made.draft, (live, rows) => {
+    const drafted = read.ok ? await this.#host.draft({ recording: read.recording }) : read;
+    if (!drafted.ok) return drafted;
+    return this.#enter(drafted.draft, (live, rows) => {
       // Look the row up again, because another tab may have deleted this history or its parent during the replay.
       const row = rows.find(({ key }) => key === found.key);
       if (row === undefined) return missing(number);
-      const { undone: _no, ...entered } = row;
+      const { undone: _undone, ...entered } = row;
       return { ok: true, left: live, entered };
     });
   }
@@ -259,12 +250,12 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     if (index < 0) return nothingToUndo();
     const { from: without, to } = actionAround(recording.commands, index);
     const { at } = must(recording.commands[without], 'the command to undo');
-    const asked = mainCommandsOf(recording.commands.slice(without, to));
-    const commands = asked.map(({ command }) => command);
-    const step = stepInCommands(commands, asked[0]?.mark?.step);
-    const made = await this.#host.draft({ recording, without });
-    if (!made.ok) return made;
-    const done = await this.#enter(made.draft, (live, rows) => {
+    const main = mainCommandsOf(recording.commands.slice(without, to));
+    const commands = main.map(({ command }) => command);
+    const step = stepInCommands(commands, main[0]?.mark?.step);
+    const drafted = await this.#host.draft({ recording, without });
+    if (!drafted.ok) return drafted;
+    const done = await this.#enter(drafted.draft, (live, rows) => {
       const { number, name, from, line, ...rest } = live;
       const undone = clipped(commands.map((each) => printCommand(each)).join('; '), LINE_MAX);
       const identity = {
@@ -272,7 +263,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         ...(from !== undefined && { from }),
         ...(line !== undefined && line !== undone && { line }),
       };
-      const child = this.#withChild(live, rows, made.draft, identity);
+      const child = this.#withChild(live, rows, drafted.draft, identity);
       if (!child.ok) return child;
       const left = { ...rest, number: child.entered.number, from: at, line: undone, undone };
       return { ok: true, left, entered: { ...child.entered, number } };
@@ -287,7 +278,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
       if (found === undefined) return missing(number);
-      const { name: _old, undone: _no, ...row } = found;
+      const { name: _name, undone: _undone, ...row } = found;
       if (found === live) await this.#storeLive(storage, { ...row, ...named(name) });
       else await storage.put({ ...row, ...named(name) });
       return { ok: true };
@@ -354,10 +345,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
 const LINE_MAX = 60;
 
 /** Formats a command as a console line, truncated to fit in a list. */
-export function shortLine(command: Command): string {
-  const line = printCommand(command);
-  return clipped(line, LINE_MAX);
-}
+export const shortLine = (command: Command): string => clipped(printCommand(command), LINE_MAX);
 
 const named = (name: string): { name?: string } =>
   name.trim() === '' ? {} : { name: name.trim().slice(0, HISTORY_NAME_MAX) };

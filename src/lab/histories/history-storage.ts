@@ -96,7 +96,7 @@ export async function putRecording(
   hash: string | null,
 ): Promise<NumberedHistory> {
   const { commands, end } = recording;
-  const own =
+  const segment =
     row.parent === undefined ? recording : { commands: commands.slice(row.parent.commands), end };
   const stored = {
     ...row,
@@ -105,23 +105,24 @@ export async function putRecording(
     until: end?.at ?? 0,
     ...(hash !== null && { hash }),
   };
-  await storage.put(stored, JSON.stringify(own));
+  await storage.put(stored, JSON.stringify(segment));
   return stored;
 }
 
-type Own = { readonly commands: readonly TimedCommand[] };
+/** The stored text of one history, with only the commands that it does not inherit. */
+type Segment = { readonly commands: readonly TimedCommand[] };
 
-async function ownOf(storage: HistoryStorage, key: string): Promise<Own | null> {
+async function readSegment(storage: HistoryStorage, key: string): Promise<Segment | null> {
   try {
-    const own = JSON.parse((await storage.text(key)) ?? '') as Partial<Own> | null;
-    return Array.isArray(own?.commands) ? (own as Own) : null;
+    const segment = JSON.parse((await storage.text(key)) ?? '') as Partial<Segment> | null;
+    return Array.isArray(segment?.commands) ? (segment as Segment) : null;
   } catch {
     return null;
   }
 }
 
 /** Prepends a parent's shared commands to its child's, and fills in any other fields from the parent. */
-const joined = (parent: Own, shared: number, child: Own): Own => ({
+const joined = (parent: Segment, shared: number, child: Segment): Segment => ({
   ...parent,
   ...child,
   commands: [...parent.commands.slice(0, Math.max(0, shared)), ...child.commands],
@@ -134,14 +135,14 @@ export async function recordingOn(
 ): Promise<Read<{ readonly recording: Recording }>> {
   const rows = new Map((await storage.rows()).map((row) => [row.key, row]));
   let parent = rows.get(key)?.parent;
-  let whole = await ownOf(storage, key);
+  let whole = await readSegment(storage, key);
   while (parent !== undefined && whole !== null) {
     const row = rows.get(parent.key);
     // Remove each visited row, so that a cycle in damaged data cannot cause an infinite loop.
     rows.delete(parent.key);
-    const own = row === undefined ? null : await ownOf(storage, row.key);
+    const segment = row === undefined ? null : await readSegment(storage, row.key);
     const above = row?.parent?.commands ?? 0;
-    whole = own === null ? null : joined(own, parent.commands - above, whole);
+    whole = segment === null ? null : joined(segment, parent.commands - above, whole);
     parent = row?.parent && { key: row.parent.key, commands: Math.min(above, parent.commands) };
   }
   return whole === null
@@ -153,11 +154,11 @@ export async function recordingOn(
 export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
   const rows = await fixNumbers(storage);
   const above = rows.find((row) => row.key === key)?.parent;
-  const gone = await ownOf(storage, key);
+  const removed = await readSegment(storage, key);
   for (const { parent, ...child } of rows) {
-    const own = parent?.key === key ? await ownOf(storage, child.key) : null;
-    if (parent === undefined || own === null || gone === null) continue;
-    const text = JSON.stringify(joined(gone, parent.commands - (above?.commands ?? 0), own));
+    const segment = parent?.key === key ? await readSegment(storage, child.key) : null;
+    if (parent === undefined || segment === null || removed === null) continue;
+    const text = JSON.stringify(joined(removed, parent.commands - (above?.commands ?? 0), segment));
     const next = above && { key: above.key, commands: Math.min(above.commands, parent.commands) };
     await storage.put({ ...child, ...(next && { parent: next }) }, text);
   }

@@ -11,20 +11,14 @@ import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
 
-/**
- * An entry in the list of a cluster's histories. `live` marks the history that is running now. That history keeps
- * growing, so its `commands` and `until` are only a snapshot.
- */
+/** An entry in the list of histories. `live` marks the running one, whose `commands` and `until` are only a snapshot. */
 export type History = NumberedHistory & { readonly live: boolean };
 
 /** Gives access to a running cluster and its stored histories. */
 export interface HistoryContext {
   readonly historyStore: WithStorage;
   conductor(): Conductor;
-  /**
-   * Returns the generation of the running history, and the one that the next history will get. A generation is a number
-   * that identifies the set of disks on which a history runs.
-   */
+  /** The running history's generation (the number of its set of disks), and the one that the next history will get. */
   generations(): { readonly live: number; readonly next: number };
   /** Returns the current wall-clock time, in milliseconds since 1970. */
   date(): number;

@@ -11,7 +11,7 @@ import { runTo } from '../histories/destination.ts';
 import { Histories, type HistoryDraft } from '../histories/histories.ts';
 import { memoryStorage } from '../histories/history-storage.ts';
 
-interface Readers {
+interface JournalHooks {
   /** Passes records to the lab and to any other journal consumers. */
   readonly onRecords: (records: readonly JournalRecord[]) => void;
   /** Called on a history switch, before the new history's first record. */
@@ -20,7 +20,7 @@ interface Readers {
 
 export function historiesInMemory(
   lab: ClusterLab,
-  { onRecords, onReset }: Readers,
+  { onRecords, onReset }: JournalHooks,
 ): Histories & NonNullable<ClusterLab['histories']> {
   let live = 1;
   const enter =

@@ -36,9 +36,9 @@ function section(
   const names = Object.keys(SETTINGS) as SettingName[];
   return Object.fromEntries(
     names.flatMap((name) => {
-      const own = name.startsWith(prefix) ? name.slice(prefix.length) : undefined;
-      const word = own ?? (prefix === 'schedule.' ? SCHEDULE[name] : undefined);
-      return word === undefined ? [] : [[word, settingJson(name, settings[name], notation)]];
+      const stripped = name.startsWith(prefix) ? name.slice(prefix.length) : undefined;
+      const key = stripped ?? (prefix === 'schedule.' ? SCHEDULE[name] : undefined);
+      return key === undefined ? [] : [[key, settingJson(name, settings[name], notation)]];
     }),
   );
 }
@@ -68,35 +68,31 @@ const ruleJson = ({ role, count, constraints }: PlacementRule) => ({
   role,
   is_witness: false,
   count,
-  ...(constraints.length === 0
-    ? {}
-    : {
-        label_constraints: constraints.map(({ key, op, value }) => ({ key, op, values: [value] })),
-      }),
+  ...(constraints.length > 0 && {
+    label_constraints: constraints.map(({ key, op, value }) => ({ key, op, values: [value] })),
+  }),
 });
 
 export function placementRulesJson({ pd, settings }: World): string {
   const labels = pd.locationLabels;
-  const spread = {
-    ...(labels.length === 0 ? {} : { location_labels: labels }),
-    ...(pd.isolationLevel === '' ? {} : { isolation_level: pd.isolationLevel }),
+  const placement = {
+    ...(labels.length > 0 && { location_labels: labels }),
+    ...(pd.isolationLevel !== '' && { isolation_level: pd.isolationLevel }),
   };
   const count = pd.maxReplicas ?? settings['replication.max-replicas'];
-  const own = pd.rules.flatMap((group) =>
+  const custom = pd.rules.flatMap((group) =>
     group.rules.map((rule, i) => ({
       group_id: group.id,
       id: `${rule.role}-${i + 1}`,
       start_key: hex(group.startKey),
       end_key: hex(group.endKey),
       ...ruleJson(rule),
-      ...spread,
+      ...placement,
     })),
   );
-  const all = { group_id: 'pd', id: 'default', start_key: '', end_key: '' };
-  return print([
-    ...own,
-    { ...all, ...ruleJson({ role: 'voter', count, constraints: [] }), ...spread },
-  ]);
+  const voters = ruleJson({ role: 'voter', count, constraints: [] });
+  const fallback = { group_id: 'pd', id: 'default', start_key: '', end_key: '', ...voters };
+  return print([...custom, { ...fallback, ...placement }]);
 }
 
 export const regionLabelsJson = ({ pd }: World): string =>
@@ -111,13 +107,9 @@ export const regionLabelsJson = ({ pd }: World): string =>
 
 /** Prints each store's limits. Stores without a limit are omitted, whereas in real PD every store has one. */
 export function storeLimitsJson({ pd }: World): string {
-  const stores = [...new Set(pd.limits.map(({ store }) => store))];
-  const of = (id: number) => pd.limits.filter(({ store }) => store === id);
-  return print(
-    Object.fromEntries(
-      stores.map((id) => [id, Object.fromEntries(of(id).map(({ type, rate }) => [type, rate]))]),
-    ),
-  );
+  const byStore: Record<number, Record<string, number>> = {};
+  for (const { store, type, rate } of pd.limits) (byStore[store] ??= {})[type] = rate;
+  return print(byStore);
 }
 
 export const schedulersJson = (world: World, onlyPaused: boolean): string =>

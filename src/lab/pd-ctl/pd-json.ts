@@ -33,7 +33,7 @@ function regionJson({ pd }: World, id: RegionId, notation: PdNotation) {
   const { region, leader } = known;
   const flow = pd.flow[id];
   const { pending = [], down = [] } = flow ?? {};
-  const on = (stores: readonly StoreId[]) =>
+  const peersOn = (stores: readonly StoreId[]) =>
     region.peers.filter(({ storeId }) => stores.includes(storeId)).map(peerJson);
   return {
     id,
@@ -42,8 +42,8 @@ function regionJson({ pd }: World, id: RegionId, notation: PdNotation) {
     epoch: { conf_ver: region.epoch.confVer, version: region.epoch.version },
     peers: region.peers.map(peerJson),
     leader: peerJson(leader),
-    ...(down.length === 0 ? {} : { down_peers: on(down).map((peer) => ({ peer })) }),
-    ...(pending.length === 0 ? {} : { pending_peers: on(pending) }),
+    ...(down.length === 0 ? {} : { down_peers: peersOn(down).map((peer) => ({ peer })) }),
+    ...(pending.length === 0 ? {} : { pending_peers: peersOn(pending) }),
     written_bytes: flow?.writtenBytesRate ?? 0,
     read_bytes: flow?.readBytesRate ?? 0,
     written_keys: flow?.writtenKeysRate ?? 0,
@@ -135,10 +135,10 @@ export function hotJson(
       Object.values(world.pd.stores)
         .filter(({ id }) => stores.length === 0 || stores.includes(id))
         .map(({ id: store }) => {
-          const here = hot
+          const loads = hot
             .filter(({ region }) => isOn(region, store))
             .map(({ region }) => ({ region, ...replicaLoad(world, region, store, kind) }));
-          const statistics = here.map(({ region, bytes, keys }) => ({
+          const statistics = loads.map(({ region, bytes, keys }) => ({
             store_id: store,
             region_id: region,
             flow_bytes: bytes,
@@ -147,9 +147,9 @@ export function hotJson(
           return [
             store,
             {
-              total_flow_bytes: here.reduce((sum, { bytes }) => sum + bytes, 0),
-              total_flow_keys: here.reduce((sum, { keys }) => sum + keys, 0),
-              regions_count: here.length,
+              total_flow_bytes: loads.reduce((sum, { bytes }) => sum + bytes, 0),
+              total_flow_keys: loads.reduce((sum, { keys }) => sum + keys, 0),
+              regions_count: loads.length,
               statistics,
             },
           ];

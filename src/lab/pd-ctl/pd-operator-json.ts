@@ -12,18 +12,13 @@ import type { World } from '../../projections/state/world.ts';
 import { print } from './pd-json.ts';
 import { operatorsOf, type OperatorWord } from './pd-select.ts';
 
-const changes = (step: {
-  readonly promote: readonly PeerAt[];
-  readonly demote: readonly PeerAt[];
-}): string =>
-  [
-    ...step.promote.map(
-      (at) => `promote learner peer ${at.peerId} on store ${at.storeId} to voter`,
-    ),
-    ...step.demote.map((at) => `demote voter peer ${at.peerId} on store ${at.storeId} to learner`),
-  ]
-    .map((words) => `, ${words}`)
-    .join('');
+function changes(step: { promote: readonly PeerAt[]; demote: readonly PeerAt[] }): string {
+  const peer = ({ peerId, storeId }: PeerAt): string => `peer ${peerId} on store ${storeId}`;
+  return [
+    ...step.promote.map((at) => `, promote learner ${peer(at)} to voter`),
+    ...step.demote.map((at) => `, demote voter ${peer(at)} to learner`),
+  ].join('');
+}
 
 const STEPS: ByType<OperatorStep, string> = {
   TransferLeader: (step) => `transfer leader from store ${step.fromStore} to store ${step.toStore}`,
@@ -42,12 +37,12 @@ function brief({ regionId, steps }: OperatorState['plan']): string {
   if (merge !== null) return `merge: region ${merge.from.id} to ${merge.to.id}`;
   const list = (stores: readonly StoreId[]) => `[${stores.join(',')}]`;
   const added = steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []));
-  const gone = steps.flatMap((step) => (step.type === 'RemovePeer' ? [step.fromStore] : []));
+  const removed = steps.flatMap((step) => (step.type === 'RemovePeer' ? [step.fromStore] : []));
   if (added.length > 0)
-    return gone.length > 0
-      ? `mv peer: store ${list(gone)} to ${list(added)}`
+    return removed.length > 0
+      ? `mv peer: store ${list(removed)} to ${list(added)}`
       : `add peer: store ${list(added)}`;
-  if (gone.length > 0) return `rm peer: store ${list(gone)}`;
+  if (removed.length > 0) return `rm peer: store ${list(removed)}`;
   const [first] = steps;
   if (first?.type === 'TransferLeader')
     return `transfer leader: store ${first.fromStore} to ${first.toStore}`;
@@ -71,8 +66,8 @@ export const operatorsJson = (world: World, kinds: readonly (OperatorWord | null
 
 /** Prints the status of a Region's current operator, or else of its most recent one. */
 export function operatorStatusJson({ pd }: World, region: RegionId): string {
-  const fits = ({ plan }: OperatorState) => plan.regionId === region;
-  const known = Object.values(pd.operators).find(fits) ?? pd.ended.findLast(fits);
+  const isForRegion = ({ plan }: OperatorState) => plan.regionId === region;
+  const known = Object.values(pd.operators).find(isForRegion) ?? pd.ended.findLast(isForRegion);
   if (known === undefined) return 'operator not found';
   return print(`status: ${STATUSES[known.status]}, operator: ${operatorText(known)}`);
 }

@@ -10,21 +10,21 @@ import { peerOn } from '../../tikv/raftstore/region.ts';
 import type { OperatorState, PdState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 
-type Known = PdState['regions'][RegionId];
+type PdRegion = PdState['regions'][RegionId];
 export type RegionSelector = (world: World) => RegionId[];
 
-const inOrder = ({ pd }: World): Known[] =>
+const byKey = ({ pd }: World): PdRegion[] =>
   Object.values(pd.regions).toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1));
 
-const idsOf = (known: readonly Known[]): RegionId[] => known.map(({ region }) => region.id);
+const idsOf = (known: readonly PdRegion[]): RegionId[] => known.map(({ region }) => region.id);
 
 const SCORES = {
-  topwrite: (_: Known, flow?: RegionFlow) => flow?.writtenBytesRate ?? 0,
-  topread: (_: Known, flow?: RegionFlow) => flow?.readBytesRate ?? 0,
-  topsize: (_: Known, flow?: RegionFlow) => flow?.approximateSize ?? 0,
-  topkeys: (_: Known, flow?: RegionFlow) => flow?.approximateKeys ?? 0,
-  topconfver: ({ region }: Known) => region.epoch.confVer,
-  topversion: ({ region }: Known) => region.epoch.version,
+  topwrite: (_: PdRegion, flow?: RegionFlow) => flow?.writtenBytesRate ?? 0,
+  topread: (_: PdRegion, flow?: RegionFlow) => flow?.readBytesRate ?? 0,
+  topsize: (_: PdRegion, flow?: RegionFlow) => flow?.approximateSize ?? 0,
+  topkeys: (_: PdRegion, flow?: RegionFlow) => flow?.approximateKeys ?? 0,
+  topconfver: ({ region }: PdRegion) => region.epoch.confVer,
+  topversion: ({ region }: PdRegion) => region.epoch.version,
 } as const;
 type Top = keyof typeof SCORES;
 export const TOPS = Object.keys(SCORES) as Top[];
@@ -33,7 +33,7 @@ export const topRegions =
   (top: Top, limit: number): RegionSelector =>
   (world) =>
     idsOf(
-      inOrder(world)
+      byKey(world)
         .map((known) => ({ known, score: SCORES[top](known, world.pd.flow[known.region.id]) }))
         .toSorted((a, b) => b.score - a.score)
         .slice(0, limit)
@@ -41,23 +41,23 @@ export const topRegions =
     );
 
 const CHECKS = {
-  'miss-peer': ({ region }: Known, { pd }: World) => region.peers.length < (pd.maxReplicas ?? 0),
-  'extra-peer': ({ region }: Known, { pd }: World) =>
+  'miss-peer': ({ region }: PdRegion, { pd }: World) => region.peers.length < (pd.maxReplicas ?? 0),
+  'extra-peer': ({ region }: PdRegion, { pd }: World) =>
     region.peers.length > (pd.maxReplicas ?? region.peers.length),
-  'down-peer': ({ region }: Known, { pd }: World) => (pd.flow[region.id]?.down.length ?? 0) > 0,
-  'pending-peer': ({ region }: Known, { pd }: World) =>
+  'down-peer': ({ region }: PdRegion, { pd }: World) => (pd.flow[region.id]?.down.length ?? 0) > 0,
+  'pending-peer': ({ region }: PdRegion, { pd }: World) =>
     (pd.flow[region.id]?.pending.length ?? 0) > 0,
-  'learner-peer': ({ region }: Known) => region.peers.some(({ role }) => role === 'Learner'),
-  'offline-peer': ({ region }: Known, { pd }: World) =>
+  'learner-peer': ({ region }: PdRegion) => region.peers.some(({ role }) => role === 'Learner'),
+  'offline-peer': ({ region }: PdRegion, { pd }: World) =>
     region.peers.some(({ storeId }) => pd.stores[storeId]?.state === 'Offline'),
-  'oversized-region': ({ region }: Known, { pd, settings }: World) => {
+  'oversized-region': ({ region }: PdRegion, { pd, settings }: World) => {
     const { approximateSize = 0, approximateKeys = 0 } = pd.flow[region.id] ?? {};
     return (
       approximateSize >= settings['coprocessor.region-max-size'] ||
       approximateKeys >= settings['coprocessor.region-max-keys']
     );
   },
-  'empty-region': ({ region }: Known, { pd }: World) =>
+  'empty-region': ({ region }: PdRegion, { pd }: World) =>
     (pd.flow[region.id]?.approximateSize ?? 0) <= 1,
 } as const;
 type Check = keyof typeof CHECKS;
@@ -66,13 +66,13 @@ export const CHECK_WORDS = Object.keys(CHECKS) as Check[];
 export const checkedRegions =
   (check: Check): RegionSelector =>
   (world) =>
-    idsOf(inOrder(world).filter((known) => CHECKS[check](known, world)));
+    idsOf(byKey(world).filter((known) => CHECKS[check](known, world)));
 
 /** Selects the Regions just before and after this one. */
 export const siblings =
   (id: RegionId): RegionSelector =>
   (world) => {
-    const all = idsOf(inOrder(world));
+    const all = idsOf(byKey(world));
     const at = all.indexOf(id);
     return all.filter((_, i) => i === at - 1 || i === at + 1);
   };
@@ -82,7 +82,7 @@ export const regionsBetween =
   (from: Bytes, to: Bytes, limit: number): RegionSelector =>
   (world) =>
     idsOf(
-      inOrder(world).filter(
+      byKey(world).filter(
         ({ region }) =>
           (region.endKey === '' || region.endKey > from) && (to === '' || region.startKey < to),
       ),
@@ -92,7 +92,7 @@ export const regionsOnStore =
   (store: StoreId): RegionSelector =>
   (world) =>
     idsOf(
-      inOrder(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
+      byKey(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
     );
 
 /** Returns the stores in the given state (in lowercase), or all except tombstones if it is null. */
@@ -127,9 +127,9 @@ export function replicaLoad(
   const all = regionLoad(flow, kind);
   if (kind === 'write') return all;
   const { replicaReads = [] } = flow;
-  const led =
+  const onLeader =
     known.leader.storeId === store ? leaderReads({ ...all, queries: 0 }, replicaReads) : IDLE;
-  return plus(led, replicaReads.find((each) => each.store === store) ?? IDLE);
+  return plus(onLeader, replicaReads.find((each) => each.store === store) ?? IDLE);
 }
 
 type Rates = Pick<FlowLoad, 'bytes' | 'keys'>;

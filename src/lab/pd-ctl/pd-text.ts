@@ -128,8 +128,8 @@ const REPLICAS: Readonly<Record<Peer['role'], (store: string) => string>> = {
 };
 
 /**
- * Formats a Region's key range. If it spans raw and transactional keys, each bound is labeled, because raw keys sort
- * first and the range could otherwise look reversed.
+ * Formats a Region's key range. Raw keys sort before transactional ones, so a range that spans both could look
+ * reversed, and its bounds are labeled.
  */
 function rangeText(region: Region): string {
   const { from, to } = mapped(region);
@@ -165,9 +165,9 @@ export const operatorsText = (operators: readonly OperatorState[]): string =>
 
 /** Describes a Region's current operator, and how its last one ended. */
 export function operatorText({ pd }: World, region: RegionId): string {
-  const fits = ({ plan }: OperatorState) => plan.regionId === region;
-  const lines = Object.values(pd.operators).filter(fits).map(runningLine);
-  const last = pd.ended.findLast(fits);
+  const isForRegion = ({ plan }: OperatorState) => plan.regionId === region;
+  const lines = Object.values(pd.operators).filter(isForRegion).map(runningLine);
+  const last = pd.ended.findLast(isForRegion);
   if (lines.length === 0 && last === undefined)
     return t('Region {region} has never had an operator.', { region });
   return [...lines, ...(last === undefined ? [] : [endedLine(last)])].join('\n');
@@ -304,8 +304,8 @@ export function settingsText(
   );
   // Prefer PD's replica count, because PD is the source of truth for this setting.
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
-  const now: Settings = { ...settings, 'replication.max-replicas': replicas };
-  return names.map((each) => settingLine(each, now[each])).join('\n');
+  const current: Settings = { ...settings, 'replication.max-replicas': replicas };
+  return names.map((each) => settingLine(each, current[each])).join('\n');
 }
 
 function settingLine(name: SettingName, value: number | boolean): string {

@@ -3,10 +3,10 @@
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-export function base64UrlOf(units: Uint8Array): string {
+export function base64UrlOf(bytes: Uint8Array): string {
   let out = '';
-  for (let at = 0; at < units.length; at += 3) {
-    const [a = 0, b, c] = units.subarray(at, at + 3);
+  for (let at = 0; at < bytes.length; at += 3) {
+    const [a = 0, b, c] = bytes.subarray(at, at + 3);
     const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
     const digits = b === undefined ? 2 : c === undefined ? 3 : 4;
     for (let digit = 0; digit < digits; digit++)
@@ -18,7 +18,7 @@ export function base64UrlOf(units: Uint8Array): string {
 /** Decodes URL-safe base64 to bytes, or returns null if the text is invalid. */
 export function unitsOfBase64Url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
-  const units = new Uint8Array(Math.floor((text.length * 3) / 4));
+  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let bits = 0;
   let bitCount = 0;
   let next = 0;
@@ -29,12 +29,12 @@ export function unitsOfBase64Url(text: string): Uint8Array | null {
     bitCount += 6;
     if (bitCount < 8) continue;
     bitCount -= 8;
-    units[next] = (bits >>> bitCount) & 0xff;
+    bytes[next] = (bits >>> bitCount) & 0xff;
     next += 1;
   }
-  return units;
+  return bytes;
 }
 
 /** Encodes with the standard alphabet, which `atob` and `data:` URLs expect. */
-export const base64Of = (units: Uint8Array): string =>
-  base64UrlOf(units).replaceAll('-', '+').replaceAll('_', '/');
+export const base64Of = (bytes: Uint8Array): string =>
+  base64UrlOf(bytes).replaceAll('-', '+').replaceAll('_', '/');

@@ -16,7 +16,7 @@ export interface Divergence {
   readonly dropped: readonly string[];
 }
 
-/** Returns how a replay diverged, or null if it matched. Compares hashes if the file has one, and otherwise uses `fits`. */
+/** Returns how a replay diverged, or null if it matched. Compares hashes if the file has one, or else trusts `fits`. */
 export function divergenceOf(
   { hash, dropped, fits }: RebaseCheck,
   stated: string | null,

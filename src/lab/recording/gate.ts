@@ -12,14 +12,11 @@ import type { Refused } from '../verbs/refusals.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
-/**
- * The maximum total length of a recording's serialized commands, enough for about 400,000 small ones. A whole workload
- * counts as one command.
- */
+/** The maximum total length of a recording's commands as JSON: about 400,000 small ones. A workload counts as one. */
 export const RECORDING_SIZE_MAX = 64 * 1024 * 1024;
 
 export class CommandValidator {
-  /** The number of commands so far. */
+  /** The number of commands that `#characters` covers. */
   #count = 0;
   #characters = 0;
 
@@ -41,10 +38,7 @@ export class CommandValidator {
   }
 }
 
-/**
- * Checks a command against the key length and Region count limits, and returns the error or null. Engine version 1 had
- * neither limit.
- */
+/** Checks a command against the limits on key length and Region count. Engine version 1 had neither. */
 export function limitProblem(command: Command, regions: number): Refused | null {
   if (hasLongKey(withTypedKeys(command)))
     return refuse(

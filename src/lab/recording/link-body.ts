@@ -38,28 +38,28 @@ const CONTENTS = {
   sheet: () => t('the sheet'),
 };
 
-/** Decodes a link's payload without ever throwing. `holds` names the content, so errors can suggest asking for it as a file. */
-export function readBody(given: string, holds: Content): Read<{ readonly content: unknown }> {
+/** Decodes a link's payload, and never throws. Errors suggest asking for `what` as a file. */
+export function readBody(given: string, what: Content): Read<{ readonly content: unknown }> {
   const text = given.length > LINK_LENGTH_MAX ? given : repaired(given);
   if (text.length > LINK_LENGTH_MAX)
     return refuse(
       t(
         'This link has {length} characters, and Loom reads at most {most}. Ask for {content} as a file.',
-        { length: text.length, most: LINK_LENGTH_MAX, content: CONTENTS[holds]() },
+        { length: text.length, most: LINK_LENGTH_MAX, content: CONTENTS[what]() },
       ),
       'link-too-long',
     );
   const [version = '', payload, sum, more] = text.split('.');
   if (!/^\d{1,6}$/.test(version))
-    return brokenLink(t('The beginning of this link is damaged.'), holds);
+    return brokenLink(t('The beginning of this link is damaged.'), what);
   if (payload === undefined || sum === undefined || sum.length < 8)
-    return brokenLink(t('The end of this link is missing.'), holds, 'link-cut-off');
+    return brokenLink(t('The end of this link is missing.'), what, 'link-cut-off');
   if (more !== undefined || sum !== checksum(`${version}.${payload}`))
-    return brokenLink(t('This link is damaged: its checksum does not match.'), holds);
-  if (Number(version) !== FORMAT) return refuse(otherFormat(Number(version), holds), 'link-format');
+    return brokenLink(t('This link is damaged: its checksum does not match.'), what);
+  if (Number(version) !== FORMAT) return refuse(otherFormat(Number(version), what), 'link-format');
   const content = contentOf(payload);
   return content === null
-    ? brokenLink(t('This link is damaged: its content cannot be read.'), holds)
+    ? brokenLink(t('This link is damaged: its content cannot be read.'), what)
     : { ok: true, content };
 }
 
@@ -73,16 +73,16 @@ function repaired(text: string): string {
 /** Builds the error for a link that was damaged in transit, with advice on what to do. */
 export function brokenLink(
   problem: string,
-  holds: Content,
+  what: Content,
   kind: RefusalKind = 'link-damaged',
 ): Refused {
   const advice = t('Copy it again, or ask for {content} as a file.', {
-    content: CONTENTS[holds](),
+    content: CONTENTS[what](),
   });
   return refuse(paragraph([problem, advice]), kind);
 }
 
-const otherFormat = (version: number, holds: Content): string =>
+const otherFormat = (version: number, what: Content): string =>
   version > FORMAT
     ? t(
         'This link has format {version}, and this version of Loom reads only {ours}. Open it with a newer version.',
@@ -90,7 +90,7 @@ const otherFormat = (version: number, holds: Content): string =>
       )
     : t(
         'This link has the older format {version}, and this version of Loom reads only {ours}. Open it with the version that made it, and save {content} as a file.',
-        { version, ours: FORMAT, content: CONTENTS[holds]() },
+        { version, ours: FORMAT, content: CONTENTS[what]() },
       );
 
 function contentOf(payload: string): unknown {
@@ -121,8 +121,8 @@ function unitsOf(bytes: string): Uint8Array {
 
 function textOfUnits(units: Uint8Array): string {
   let text = '';
-  const piece = 8192;
-  for (let at = 0; at < units.length; at += piece)
-    text += String.fromCharCode(...units.subarray(at, at + piece));
+  const chunkSize = 8192;
+  for (let at = 0; at < units.length; at += chunkSize)
+    text += String.fromCharCode(...units.subarray(at, at + chunkSize));
   return text;
 }

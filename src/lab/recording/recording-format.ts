@@ -3,7 +3,7 @@
 
 import { type Mark, MODES, ROLES, STEP_KINDS, type StepMark } from '../../sim/mark.ts';
 import * as v from 'valibot';
-import { isPlain, type Plain } from '../../base/plain.ts';
+import { isPlain, type Plain, isRecord } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
 import {
   CLIENTS_MAX,
@@ -27,7 +27,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { COMMANDS } from '../commands/all.ts';
 import { bytes, count, inputKey, labels, listOf, node, time, integer } from '../commands/atoms.ts';
 import { edition, rule } from '../commands/settings.ts';
-import { problemWords } from '../syntax/field-path.ts';
+import { problemWords, fieldOf } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
 import type { RefusalKind, Refused } from '../verbs/refusals.ts';
 import { distance } from '../commands/network.ts';
@@ -67,17 +67,14 @@ export function readRecording(given: unknown): Read<RecordingFile> {
   const parsed = parseJson(text);
   if (!parsed.ok) return parsed;
   const { value } = parsed;
-  const format =
-    typeof value === 'object' && value !== null
-      ? (value as { format?: unknown }).format
-      : undefined;
+  const format = fieldOf(value, 'format');
   if (format !== RECORDING_FORMAT) return refuse(formatProblem(format));
   const newer = newerEditionProblem(value);
   if (newer !== null) return refuse(newer);
   const checked = readShape(RecordingSchema, value);
   if (!checked.ok) return refuse(problemWords(checked.problem, value));
   const { hash = null, ...recording } = checked.value;
-  const reason = meaningProblem(recording);
+  const reason = consistencyProblem(recording);
   return reason === null ? { ok: true, recording, hash } : refuse(reason);
 }
 
@@ -98,12 +95,12 @@ export function parseSaved(saved: string): unknown {
   } catch (error) {
     // Try to repair the text. If that changes a key or a value, the recording's hash will reveal it.
     const joined = text.replace(/[\r\n]/g, '');
-    const outside = joined.replace(/"(?:[^"\\]|\\.)*"|\s/g, (part) =>
+    const compact = joined.replace(/"(?:[^"\\]|\\.)*"|\s/g, (part) =>
       part.length > 1 ? part : '',
     );
     try {
       return JSON.parse(
-        text.includes('"') ? outside : joined.replace(/[“”„]/g, '"').replace(/\s/g, ' '),
+        text.includes('"') ? compact : joined.replace(/[“”„]/g, '"').replace(/\s/g, ' '),
       );
     } catch {
       throw error;
@@ -115,17 +112,17 @@ function parseJson(text: string): Read<{ value: unknown }> {
   try {
     return { ok: true, value: parseSaved(text) };
   } catch (error) {
-    const detail = error instanceof Error ? error.message : t('it is not JSON');
+    const reason = error instanceof Error ? error.message : t('it is not JSON');
     return refuse(
       t('This is not a recording: {reason}. A recording is the JSON text that Loom saves.', {
-        reason: detail,
+        reason,
       }),
     );
   }
 }
 
 function formatProblem(format: unknown): string {
-  if (format === undefined || typeof format !== 'string')
+  if (typeof format !== 'string')
     return t('This is not a recording: its `format` is missing. A recording begins with {start}.', {
       start: JSON.stringify({ format: RECORDING_FORMAT }),
     });
@@ -167,15 +164,14 @@ const settings = v.custom<SettingChanges>(
 
 /** Describes what is wrong with the settings, without a trailing period. */
 function settingsWords(given: unknown): string | null {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
-    return t('must be a record');
-  return settingsProblem(given as Record<string, unknown>)?.replace(/\.$/, '') ?? null;
+  if (!isRecord(given)) return t('must be a record');
+  return settingsProblem(given)?.replace(/\.$/, '') ?? null;
 }
 
 /** Requires a schema for every field of the type, including optional ones, so that omitting one is a compile error. */
 type FieldsOf<T> = { readonly [Name in keyof T]-?: v.GenericSchema };
 
-const possibleDistance = v.pipe(
+const validDistance = v.pipe(
   v.strictObject(distance),
   v.check(
     ({ timing }) => timing === null || latencyProblem(timing.latency, timing.jitter) === null,
@@ -191,7 +187,7 @@ const cluster = v.strictObject({
   geography: v.exactOptional(
     v.strictObject({
       labels: v.record(node, labels),
-      distances: listOf(possibleDistance, DISTANCES_MAX),
+      distances: listOf(validDistance, DISTANCES_MAX),
     }),
   ),
   begins: v.exactOptional(time),
@@ -322,7 +318,7 @@ export function editionProblem(given: unknown): string | null {
 const isWhole = (value: number, min: number, max: number): boolean =>
   Number.isSafeInteger(value) && value >= min && value <= max;
 
-function meaningProblem(recording: Recording): string | null {
+function consistencyProblem(recording: Recording): string | null {
   const { cluster: config, base, commands, end } = recording;
   const known = nodesOfCluster(config);
   for (const [i, [id]] of (base ?? []).entries())
@@ -332,7 +328,7 @@ function meaningProblem(recording: Recording): string | null {
 }
 
 function commandsProblem(commands: Recording['commands'], known: NodeId[]): string | null {
-  let before = { at: 0, after: null as InputKey | null };
+  let before: Place = { at: 0, after: null };
   for (const [i, timed] of commands.entries()) {
     if (timed.command.type === 'join') known.push(timed.command.node);
     const unknownNode = nodesOf(timed.command).find((id) => !known.includes(id));
@@ -368,10 +364,7 @@ const isBefore = (a: Place, b: Place): boolean =>
 
 // ---- writing -------------------------------------------------------------------------------------------------
 
-/**
- * Serializes a recording, with its journal's hash if known. The text is canonical (fields in code-unit order, no spaces),
- * so equal recordings have identical text.
- */
+/** Serializes a recording as canonical JSON, with its journal's hash if known. */
 export const writeRecording = (recording: Recording, hash: string | null = null): string =>
   canonicalJson(hash === null ? recording : { ...recording, hash });
 

@@ -52,10 +52,10 @@ export const LINES_MAX = 100_000;
 /** Marks a line that is not part of the header. */
 const IS_COMMAND = Symbol('command');
 
-/** Parses a script. Console lines are validated only when they run. `given` overrides the script's engine version. */
+/** Parses a script. Console lines are validated only when they run. `override` replaces the script's engine version. */
 export function readScript(
   text: string,
-  given: number | null = null,
+  override: number | null = null,
 ): Read<{ readonly script: Script }> {
   const head: Header = { stores: 3, clients: 1, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
@@ -91,34 +91,29 @@ export function readScript(
       continue;
     }
     const isOldCommand =
-      lines.length === 0 && (given ?? named) === FIRST_EDITION && wasCommand(words, head);
-    if (isOldCommand)
-      warnings.push(
-        inLine(
-          number,
-          t(
-            'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
-          ),
-        ),
+      lines.length === 0 && (override ?? named) === FIRST_EDITION && wasCommand(words, head);
+    if (isOldCommand) {
+      const warning = t(
+        'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
       );
+      warnings.push(inLine(number, warning));
+    }
     const problem = lines.length === 0 && !isOldCommand ? readHead(head, words) : IS_COMMAND;
     if (problem === null) continue;
     if (problem !== IS_COMMAND) return refuse(inLine(number, problem));
     lines.push({ number, text: line });
   }
   const { seed, ...cluster } = head;
-  const wrong = seedProblem(seed) ?? clusterProblem(cluster);
-  if (wrong !== null) return refuse(wrong);
+  const invalid = seedProblem(seed) ?? clusterProblem(cluster);
+  if (invalid !== null) return refuse(invalid);
   if (lines.length === 0)
     warnings.push(
       t(
         'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
       ),
     );
-  return {
-    ok: true,
-    script: { edition: given ?? named, seed, cluster, isInOrder, lines, warnings },
-  };
+  const edition = override ?? named;
+  return { ok: true, script: { edition, seed, cluster, isInOrder, lines, warnings } };
 }
 
 export const inLine = (number: number, problem: string): string =>

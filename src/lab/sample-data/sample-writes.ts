@@ -20,9 +20,9 @@ export async function runOpening(conductor: Conductor, opening: Opening): Promis
 
 /** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
-const ANSWERED_WITHIN: Micros = 10_000_000;
+const ANSWER_TIMEOUT: Micros = 10_000_000;
 /** How long to keep running after the last response, so that every store has applied the write. */
-const SETTLED: Micros = 600_000;
+const SETTLE_TIME: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */
 export async function firstWrites(plan: ClusterStart): Promise<Recording> {
@@ -55,15 +55,15 @@ export async function filledBy(
       { type: 'request', client: 'c1', request },
       { mark: { role, isOpening: true } },
     );
-    await conductor.advance(conductor.now + ANSWERED_WITHIN, () => ended > i);
+    await conductor.advance(conductor.now + ANSWER_TIMEOUT, () => ended > i);
   }
-  await conductor.advance(conductor.now + SETTLED);
+  await conductor.advance(conductor.now + SETTLE_TIME);
   return conductor;
 }
 
 /** A new cluster is first shown this long before its first election timeout. */
 const BEFORE_TIMEOUT: Micros = 150_000;
-const OPENING_AT_MOST: Micros = 10_000_000;
+const OPENING_MAX: Micros = 10_000_000;
 
 /** Returns a time shortly before the cluster's first election, found by running it in memory. */
 async function openingInstant({ edition, seed, cluster }: ClusterStart): Promise<Micros> {
@@ -77,7 +77,7 @@ async function openingInstant({ edition, seed, cluster }: ClusterStart): Promise
       first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
     },
   });
-  await conductor.advance(OPENING_AT_MOST, () => first !== null);
+  await conductor.advance(OPENING_MAX, () => first !== null);
   return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
 }
 

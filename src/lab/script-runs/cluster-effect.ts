@@ -52,7 +52,7 @@ export class ClusterEffect {
       regions.every((region) => this.#isSteady(region)) &&
       storesOf(world).every((store) => hasStarted(world, store)) &&
       !isPdElecting(world) &&
-      !(this.#has('pd') && this.#isPdAtWork())
+      !(this.#has('pd') && this.#isPdBusy())
     );
   }
 
@@ -60,7 +60,7 @@ export class ClusterEffect {
     return this.#commands.some(({ type }) => types.includes(type));
   }
 
-  #isPdAtWork(): boolean {
+  #isPdBusy(): boolean {
     const { pd, recovery } = this.#world;
     const hasOperator = Object.values(pd.operators).some(
       ({ plan, createdAt }) => plan.reason.type === 'asked' && createdAt >= this.#since,
@@ -75,16 +75,16 @@ export class ClusterEffect {
     if (status.kind === 'impaired' && status.impairment.startsWith('disk')) return true;
     if (status.kind !== 'led' && status.kind !== 'rivals') return isAsleep(world, region);
     const { leader } = status;
-    const asked = this.#has('admin') ? world.regions[region.id]?.splitAsked : undefined;
+    const split = this.#has('admin') ? world.regions[region.id]?.splitAsked : undefined;
     const isSplitting =
-      asked?.version === region.region.epoch.version && asked.term === leader.term;
+      split?.version === region.region.epoch.version && split.term === leader.term;
     if (isSplitting || leader.isTransferring === true) return false;
     // Do not wait for replication while messages are held, because the script may hold them indefinitely.
     if (world.holds.length > 0) return true;
-    return this.#hasSpread(region, leader) && isKnownToPd(world, region, leader);
+    return this.#isReplicated(region, leader) && isKnownToPd(world, region, leader);
   }
 
-  #hasSpread({ id, stores }: MappedRegion, leader: Replica): boolean {
+  #isReplicated({ id, stores }: MappedRegion, leader: Replica): boolean {
     const world = this.#world;
     const key = `${id}/${leader.term}`;
     const end = this.#logEnds.get(key) ?? leader.log.lastIndex;

@@ -16,7 +16,7 @@ import { ClusterEffect } from './cluster-effect.ts';
 /** Advances time until `isDone` holds. Resolves to false if `WITHIN` elapses first. */
 type WaitFor = (isDone: () => boolean) => Promise<boolean>;
 
-const FOR_CLIENTS: readonly Command['type'][] = [
+const CLIENT_COMMANDS: readonly Command['type'][] = [
   'request',
   'continue-commit',
   'kill-at',
@@ -40,10 +40,7 @@ export class InOrder {
     await this.#waitFor(() => start.isOver());
   }
 
-  /**
-   * Call this before a line runs, and call the returned function afterward. It waits for the line's effect, and returns a
-   * warning on timeout.
-   */
+  /** Call this before a line runs. The function that it returns waits for the effect, and gives a warning on timeout. */
   follow(lab: LabCore, line: string): () => Promise<string | null> {
     const { world, conductor } = lab;
     const read = readLine(line, lab.names(), lab.edition);
@@ -68,7 +65,7 @@ export class InOrder {
     commands: readonly Command[],
     effect: ClusterEffect,
   ): Promise<string | null> {
-    const isForClients = commands.every(({ type }) => FOR_CLIENTS.includes(type));
+    const isForClients = commands.every(({ type }) => CLIENT_COMMANDS.includes(type));
     const isDone = (): boolean =>
       (isForClients || effect.isOver()) && isSettled(world, this.#background);
     if (await this.#waitFor(isDone)) return null;

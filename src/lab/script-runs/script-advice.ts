@@ -96,10 +96,7 @@ function gist({ outcome }: Operation): unknown {
   return Object.entries(outcome.result).filter(([name]) => !name.endsWith('Ts'));
 }
 
-/**
- * Whether commands issued at the same instant can interfere. One client's transactional requests cannot, as they run in
- * order.
- */
+/** Whether commands issued at the same instant can interfere. One client's transactional requests run in order. */
 function mayRace(lab: ClusterLab, lines: readonly RanLine[]): boolean {
   const operations = lines.map((line) => operationOf(lab, line));
   const first = operations.findIndex((each) => each !== null);
@@ -138,11 +135,12 @@ export async function orderAdvice(
   const last = racing.at(-1);
   const ordered = last && (await trial({ ...script, isInOrder: true }, last.number));
   for (const line of racing) {
-    const got = operationOf(lab, line);
+    const actual = operationOf(lab, line);
     const other = ordered?.get(line.number);
-    if (!got || other?.outcome?.status !== 'ok' || equalPlain(gist(got), gist(other))) continue;
+    if (!actual || other?.outcome?.status !== 'ok' || equalPlain(gist(actual), gist(other)))
+      continue;
     const problem =
-      got.endedAt === null
+      actual.endedAt === null
         ? t('The script ended before this line got its answer.')
         : t('This line overlapped with others, and would get a different answer in order.');
     return [inLine(line.number, paragraph([problem, orderRemedy()]))];

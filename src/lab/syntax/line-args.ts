@@ -39,7 +39,7 @@ type LinePlace = Pick<Token, 'from' | 'to'>;
 export class Args {
   readonly #tokens: Token[];
   /** The position in the line at which a missing argument is reported. */
-  readonly #end: number;
+  readonly #end: LinePlace;
   readonly #wholeUsage: string;
   /** The tokens as typed, before options are split into their parts. */
   readonly #typed: readonly Token[];
@@ -68,7 +68,7 @@ export class Args {
     },
   ) {
     this.#tokens = tokens.flatMap(optionParts);
-    this.#end = options.end;
+    this.#end = { from: options.end, to: options.end };
     this.#wholeUsage = options.usage;
     this.#typed = tokens;
     this.names = options.names;
@@ -87,10 +87,10 @@ export class Args {
 
   /** True if all words have been consumed. Always false during tab completion, so that the parser asks for the next argument. */
   get done(): boolean {
-    return this.#wants === null && this.#next >= this.#tokens.length;
+    return this.#wants === null && this.#atEnd;
   }
 
-  #note(slot: ArgSlot): void {
+  #suggest(slot: ArgSlot): void {
     this.#wants?.push(slot);
   }
 
@@ -102,20 +102,14 @@ export class Args {
   take(what: ArgumentName, slot: ArgSlot = { type: 'free', what }): Token {
     const token = this.#tokens[this.#next];
     if (token === undefined && this.#wants !== null) {
-      this.#note(slot);
+      this.#suggest(slot);
       throw new EndOfLine();
     }
-    if (token === undefined)
-      throw new LineProblem(
-        t('Missing {argument}: {usage}', {
-          argument: ARGUMENT_NAMES[what](),
-          usage: this.#usage,
-        }),
-        {
-          from: this.#end,
-          to: this.#end,
-        },
-      );
+    if (token === undefined) {
+      const argument = ARGUMENT_NAMES[what]();
+      const message = t('Missing {argument}: {usage}', { argument, usage: this.#usage });
+      throw new LineProblem(message, this.#end);
+    }
     this.#next += 1;
     return slot.type === 'duration' || slot.type === 'share' ? this.withUnit(token) : token;
   }
@@ -131,7 +125,7 @@ export class Args {
 
   /** Consumes all remaining words. `slot` describes them for completion. */
   rest(slot: ArgSlot): readonly Token[] {
-    this.#note(slot);
+    this.#suggest(slot);
     const rest = this.#tokens.slice(this.#next);
     this.#next = this.#tokens.length;
     return rest;
@@ -153,32 +147,30 @@ export class Args {
     slot: ArgSlot = { type: 'free', what: 'value' },
     short?: string,
   ): Token | null {
-    const place = this.#placeOf(name, short);
+    const place = this.#indexOf(name, short);
     if (place < 0) return null;
     const [, value] = this.#tokens.splice(place, 2);
     if (value === undefined && this.#wants !== null) {
       this.#wants.length = 0;
-      this.#note(slot);
+      this.#suggest(slot);
       throw new EndOfLine();
     }
-    if (value === undefined)
-      throw new LineProblem(t('`--{name}` needs a value: {usage}', { name, usage: this.#usage }), {
-        from: this.#end,
-        to: this.#end,
-      });
+    if (value === undefined) {
+      const message = t('`--{name}` needs a value: {usage}', { name, usage: this.#usage });
+      throw new LineProblem(message, this.#end);
+    }
     return slot.type === 'duration' ? this.withUnit(value, place) : value;
   }
 
   /** Checks whether the next word equals `word` and is unquoted, without consuming it. */
   isWord(word: string, means?: string): boolean {
     if (this.#atEnd)
-      this.#note({
+      this.#suggest({
         type: 'words',
         words: [word],
         ...(means !== undefined && { means: () => means }),
       });
-    const token = this.#tokens[this.#next];
-    return token?.type === 'word' && token.text.toLowerCase() === word;
+    return this.peek() === word;
   }
 
   /**
@@ -186,13 +178,13 @@ export class Args {
    * word matches `after`, as in pd-ctl's `transfer-leader 1 2`.
    */
   isRegion(after: RegExp = /^s?\d+$/i): boolean {
-    if (this.#atEnd) this.#note({ type: 'region' });
+    if (this.#atEnd) this.#suggest({ type: 'region' });
     const [token, next] = this.#tokens.slice(this.#next, this.#next + 2);
     if (token === undefined || token.type === 'quoted') return false;
-    const meant = token.type === 'braces' ? this.names.value?.(token.text) : token;
-    if (meant === undefined || 'problem' in meant) return false;
-    if (REGION_NAME.test(meant.text)) return true;
-    return /^[1-9][0-9]*$/.test(meant.text) && next?.type === 'word' && after.test(next.text);
+    const resolved = token.type === 'braces' ? this.names.value?.(token.text) : token;
+    if (resolved === undefined || 'problem' in resolved) return false;
+    if (REGION_NAME.test(resolved.text)) return true;
+    return /^[1-9][0-9]*$/.test(resolved.text) && next?.type === 'word' && after.test(next.text);
   }
 
   /** Returns the next word in lowercase, or null, without consuming it or offering it for completion. */
@@ -203,12 +195,12 @@ export class Args {
 
   /** The position of the next word, or the end of the line. */
   place(): LinePlace {
-    return this.#tokens[this.#next] ?? { from: this.#end, to: this.#end };
+    return this.#tokens[this.#next] ?? this.#end;
   }
 
   /** Removes `--name` from the remaining words, and returns whether it was there. */
   flag(name: string): boolean {
-    const place = this.#placeOf(name);
+    const place = this.#indexOf(name);
     if (place >= 0) this.#tokens.splice(place, 1);
     return place >= 0;
   }
@@ -234,14 +226,14 @@ export class Args {
   }
 
   /** The index of `--name` among the remaining words. If it is absent, returns −1 and offers it for completion. */
-  #placeOf(name: string, short = ''): number {
+  #indexOf(name: string, short = ''): number {
     const place = this.#tokens.findIndex(
       ({ type, text }, i) =>
         i >= this.#next &&
         type === 'word' &&
         (text.toLowerCase() === `--${name}` || text === `-${short}`),
     );
-    if (place < 0) this.#note({ type: 'option', name });
+    if (place < 0) this.#suggest({ type: 'option', name });
     return place;
   }
 
@@ -296,12 +288,12 @@ export class Args {
 
   node(kinds: readonly NodeKind[], what: ArgumentName = 'node'): NodeId {
     const token = this.take(what, { type: 'node', kinds });
-    const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
-    return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
+    const namesRegion = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
+    return nodeOf(token, kinds, this.names, namesRegion ? this.#takeRegion() : this.#defaultRegion);
   }
 
   /** The Region named in the line, or else the oldest Region, which is r1 unless r1 was merged away. */
-  get #ownRegion(): number {
+  get #defaultRegion(): number {
     const { regions } = this.names;
     return this.#region ?? (regions.includes(1) ? 1 : (regions[0] ?? 1));
   }
@@ -316,16 +308,16 @@ export class Args {
     return (this.regionSoFar = parseRegion(token, this.names, remedy));
   }
 
-  /** Parses the next word with `read`. If that returns null, `wrong` builds the error message. */
+  /** Parses the next word with `read`. If that returns null, `invalid` builds the error message. */
   value<T>(
     slot: Extract<ArgSlot, { type: 'free' | ArgumentName }>,
     read: (text: string) => T | null,
-    wrong: (word: string) => string,
+    invalid: (word: string) => string,
   ): T {
     const token = this.take(slot.type === 'free' ? slot.what : slot.type, slot);
     const found = read(token.text);
     if (found !== null) return found;
-    throw new LineProblem(wrong(token.text), token);
+    throw new LineProblem(invalid(token.text), token);
   }
 
   duration(): Micros {
@@ -375,7 +367,7 @@ export class Args {
   }
 
   messageOf(token: Token): { node: NodeId; n: number } {
-    const named = token.type === 'braces' ? meantBy(token, this.names) : token.text;
+    const named = token.type === 'braces' ? resolveName(token, this.names) : token.text;
     const parts = /^([a-z]+[0-9]*)#([0-9]{1,15})$/i.exec(named);
     const node = parts?.[1]?.toLowerCase();
     if (node !== undefined && this.names.nodes.includes(node))
@@ -388,7 +380,6 @@ export class Args {
     );
   }
 
-  /** Parses a transaction name. */
   transaction(): string {
     const read = (text: string) => (TXN_NAME.test(text) ? text : null);
     return this.value({ type: 'transaction' }, read, notATxnName);
@@ -401,11 +392,11 @@ export class Args {
       if (number > POSITION_MAX && Number.isSafeInteger(number)) return number;
       return this.names.timestamp?.(number) ?? null;
     };
-    const wrong = (word: string) =>
+    const invalid = (word: string) =>
       t('`{word}` is not a recent timestamp. Use its number from the event list, such as 12.', {
         word,
       });
-    return this.value({ type: 'free', what: 'timestamp' }, read, wrong);
+    return this.value({ type: 'free', what: 'timestamp' }, read, invalid);
   }
 
   /** Throws if a request that already has `count` keys cannot take another. */
@@ -445,11 +436,11 @@ export class Args {
     const found = words.find((word) => word === wanted);
     if (found !== undefined) return found;
     const near = closestWord(wanted, words);
-    const wrong = t('`{word}` is not {expected}.', {
+    const invalid = t('`{word}` is not {expected}.', {
       word: token.text,
       expected: EXPECTED[what](),
     });
-    throw new LineProblem(paragraph([wrong, suggestion(near, words)]), token);
+    throw new LineProblem(paragraph([invalid, suggestion(near, words)]), token);
   }
 }
 
@@ -477,18 +468,18 @@ export const notADuration = (word: string): string =>
   t('`{word}` is not a duration. Try 500ms or 2s.', { word });
 
 /** The maximum number of Regions that an error lists. */
-const NAMED = 12;
+const LISTED_MAX = 12;
 
 export function noSuchRegion(word: string, { regions }: ConsoleNames): string {
   if (regions.length === 0) return t('There is no Region {word}. Regions: none yet.', { word });
-  const named = series(regions.slice(0, NAMED).map((id) => `r${id}`));
-  const more = regions.length - NAMED;
+  const named = series(regions.slice(0, LISTED_MAX).map((id) => `r${id}`));
+  const more = regions.length - LISTED_MAX;
   return more > 0
     ? t('There is no Region {word}. Regions: {named} and {more} more.', { word, named, more })
     : t('There is no Region {word}. Regions: {named}.', { word, named });
 }
 
-function meantBy(token: Token, names: ConsoleNames): string {
+function resolveName(token: Token, names: ConsoleNames): string {
   const value = names.value?.(token.text);
   if (value === undefined)
     throw new LineProblem(
@@ -506,7 +497,7 @@ export function parseRegion(
   remedy?: (text: string) => string,
 ): number {
   const isExpression = token.type === 'braces' && !REGION_NAME.test(token.text);
-  const named = isExpression ? meantBy(token, names) : token.text;
+  const named = isExpression ? resolveName(token, names) : token.text;
   const number = /^r?([1-9][0-9]*)$/i.exec(named)?.[1];
   if (number !== undefined && names.regions.includes(Number(number))) return Number(number);
   const advice = number === undefined ? remedy?.(named) : null;
@@ -540,7 +531,7 @@ export function nodeOf(
   const typed = isLeader(token, kinds)
     ? leaderNow(region, token, names)
     : token.type === 'braces'
-      ? meantBy(token, names)
+      ? resolveName(token, names)
       : token.text;
   const text = typed.toLowerCase();
   const id =
@@ -559,13 +550,13 @@ export function nodeOf(
 function noSuchNode(word: string, kind: NodeKind | undefined, names: ConsoleNames): string {
   if (kind === undefined)
     return t('There is no node {word}. Nodes: {nodes}.', { word, nodes: series(names.nodes) });
-  const there = names.nodes.filter((node) => parseNodeId(node)?.kind === kind);
-  const numbers = there.map((node) => parseNodeId(node)?.number ?? 0);
+  const existing = names.nodes.filter((node) => parseNodeId(node)?.kind === kind);
+  const numbers = existing.map((node) => parseNodeId(node)?.number ?? 0);
   const hasNoGap = numbers.every((number, i) => number === (numbers[0] ?? 0) + i);
   const nodes =
-    there.length > 2 && hasNoGap
-      ? t('{first} to {last}', { first: there[0] ?? '', last: there.at(-1) ?? '' })
-      : series(there);
+    existing.length > 2 && hasNoGap
+      ? t('{first} to {last}', { first: existing[0] ?? '', last: existing.at(-1) ?? '' })
+      : series(existing);
   if (kind === 'store') return t('There is no store {word}. Stores: {nodes}.', { word, nodes });
   if (kind === 'client') return t('There is no client {word}. Clients: {nodes}.', { word, nodes });
   return t('There is no placement driver {word}. Placement drivers: {nodes}.', { word, nodes });

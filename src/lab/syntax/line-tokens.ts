@@ -83,8 +83,8 @@ function quoted(line: string, from: number, quote: string): Token {
   let bytes: Bytes = '';
   let at = from + 1;
   while (at < line.length && line[at] !== quote) {
-    const point = line.codePointAt(at) as number;
-    const char = String.fromCodePoint(point);
+    const codePoint = line.codePointAt(at) as number;
+    const char = String.fromCodePoint(codePoint);
     if (char !== '\\') {
       bytes += bytesOf(char);
       at += char.length;
@@ -92,9 +92,9 @@ function quoted(line: string, from: number, quote: string): Token {
     }
     const escape = line[at + 1] ?? '';
     const hex = /^x([0-9a-fA-F]{2})/.exec(line.slice(at + 1));
-    const meant = ESCAPES[escape];
+    const unescaped = ESCAPES[escape];
     if (hex !== null) bytes += String.fromCharCode(Number.parseInt(hex[1] as string, 16));
-    else if (meant === undefined)
+    else if (unescaped === undefined)
       throw new LineProblem(
         t('`{escape}` is not an escape. Use {escapes}, or {byte} for a byte.', {
           escape: `\\${escape}`,
@@ -105,7 +105,7 @@ function quoted(line: string, from: number, quote: string): Token {
         }),
         { from: at, to: at + 1 + escape.length },
       );
-    else bytes += meant;
+    else bytes += unescaped;
     at += hex === null ? 2 : 4;
   }
   if (at >= line.length) throw unclosedQuote(line, from);

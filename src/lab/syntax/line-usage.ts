@@ -7,14 +7,14 @@ export function usageFor(usage: string, words: readonly string[]): string {
     .join(' ')
     .split(' | ')
     .map((form) => (form.startsWith(`${verb} `) ? form.slice(verb.length + 1) : form));
-  const fitting = forms.filter((form) => beginsAs(form.split(' '), words));
+  const fitting = forms.filter((form) => matchesForm(form.split(' '), words));
   return fitting.length === 0 || fitting.length === forms.length
     ? usage
     : fitting.map((form) => `${verb} ${form}`).join(' | ');
 }
 
 /** Checks typed words against a usage form, in which lowercase words are literals (or `a|b`) and capitals are placeholders. */
-const beginsAs = (form: readonly string[], words: readonly string[]): boolean =>
+const matchesForm = (form: readonly string[], words: readonly string[]): boolean =>
   words.every((word, i) => {
     const choice = form[i];
     return choice === undefined || /[A-Z[]/.test(choice) || choice.split('|').includes(word);

@@ -7,7 +7,7 @@ export function printDuration(micros: Micros): string {
   const sign = micros < 0 ? '-' : '';
   const size = Math.abs(micros);
   if (size % 100_000 === 0 && size >= 1_000_000) return `${sign}${decimal(size, 1_000_000)}s`;
-  return size % 1000 === 0 || size === 0 ? `${sign}${size / 1000}ms` : `${sign}${size}us`;
+  return size % 1000 === 0 ? `${sign}${size / 1000}ms` : `${sign}${size}us`;
 }
 
 /** Prints `value / unit` exactly. `unit` must be a power of ten. */

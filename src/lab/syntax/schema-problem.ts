@@ -9,7 +9,7 @@ import { asSentence } from '../../projections/topics/wording/line.ts';
 
 type Issue = v.BaseIssue<unknown>;
 
-type Shaped<Value> =
+type Validated<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: FieldProblem };
 
@@ -18,18 +18,17 @@ export function readShape<Value>(
   schema: v.GenericSchema<unknown, Value>,
   data: unknown,
   advice: (field: string) => string | null = () => null,
-): Shaped<Value> {
+): Validated<Value> {
   const checked = v.safeParse(schema, data, { abortEarly: true, message: expectedShape });
   if (checked.success) return { ok: true, value: checked.output };
   const [issue] = checked.issues;
   const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const last = issue.path?.at(-1);
-  if (issue.type !== 'strict_object' || last?.origin !== 'key')
-    return {
-      ok: false,
-      problem: { path, message: typingProblem(issue) ?? asSentence(issue.message) },
-    };
-  const known = fieldsAround(schema, issue);
+  if (issue.type !== 'strict_object' || last?.origin !== 'key') {
+    const message = typingProblem(issue) ?? asSentence(issue.message);
+    return { ok: false, problem: { path, message } };
+  }
+  const known = allowedFields(schema, issue);
   const field = String(last.key);
   const problem =
     issue.expected === 'never'
@@ -58,10 +57,8 @@ export function misspelled(
 ): FieldProblem | null {
   const wanted = String(path.at(-1));
   const names = typeof fields === 'object' && fields !== null ? Object.keys(fields) : [];
-  const typed = closestWord(
-    wanted,
-    names.filter((name) => !known.includes(name)),
-  );
+  const unknown = names.filter((name) => !known.includes(name));
+  const typed = closestWord(wanted, unknown);
   if (typed === null || names.includes(wanted)) return null;
   return { path: [...path.slice(0, -1), typed], message: unknownField(wanted) };
 }
@@ -82,32 +79,32 @@ function expectedShape({ type, expected }: Issue): string {
 }
 
 /** The properties in which valibot schemas keep their nested schemas. */
-interface Nesting {
+interface SchemaNode {
   readonly type: string;
-  readonly entries?: Readonly<Record<string, Nesting>>;
-  readonly item?: Nesting;
-  readonly items?: readonly Nesting[];
-  readonly wrapped?: Nesting;
-  readonly pipe?: readonly Nesting[];
-  readonly getter?: (input: unknown) => Nesting;
+  readonly entries?: Readonly<Record<string, SchemaNode>>;
+  readonly item?: SchemaNode;
+  readonly items?: readonly SchemaNode[];
+  readonly wrapped?: SchemaNode;
+  readonly pipe?: readonly SchemaNode[];
+  readonly getter?: (input: unknown) => SchemaNode;
 }
 
 /** Returns the allowed field names of the object that a validation issue refers to. The issue itself does not list them. */
-function fieldsAround(root: Nesting, { path }: Issue): string[] {
+function allowedFields(root: SchemaNode, { path }: Issue): string[] {
   let schemas = [root];
   let fields: string[] = [];
   for (const { key, input } of path ?? []) {
-    const around = schemas.flatMap((schema) => unwrapped(schema, input));
-    fields = around.flatMap(({ entries = {} }) => Object.keys(entries));
-    schemas = around.flatMap(
+    const parents = schemas.flatMap((schema) => unwrapped(schema, input));
+    fields = parents.flatMap(({ entries = {} }) => Object.keys(entries));
+    schemas = parents.flatMap(
       ({ entries, items, item }) =>
-        (fieldOf(entries ?? items, String(key)) as Nesting | undefined) ?? item ?? [],
+        (fieldOf(entries ?? items, String(key)) as SchemaNode | undefined) ?? item ?? [],
     );
   }
   return fields;
 }
 
-function unwrapped(schema: Nesting, input: unknown): Nesting[] {
+function unwrapped(schema: SchemaNode, input: unknown): SchemaNode[] {
   const inner = schema.pipe ?? [schema.wrapped ?? schema.getter?.(input) ?? []].flat();
   return inner.length === 0 ? [schema] : inner.flatMap((each) => unwrapped(each, input));
 }

@@ -44,8 +44,8 @@ export async function runStep(
     return operation(lab.world, ('op' in answer ? answer.op : null) ?? -1)?.outcome;
   };
   const following: Mark = { step: { ...step, follows: true } };
-  for (const [place, command] of commands.entries()) {
-    answer = await issue(command, place === 0 ? { step } : following);
+  for (const [i, command] of commands.entries()) {
+    answer = await issue(command, i === 0 ? { step } : following);
     if (command.type !== 'request') continue;
     const { type } = command.request;
     // Stop if the lock request failed, so that the write that follows is not buffered.
@@ -72,30 +72,27 @@ export async function spreadKeys(
     const leader = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
     return storeNode(leader?.storeId ?? 0) === leaderOfKey(world, key);
   };
-  const ask = async (request: AdminRequest, isDone: () => boolean): Promise<void> => {
+  const send = async (request: AdminRequest, isDone: () => boolean): Promise<void> => {
     const node = leaderOfKey(world, right);
     const region = regionOfKey(world, right);
     if (node === null || region === null || !canServe(world, node)) return;
     await issue({ type: 'admin', node, region, request }, { role: 'setup' });
-    await settleInTurn(
-      lab,
-      SPREAD_WITHIN,
-      () =>
-        isDone() &&
-        Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
-        isKnown(left) &&
-        isKnown(right),
-    );
+    const isOver = (): boolean =>
+      isDone() &&
+      Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
+      isKnown(left) &&
+      isKnown(right);
+    await settleInTurn(lab, SPREAD_WITHIN, isOver);
   };
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
   const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
   // Let PD move one of the leaders first. It usually does so after a split, which would undo an earlier manual transfer.
-  await ask({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
+  await send({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
   const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
     ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),
   );
   const to = world.nodes[other?.store ?? '']?.number;
   if (areSplit() && !areApart() && to !== undefined)
-    await ask({ type: 'transfer-leader', to }, areApart);
+    await send({ type: 'transfer-leader', to }, areApart);
 }

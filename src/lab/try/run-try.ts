@@ -39,13 +39,14 @@ import {
 import { regionOfKey, versionsOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { allowanceRefusal, type Allowance } from '../commands/allowance.ts';
+import type { Operation } from '../../projections/state/clients.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
 const POLL_INTERVAL: Micros = 10_000;
 /** A poll interval short enough for a command to catch a message in flight. */
-const WITHIN_A_HOP: Micros = 1000;
+const FAST_POLL: Micros = 1000;
 /** Extra time for followers to apply an entry, which they do one message delay after the leader. */
-const SETTLED: Micros = 100_000;
+const SETTLE_TIME: Micros = 100_000;
 /** The longest wait for a stale read to become possible. */
 const STALE_READY_WITHIN: Micros = 10_000_000;
 /** A margin for the client's estimate of PD's time, which lags by the network delay. */
@@ -58,8 +59,8 @@ export const runTry = (
   allowance?: Allowance,
 ): Promise<RunAnswer> =>
   lab.upstream === null
-    ? lab.serveUnseen(() => carryOut(lab, tryRequest, allowance))
-    : carryOut(lab, tryRequest, allowance);
+    ? lab.serveUnseen(() => runAction(lab, tryRequest, allowance))
+    : runAction(lab, tryRequest, allowance);
 
 /** Returns a refusal if the commands exceed a challenge's allowance, or else null. */
 export function refuseIfForbidden(
@@ -71,7 +72,7 @@ export function refuseIfForbidden(
   return reason === null ? null : lab.refuse('challenge-forbids', reason);
 }
 
-async function carryOut(
+async function runAction(
   lab: LabCore,
   tryRequest: TryRequest,
   allowance?: Allowance,
@@ -88,13 +89,13 @@ async function carryOut(
     // Also dry-run actions that may start a client, because that could exceed the challenge's limits.
     (allowance !== undefined && offer.clients.length > 0);
   const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
-  const tried = copy && (await new ActionRun(copy, allowance).run(offer));
-  if (tried?.ok === false)
-    return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
+  const dryRun = copy && (await new ActionRun(copy, allowance).run(offer));
+  if (dryRun?.ok === false)
+    return lab.refuse(dryRun.kind, paragraph([dryRun.reason, t('Nothing has changed.')]));
   const answer = await new ActionRun(lab, allowance).run(offer);
   if (!offer.isReadFirst || !answer.ok) return answer;
   const write = offerOf(lab.world, tryRequest);
-  if (write.ok && !write.isReadFirst) return carryOut(lab, tryRequest, allowance);
+  if (write.ok && !write.isReadFirst) return runAction(lab, tryRequest, allowance);
   if (tryRequest.type === 'step' && !isIdle(lab.world, tryRequest.client))
     return lab.refuse(
       'cannot-try',
@@ -102,13 +103,8 @@ async function carryOut(
         'The write had to read the key first, and that read is waiting. Finish the write once it has its value.',
       ),
     );
-  return lab.refuse(
-    'cannot-try',
-    paragraph([
-      t('The write had to read the key first, and went no further.'),
-      write.ok ? null : write.reason,
-    ]),
-  );
+  const reason = t('The write had to read the key first, and went no further.');
+  return lab.refuse('cannot-try', paragraph([reason, write.ok ? null : write.reason]));
 }
 
 class ActionRefused extends Error {
@@ -124,7 +120,7 @@ class ActionRun {
   readonly #lab: LabCore;
   readonly #limit: Micros;
   readonly #allowance: Allowance | undefined;
-  readonly #given: Command[] = [];
+  readonly #issued: Command[] = [];
 
   constructor(lab: LabCore, allowance?: Allowance) {
     this.#allowance = allowance;
@@ -141,11 +137,11 @@ class ActionRun {
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
       for (const command of commands) {
         if (command.type === 'request' && isStaleRead(command.request))
-          await this.#ripen(command.request);
+          await this.#awaitStaleReady(command.request);
         if (command.type === waits?.before)
-          await this.#waitFor(() => waits.until(this.#lab.world), WITHIN_A_HOP);
+          await this.#waitFor(() => waits.until(this.#lab.world), FAST_POLL);
         const role = roleIn(plan, command, this.#lab.edition);
-        const issued = await this.#give(command, role);
+        const issued = await this.#issue(command, role);
         if (role !== 'setup') answer = issued;
       }
       if (plan.settles) await settleInTurn(this.#lab, STEP_WITHIN);
@@ -157,7 +153,7 @@ class ActionRun {
   }
 
   async #takeStep(plan: ActionPlan, step: StepMark): Promise<RunAnswer> {
-    const give: IssueCommand = (command, mark) => this.#give(command, mark.role, mark.step);
+    const give: IssueCommand = (command, mark) => this.#issue(command, mark.role, mark.step);
     // Spread the keys over two Regions, except in a challenge or a playground, whose Regions must not be changed.
     if (plan.border && this.#allowance === undefined && this.#lab.upstream === null)
       await spreadKeys(this.#lab, plan.border, give);
@@ -170,40 +166,38 @@ class ActionRun {
   ): Promise<void> {
     const { world } = this.#lab;
     await this.#start([client]);
-    const pairs = await this.#samples(client, convert);
+    const pairs = await this.#readSamples(client, convert);
     await this.#start(clients);
     const type = space === 'raw' ? 'put' : 'txn-put';
     const writes: Step[] = [
       ...pairs.map(([key, value]): Step => [{ type: 'txn-put', key, value }, 'convert']),
       ...create.map((key): Step => [{ type, key, value: BALANCE }, 'setup']),
     ];
-    await this.#ask(
-      client,
-      space === 'txn' && writes.length > 0 ? [BEGIN, ...writes, COMMIT] : writes,
-    );
+    const needsTxn = space === 'txn' && writes.length > 0;
+    await this.#send(client, needsTxn ? [BEGIN, ...writes, COMMIT] : writes);
     if (convert.length > 0)
-      await this.#ask(client, [[{ type: 'batch-delete', keys: convert }, 'convert']]);
+      await this.#send(client, [[{ type: 'batch-delete', keys: convert }, 'convert']]);
     const read: ClientRequest =
       space === 'raw'
         ? { type: 'batch-get', keys: locate }
         : { type: 'read', keys: locate, at: null };
-    if (locate.length > 0) await this.#ask(client, [[read, 'setup']]);
+    if (locate.length > 0) await this.#send(client, [[read, 'setup']]);
     const written = new Set([...pairs.map(([key]) => key), ...create]);
     await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
-    await this.#pass(SETTLED);
+    await this.#pass(SETTLE_TIME);
   }
 
   /**
    * Waits until a stale read can see the keys that Loom just wrote. They have no older versions, and safe-ts takes two
    * rounds to reach a follower. If a fault holds back safe-ts, the read proceeds anyway and shows the effect.
    */
-  async #ripen({ keys, read }: StaleReadRequest): Promise<void> {
+  async #awaitStaleReady({ keys, read }: StaleReadRequest): Promise<void> {
     const { world, conductor } = this.#lab;
-    const hasSetUp = this.#given.length > 0;
-    const young = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
+    const hasSetUp = this.#issued.length > 0;
+    const recent = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
     const firstTs = Math.max(
       0,
-      ...young.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
+      ...recent.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
     );
     // After setup, require a fresh safe-ts, because an old one may be left over from when resolved-ts was last enabled.
     const needed = hasSetUp ? world.pd.timestamp : firstTs;
@@ -215,21 +209,17 @@ class ActionRun {
       await this.#pass(missing);
     const isSafe = (key: Bytes): boolean =>
       replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > needed);
-    await this.#waitFor(() => conductor.now >= limit || young.every(isSafe));
+    await this.#waitFor(() => conductor.now >= limit || recent.every(isSafe));
   }
 
   /** Reads the sample values to convert. If a transactional key with the same name already exists, it keeps its value. */
-  async #samples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
+  async #readSamples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
     if (keys.length === 0) return [];
     const { world } = this.#lab;
     // Wait for pending requests on these keys, because a write could recreate a raw key after its conversion.
-    await this.#waitFor(
-      () =>
-        !openOperations(world).some(
-          ({ request }) => 'key' in request && keys.includes(request.key),
-        ),
-    );
-    const results = await this.#ask(client, [
+    const usesKeys = ({ request }: Operation) => 'key' in request && keys.includes(request.key);
+    await this.#waitFor(() => !openOperations(world).some(usesKeys));
+    const results = await this.#send(client, [
       [{ type: 'batch-get', keys }, 'convert'],
       [{ type: 'read', keys, at: null }, 'convert'],
     ]);
@@ -240,17 +230,17 @@ class ActionRun {
   async #start(clients: readonly NodeId[]): Promise<void> {
     for (const node of clients) {
       const status = this.#lab.world.nodes[node]?.status;
-      if (status === undefined) await this.#give({ type: 'join', node, labels: [] }, 'setup');
-      if (status === 'down') await this.#give({ type: 'restart', node }, 'setup');
+      if (status === undefined) await this.#issue({ type: 'join', node, labels: [] }, 'setup');
+      if (status === 'down') await this.#issue({ type: 'restart', node }, 'setup');
     }
   }
 
   /** Queues the requests at the client, and waits until all have succeeded. */
-  async #ask(client: NodeId, steps: readonly Step[]): Promise<ClientResult[]> {
+  async #send(client: NodeId, steps: readonly Step[]): Promise<ClientResult[]> {
     const { world } = this.#lab;
     const ops: number[] = [];
     for (const [request, role] of steps) {
-      const issued = await this.#give({ type: 'request', client, request }, role);
+      const issued = await this.#issue({ type: 'request', client, request }, role);
       ops.push(must(issued.kind === 'command' ? issued.op : null, 'the operation of a request'));
     }
     await this.#waitFor(() => ops.every((op) => operation(world, op)?.outcome));
@@ -262,30 +252,30 @@ class ActionRun {
     });
   }
 
-  async #give(
+  async #issue(
     command: Command,
     role: Mark['role'],
     step?: StepMark,
   ): Promise<RunAnswer & { ok: true }> {
     const lab = this.#lab;
     const mark: Mark = {
-      ...(this.#given.length > 0 && { continues: true }),
+      ...(this.#issued.length > 0 && { continues: true }),
       ...(role && { role }),
       ...(step && { step }),
     };
     const options = Object.keys(mark).length > 0 ? { mark } : {};
     const answer =
-      refuseIfForbidden(lab, this.#allowance, [...this.#given, command]) ??
+      refuseIfForbidden(lab, this.#allowance, [...this.#issued, command]) ??
       (await (lab.upstream === null ? lab.giveInTurn(command, options) : lab.give(command)));
     if (!answer.ok) throw new ActionRefused(answer);
-    this.#given.push(command);
+    this.#issued.push(command);
     return answer;
   }
 
-  async #waitFor(isDone: () => boolean, every: Micros = POLL_INTERVAL): Promise<void> {
+  async #waitFor(isDone: () => boolean, interval: Micros = POLL_INTERVAL): Promise<void> {
     while (!isDone()) {
       const before = this.#lab.conductor.now;
-      await this.#pass(every);
+      await this.#pass(interval);
       const { now } = this.#lab.conductor;
       if (now === before) throw this.#failure(t('You stopped waiting.'));
       if (now > this.#limit)

@@ -45,7 +45,7 @@ export const DATA_VERBS: readonly Verb[] = [
       const read = readPath(args);
       const wanted = key(args);
       args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
-      return { type: 'get', key: wanted, ...(read === null ? {} : { read }) };
+      return { type: 'get', key: wanted, ...(read && { read }) };
     }),
   },
   {
@@ -70,13 +70,7 @@ export const DATA_VERBS: readonly Verb[] = [
       const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
       const reverse = has('reverse') && { reverse: true as const };
       const keyOnly = has('keys-only') && { keyOnly: true as const };
-      return {
-        ...scanOf(args),
-        type: 'scan',
-        ...(read === null ? {} : { read }),
-        ...reverse,
-        ...keyOnly,
-      };
+      return { ...scanOf(args), type: 'scan', ...(read && { read }), ...reverse, ...keyOnly };
     }),
   },
   ...BATCH_VERBS,
@@ -200,10 +194,8 @@ export const TXN_VERBS: readonly Verb[] = [
       const { read, age } = snapshotPath(args);
       if (read === null && args.has('at')) {
         const timestamp = args.timestamp();
-        return toQuery((world, reports) => reports.snapshotText(world, timestamp), {
-          type: 'snapshot',
-          timestamp,
-        });
+        const look = { type: 'snapshot', timestamp } as const;
+        return toQuery((world, reports) => reports.snapshotText(world, timestamp), look);
       }
       const keys = args.keys('at');
       const at = args.has('at') ? args.timestamp() : null;
@@ -274,11 +266,7 @@ export const TXN_VERBS: readonly Verb[] = [
   })),
   inTxn(
     { usage: `scan FROM [TO] [limit N] ${PATH_USAGE}`, example: 'scan a z limit 10' },
-    (args) => ({
-      ...pathOf(args),
-      ...scanOf(args),
-      type: 'txn-scan',
-    }),
+    (args) => ({ ...pathOf(args), ...scanOf(args), type: 'txn-scan' }),
   ),
 ];
 

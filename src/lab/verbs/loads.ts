@@ -18,8 +18,8 @@ import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { toAction, type LineAction, type Verb } from './verb.ts';
 
-/** The default rate, in operations per second. */
-const RATE = 10;
+/** In operations per second. */
+const DEFAULT_RATE = 10;
 const KINDS = [...LOAD_KINDS, 'bank', 'stop'] as const;
 
 export const LOAD_VERBS: readonly Verb[] = [
@@ -72,7 +72,7 @@ function readLoad(args: Args, client: NodeId): LineAction {
       t('Try `load traffic 100/s --reads 50% --keys one`.'),
     );
   const options = kind === 'names' ? nameOptions(args) : kind === 'traffic' && readTraffic(args);
-  const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
+  const rate = args.isWord('for') || args.done ? DEFAULT_RATE : rateOf(args);
   const duration = args.has('for') ? args.duration() : null;
   return toAction({ type: 'load', client, load: { kind, rate, duration, ...options } });
 }

@@ -125,10 +125,8 @@ function isZoneNext(args: Args): boolean {
 }
 
 function takeZone(args: Args): string {
-  const token = args.take('zone', {
-    type: 'words',
-    words: zonesOf(args).map((zone) => `zone=${zone}`),
-  });
+  const words = zonesOf(args).map((zone) => `zone=${zone}`);
+  const token = args.take('zone', { type: 'words', words });
   const zone = zoneNamed(token.text, args);
   if (zone !== null) return zone;
   throw new LineProblem(
@@ -162,8 +160,8 @@ function partition(args: Args): LineAction {
   const first = rest[0];
   if (first === undefined) args.take('sides');
   const groups: NodeId[][] = [[]];
-  const left = rest.flatMap(pieces);
-  for (let piece = left.shift(); piece !== undefined; piece = left.shift()) {
+  const queue = rest.flatMap(pieces);
+  for (let piece = queue.shift(); piece !== undefined; piece = queue.shift()) {
     const zone = zoneNamed(piece.text, args);
     if (piece.text === '|') groups.push([]);
     else if (zone !== null) {
@@ -173,8 +171,8 @@ function partition(args: Args): LineAction {
       groups.at(-1)?.push(...nodes);
     } else if (piece.text !== ',') {
       // Handles `leader of r2`.
-      const [, of] = left[0]?.text === 'of' ? left.splice(0, 2) : [];
-      const region = of === undefined ? 1 : parseRegion(of, args.names);
+      const [, named] = queue[0]?.text === 'of' ? queue.splice(0, 2) : [];
+      const region = named === undefined ? 1 : parseRegion(named, args.names);
       groups.at(-1)?.push(nodeOf(piece, ['store', 'pd', 'client'], args.names, region));
     }
   }
@@ -196,13 +194,13 @@ function link(args: Args): LineAction {
   const from = anyNode(args);
   const to = anyNode(args);
   const latency = args.duration();
-  const set = { jitter: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+  const quality = { jitter: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   while (!args.done) {
     const word = args.oneOf(['jitter', 'loss', 'duplicate', 'reorder'], 'link-property');
-    if (word === 'jitter') set.jitter = args.duration();
-    else set[`${word}PerMillion`] = args.share();
+    if (word === 'jitter') quality.jitter = args.duration();
+    else quality[`${word}PerMillion`] = args.share();
   }
-  return toAction({ type: 'link', from, to, latency, ...set });
+  return toAction({ type: 'link', from, to, latency, ...quality });
 }
 
 type MessageVerb = 'duplicate' | 'deliver';
@@ -230,7 +228,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
     example: 'discard kv-commit from c1',
     read: (args) => {
       const what = args.take('message-kind', { type: 'words', words: ['all', ...MESSAGE_KINDS] });
-      return toAction({ type: 'drop-kind', ...kindAndEnds(what, args) });
+      return toAction({ type: 'drop-kind', ...readFilter(what, args) });
     },
   },
   messageVerb('duplicate', () => t('Sends a second copy of a Raft message in flight.')),
@@ -262,7 +260,7 @@ function oneOrKind(type: 'hold' | 'drop'): Verb['read'] {
       type: type === 'drop' ? 'message' : 'message-kind',
     });
     if (isMessage(what)) return toAction({ type, message: args.messageOf(what) });
-    return toAction({ type: `${type}-kind`, ...kindAndEnds(what, args) });
+    return toAction({ type: `${type}-kind`, ...readFilter(what, args) });
   };
 }
 
@@ -272,14 +270,12 @@ const isMessage = ({ type, text }: Token): boolean => type === 'braces' || /[#\d
 function release(args: Args): LineAction {
   const what = args.take('message-or-kind', { type: 'message-kind' });
   if (isMessage(what)) return toAction({ type: 'release', message: args.messageOf(what) });
-  const rule = kindAndEnds(what, args);
-  const whole = rule.kind === null && rule.from === null && rule.to === null;
-  return whole
-    ? toAction({ type: 'release', message: null })
-    : toAction({ type: 'release-kind', ...rule });
+  const rule = readFilter(what, args);
+  const isAll = rule.kind === null && rule.from === null && rule.to === null;
+  return toAction(isAll ? { type: 'release', message: null } : { type: 'release-kind', ...rule });
 }
 
-function kindAndEnds(what: Token, args: Args): HoldFilter {
+function readFilter(what: Token, args: Args): HoldFilter {
   const kind = what.text.toLowerCase() === 'all' ? null : messageKind(what);
   const from = args.has('from') ? anyNode(args) : null;
   const to = args.has('to') ? anyNode(args) : null;
@@ -287,8 +283,8 @@ function kindAndEnds(what: Token, args: Args): HoldFilter {
 }
 
 function messageKind(token: Token): string {
-  const plain = (text: string): string => text.toLowerCase().replaceAll('-', '');
-  const known = MESSAGE_KINDS.find((kind) => plain(kind) === plain(token.text));
+  const normalized = (text: string): string => text.toLowerCase().replaceAll('-', '');
+  const known = MESSAGE_KINDS.find((kind) => normalized(kind) === normalized(token.text));
   if (known !== undefined) return known;
   const unknown = t('Unknown message kind `{word}`.', { word: token.text });
   throw new LineProblem(paragraph([unknown, suggestion(null, MESSAGE_KINDS)]), token);

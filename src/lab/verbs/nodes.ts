@@ -8,16 +8,16 @@ import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { anyNode, toAction, type LineAction, type Verb } from './verb.ts';
 
-type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
+type SimpleVerb = 'restart' | 'pause' | 'resume' | 'destroy';
 
 /** The lines that must run before each verb's example. */
 // Untranslated: These are console lines.
-const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
+const BEFORE: Partial<Readonly<Record<SimpleVerb, readonly string[]>>> = {
   restart: ['kill s1'],
   resume: ['pause s1'],
 };
 
-const simple = (word: Simple, what: () => string, aliases: readonly string[] = []): Verb => ({
+const simple = (word: SimpleVerb, what: () => string, aliases: readonly string[] = []): Verb => ({
   aliases,
   before: BEFORE[word] ?? [],
   usage: `${word} NODE`,

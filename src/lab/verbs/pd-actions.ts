@@ -24,9 +24,9 @@ function caveatOf(world: World): string | null {
 }
 
 /** Queries PD's state. If PD is down or has no leader, the answer notes that this is its last known state. */
-export const pdQuery = (tell: (world: World, reports: QueryReports) => string): LineAction =>
+export const pdQuery = (report: (world: World, reports: QueryReports) => string): LineAction =>
   toQuery((world, reports) => {
-    const text = tell(world, reports);
+    const text = report(world, reports);
     const caveat = caveatOf(world);
     return caveat === null ? text : [caveat, text].join('\n');
   });

@@ -3,12 +3,12 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { StoreId } from '../../tikv/ids.ts';
 import type { SetRules } from '../../tikv/pd/command.ts';
 import type { LabelConstraint, PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { toAction, toQuery, type LineAction } from './verb.ts';
+import { toQuery, type LineAction } from './verb.ts';
+import { pdAction, storeOf } from './pd-actions.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
 
@@ -38,16 +38,16 @@ function locationLabels(args: Args): LineAction {
       }),
       token,
     );
-  return toAction({ type: 'pd', request: { type: 'location-labels', labels: found } });
+  return pdAction({ type: 'location-labels', labels: found });
 }
 
 function isolationLevel(args: Args): LineAction {
   const read = (text: string) => (text === '' || LABEL_NAME.test(text) ? text : null);
-  const want = { type: 'free', what: 'label' } as const;
-  const label = args.value(want, read, (word) =>
+  const slot = { type: 'free', what: 'label' } as const;
+  const label = args.value(slot, read, (word) =>
     t("`{word}` is not a label name. Write it like zone, or '''' for none.", { word }),
   );
-  return toAction({ type: 'pd', request: { type: 'isolation-level', label } });
+  return pdAction({ type: 'isolation-level', label });
 }
 
 export function placementRules(args: Args): LineAction {
@@ -59,7 +59,7 @@ export function placementRules(args: Args): LineAction {
   const group = nameOf(args, (word) =>
     t('`{word}` is not a name for rules. Write it like europe.', { word }),
   );
-  if (word === 'delete') return toAction({ type: 'pd', request: { type: 'remove-rules', group } });
+  if (word === 'delete') return pdAction({ type: 'remove-rules', group });
   const range = keyRange(args);
   const place = args.place();
   const rules = readRules(args);
@@ -68,7 +68,7 @@ export function placementRules(args: Args): LineAction {
       t('Say how many replicas of which role: config placement-rules set europe voter=3 zone=z1'),
       place,
     );
-  return toAction({ type: 'pd', request: { type: 'set-rules', group, rules, ...range } });
+  return pdAction({ type: 'set-rules', group, rules, ...range });
 }
 
 /** Parses the commands for key range labels. Only `schedule=deny` is supported. */
@@ -81,18 +81,16 @@ export function regionLabel(args: Args): LineAction {
   const id = nameOf(args, (word) =>
     t('`{word}` is not a name for labels. Write it like archive.', { word }),
   );
-  if (word === 'delete') return toAction({ type: 'pd', request: { type: 'unpin-regions', id } });
+  if (word === 'delete') return pdAction({ type: 'unpin-regions', id });
   const range = keyRange(args);
   args.oneOf(['schedule=deny'], 'region-label');
-  return toAction({ type: 'pd', request: { type: 'pin-regions', id, ...range } });
+  return pdAction({ type: 'pin-regions', id, ...range });
 }
 
-const nameOf = (args: Args, wrong: (word: string) => string): string =>
-  args.value(
-    { type: 'free', what: 'name' },
-    (text) => (LABEL_NAME.test(text) ? text : null),
-    wrong,
-  );
+function nameOf(args: Args, invalid: (word: string) => string): string {
+  const read = (text: string) => (LABEL_NAME.test(text) ? text : null);
+  return args.value({ type: 'free', what: 'name' }, read, invalid);
+}
 
 function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
   const space = args.flag('txn') ? 'txn' : 'raw';
@@ -141,14 +139,14 @@ function readRules(args: Args): PlacementRule[] {
 }
 
 /** Parses `store limit s1 5 add-peer`. The rate is in replicas per minute. */
-export function storeLimit(args: Args, storeOf: () => StoreId): LineAction {
-  const store = args.has('all') ? null : storeOf();
+export function storeLimit(args: Args): LineAction {
+  const store = args.has('all') ? null : storeOf(args);
   const read = (text: string) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : null);
-  const wrong = (word: string) =>
+  const invalid = (word: string) =>
     t('`{word}` is not a number of replicas a minute. Use a whole number from 1, or none.', {
       word,
     });
-  const rate = args.has('none') ? null : args.value({ type: 'free', what: 'rate' }, read, wrong);
+  const rate = args.has('none') ? null : args.value({ type: 'free', what: 'rate' }, read, invalid);
   const limit = args.done ? null : args.oneOf(['add-peer', 'remove-peer'], 'kind-of-limit');
-  return toAction({ type: 'pd', request: { type: 'store-limit', store, limit, rate } });
+  return pdAction({ type: 'store-limit', store, limit, rate });
 }

@@ -15,7 +15,7 @@ import {
 import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
-import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-ctl/pd-select.ts';
+import { OPERATOR_WORDS, operatorsOf } from '../pd-ctl/pd-select.ts';
 import { pdAction, pdQuery, numberOf, storeOf } from './pd-actions.ts';
 import type { LineAction } from './verb.ts';
 
@@ -64,9 +64,7 @@ export function operator(args: Args): LineAction {
 }
 
 function showOperators(args: Args): LineAction {
-  const kind: OperatorWord | null = args.done
-    ? null
-    : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
+  const kind = args.done ? null : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
   return args.isPdCtl
     ? pdQuery((world, reports) => reports.operatorsJson(world, [kind]))
     : pdQuery((world, reports) => reports.operatorsText(operatorsOf(world, kind)));
@@ -87,10 +85,7 @@ function splitRegion(args: Args, region: RegionId): LineAction {
   const keys: Bytes[] = [];
   for (let key = args.option('keys', { type: 'key' }); key; key = args.option('keys'))
     keys.push(key.bytes);
-  const token = args.option('policy', {
-    type: 'words',
-    words: ['approximate', 'scan', 'usekey'],
-  });
+  const token = args.option('policy', { type: 'words', words: ['approximate', 'scan', 'usekey'] });
   const policy = token?.text.toLowerCase() ?? (keys.length > 0 ? 'usekey' : 'approximate');
   if (policy !== 'approximate' && policy !== 'scan' && policy !== 'usekey')
     throw new LineProblem(
@@ -174,7 +169,8 @@ function schedulers(args: Args): LineAction {
 
 /** Parses `scheduler config`, which pd-ctl uses to add a store to a running evict-leader-scheduler. */
 function schedulerConfig(args: Args, name: SchedulerName, token: Token): LineAction {
-  if (name === 'evict-slow-store-scheduler' && (args.done || args.has('show')))
+  const hasConfig = isForStores(name) || name === 'evict-slow-store-scheduler';
+  if (hasConfig && (args.done || args.has('show')))
     return pdQuery((world, reports) => reports.schedulerConfigJson(world, name));
   if (!isForStores(name))
     throw new LineProblem(
@@ -184,8 +180,6 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): LineAct
       ),
       token,
     );
-  if (args.done || args.has('show'))
-    return pdQuery((world, reports) => reports.schedulerConfigJson(world, name));
   const word = args.oneOf(['add-store', 'delete-store'], 'scheduler-change');
   const type = word === 'add-store' ? 'add-scheduler' : 'remove-scheduler';
   return pdAction({ type, name, store: storeOf(args) });

@@ -2,12 +2,12 @@
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
-import { parseNodeId, type Micros, type StoreId } from '../../tikv/ids.ts';
+import { type Micros, type StoreId } from '../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { pdAction } from './pd-actions.ts';
+import { pdAction, numberOf } from './pd-actions.ts';
 import { toQuery, type LineAction, type Verb } from './verb.ts';
 
 /** Loaded lazily, because the code is large and few lessons need it. */
@@ -58,7 +58,7 @@ function storesOf(args: Args): StoreId[] {
   // Reject pd-ctl's `--auto-detect` like an empty list, because Loom requires the user to name the failed stores.
   for (const token of tokens.some(({ text }) => text === '--auto-detect') ? [] : tokens)
     for (const text of token.text.split(',').filter((each) => each !== ''))
-      stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);
+      stores.add(numberOf(nodeOf({ ...token, text }, ['store'], args.names)));
   args.end();
   if (stores.size > 0) return [...stores];
   throw new LineProblem(

@@ -127,33 +127,33 @@ export const PD_VERBS: readonly Verb[] = [
 ];
 
 function region(args: Args): LineAction {
-  const some = (select: RegionSelector): LineAction =>
+  const list = (select: RegionSelector): LineAction =>
     pdQuery((world, reports) =>
       (args.isPdCtl ? reports.regionsJson : reports.regionLines)(world, select(world)),
     );
   if (args.has('key')) return regionOf(args);
-  if (args.has('keys')) return some(between(args));
+  if (args.has('keys')) return list(between(args));
   const top = TOPS.find((word) => args.has(word));
   if (top !== undefined) {
     args.has('byte');
-    return some(topRegions(top, limit(args, 16)));
+    return list(topRegions(top, limit(args, 16)));
   }
-  if (args.has('check')) return some(checkedRegions(args.oneOf(CHECK_WORDS, 'check')));
-  if (args.has('sibling')) return some(siblings(args.region()));
-  if (args.has('store')) return some(regionsOnStore(storeOf(args)));
-  if (args.done || args.has('scan')) return some(regionsBetween('', '', REGIONS_MAX));
+  if (args.has('check')) return list(checkedRegions(args.oneOf(CHECK_WORDS, 'check')));
+  if (args.has('sibling')) return list(siblings(args.region()));
+  if (args.has('store')) return list(regionsOnStore(storeOf(args)));
+  if (args.done || args.has('scan')) return list(regionsBetween('', '', REGIONS_MAX));
   const byKey = (text: string) =>
     t('Which one holds a key: region key {key}', { key: wordOf(text) });
   const id = args.region(byKey);
-  return args.isPdCtl
-    ? pdQuery((world, reports) => reports.oneRegionJson(world, id))
-    : pdQuery((world, reports) => reports.regionText(world, id));
+  return pdQuery((world, reports) =>
+    (args.isPdCtl ? reports.oneRegionJson : reports.regionText)(world, id),
+  );
 }
 
 const REGIONS_MAX = 10_000;
 
-const limit = (args: Args, usual: number): number =>
-  args.done ? usual : args.count('limit', REGIONS_MAX);
+const limit = (args: Args, fallback: number): number =>
+  args.done ? fallback : args.count('limit', REGIONS_MAX);
 
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
@@ -201,9 +201,9 @@ function store(args: Args): LineAction {
       ? pdQuery((world, reports) =>
           (args.isPdCtl ? reports.storeLimitsJson : reports.storeLimitsText)(world),
         )
-      : storeLimit(args, () => storeOf(args));
-  const absence = absenceOf(args.peek() ?? '');
-  if (absence !== null) throw new LineProblem(absence, args.place());
+      : storeLimit(args);
+  const unsupported = whyUnsupported(args.peek() ?? '');
+  if (unsupported !== null) throw new LineProblem(unsupported, args.place());
   const state = args.has('check') ? args.oneOf(STATES, 'state') : null;
   if (state === null && !args.done) {
     const id = storeOf(args);
@@ -227,7 +227,7 @@ function label(args: Args): LineAction {
 }
 
 /** Returns an explanation if `word` is a pd-ctl subcommand that Loom does not support, or else null. */
-function absenceOf(word: string): string | null {
+function whyUnsupported(word: string): string | null {
   if (word.startsWith('--state'))
     return t('To list the stores in one state, try `store check down`.');
   if (word === 'weight')
@@ -285,9 +285,9 @@ function join(args: Args): LineAction {
     const kind = parseNodeId(node)?.kind;
     return kind === 'store' || kind === 'client' ? node : null;
   };
-  const wrong = (word: string) =>
+  const invalid = (word: string) =>
     t('`{word}` is not a store or a client. Name a new one by its number: s4, c2.', { word });
-  const node = args.value({ type: 'free', what: 'store' }, read, wrong);
+  const node = args.value({ type: 'free', what: 'store' }, read, invalid);
   return toAction({ type: 'join', node, labels: labels(args) });
 }
 
@@ -325,15 +325,15 @@ function split(args: Args): LineAction {
 function timestamp(args: Args): number {
   const read = (text: string) =>
     /^\d{1,16}$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : null;
-  const wrong = (word: string) =>
+  const invalid = (word: string) =>
     t('`{word}` is not a timestamp. Use a whole number below 2^53.', { word });
-  return args.value({ type: 'free', what: 'timestamp' }, read, wrong);
+  return args.value({ type: 'free', what: 'timestamp' }, read, invalid);
 }
 
 /** Expands a setting's short name, such as `max-replicas` to `replication.max-replicas`. */
 export function fullSettingName(text: string): string {
   if (text in SETTINGS) return text;
-  const fitting = Object.keys(SETTINGS).filter((name) => name.endsWith(`.${text}`));
-  const [only] = fitting;
-  return only !== undefined && fitting.length === 1 ? only : text;
+  const matches = Object.keys(SETTINGS).filter((name) => name.endsWith(`.${text}`));
+  const [only] = matches;
+  return only !== undefined && matches.length === 1 ? only : text;
 }

@@ -21,11 +21,8 @@ export const CALLS: Verb = {
     const filter = { key: args.done ? '' : printable(key(args)), slow, errors };
     return toQuery((world, reports, { records }) => {
       const events = reports.CALL_EVENTS.flatMap((type) => records.ofType(type));
-      return reports.callsText(
-        world,
-        events.toSorted((a, b) => a.n - b.n),
-        filter,
-      );
+      const sorted = events.toSorted((a, b) => a.n - b.n);
+      return reports.callsText(world, sorted, filter);
     });
   },
 };

@@ -9,7 +9,7 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import { switchesOf } from '../../tikv/rules/switches.ts';
 
 /** Skips the flag `name` if it is present, so that tikv-ctl's syntax works too: `raft log -r 1 -i 8`. */
-function optional(args: Args, name: string): Args {
+function skipFlag(args: Args, name: string): Args {
   args.has(name);
   return args;
 }
@@ -57,10 +57,10 @@ export const RAFT_QUERY_VERBS: readonly Verb[] = [
     example: 'raft log r1',
     read(args) {
       const what = args.oneOf(['region', 'log'], 'region-or-log');
-      const region = args.done ? 1 : optional(args, '-r').region();
+      const region = args.done ? 1 : skipFlag(args, '-r').region();
       if (what === 'region')
         return toQuery((world, reports) => reports.raftRegionText(world, region));
-      const index = args.done ? null : optional(args, '-i').count('index', 999_999_999);
+      const index = args.done ? null : skipFlag(args, '-i').count('index', 999_999_999);
       return toQuery((world, reports) => reports.raftLogText(world, region, index));
     },
   },
@@ -88,15 +88,12 @@ export const RAFT_QUERY_VERBS: readonly Verb[] = [
     example: 'rules raft/vote-log',
     read(args) {
       const rules = args.done ? null : rulesNamed(args);
-      return toQuery((world, reports, asked) => reports.rulesText(world, rules, asked));
+      return toQuery((world, reports, context) => reports.rulesText(world, rules, context));
     },
   },
 ];
 
-/**
- * The `history` console command, which lists client operations. It is unrelated to `histories`, but cannot be renamed
- * because existing scripts use it.
- */
+/** Lists client operations. This `history` is unrelated to `histories`, but existing scripts rely on its name. */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   isFree: true,

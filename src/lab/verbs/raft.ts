@@ -7,7 +7,7 @@ import type { AdminRequest, RequestedChange } from '../../tikv/raftstore/admin-c
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { numberOf } from './pd-actions.ts';
+import { numberOf, storeOf } from './pd-actions.ts';
 import { toAction, type LineAction, type Verb } from './verb.ts';
 
 /** Parses an optional Region. Defaults to the one named earlier in the line, as in `leader of r2`, or else to r1. */
@@ -36,7 +36,7 @@ const changeVerb = (word: ChangeKind, what: () => string): Verb => ({
   example: `${word} r1 s3 at s1`,
   read(args) {
     const region = regionOr1(args);
-    const store = numberOf(args.node(['store'], 'store'));
+    const store = storeOf(args);
     return adminAction(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
   },
 });
@@ -48,11 +48,8 @@ export const RAFT_VERBS: readonly Verb[] = [
     example: 'campaign s2 r1',
     read: (args) => {
       const node = args.node(['store'], 'store');
-      return toAction({
-        type: 'campaign',
-        node,
-        region: args.done ? args.regionSoFar : args.region(),
-      });
+      const region = args.done ? args.regionSoFar : args.region();
+      return toAction({ type: 'campaign', node, region });
     },
   },
   {
@@ -62,10 +59,10 @@ export const RAFT_VERBS: readonly Verb[] = [
         'Has every replica of a Region hash its members and data at the same log entry, and compare with the leader. The results appear in the event list.',
       ),
     example: 'consistency-check r1 at s1',
-    read: (args) =>
-      adminAction(args, args.done || args.isWord('at') ? args.regionSoFar : args.region(), {
-        type: 'consistency-check',
-      }),
+    read(args) {
+      const region = args.done || args.isWord('at') ? args.regionSoFar : args.region();
+      return adminAction(args, region, { type: 'consistency-check' });
+    },
   },
   {
     usage: 'transfer-leader [REGION] STORE [at STORE]',
@@ -76,8 +73,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     example: 'transfer-leader r1 s2 at s1',
     read(args) {
       const region = regionOr1(args);
-      const to = numberOf(args.node(['store'], 'store'));
-      return adminAction(args, region, { type: 'transfer-leader', to });
+      return adminAction(args, region, { type: 'transfer-leader', to: storeOf(args) });
     },
   },
   changeVerb('add-peer', () => t('Adds a replica to a store. It can vote at once.')),
@@ -156,13 +152,13 @@ export const RAFT_VERBS: readonly Verb[] = [
     example: 'spread-timers',
     read(args) {
       const region = regionOr1(args);
-      const timers = eachStore(args, (i, of) => 1_000_000 + Math.floor((9 * i) / of) * 100_000);
+      const timers = eachStore(args, (i, n) => 1_000_000 + Math.floor((9 * i) / n) * 100_000);
       return toAction({ type: 'set-timer', region, timers });
     },
   },
 ];
 
-const eachStore = ({ names }: Args, timeout: (i: number, of: number) => number) => {
+const eachStore = ({ names }: Args, timeout: (i: number, n: number) => number) => {
   const running = names.running ?? names.nodes;
   const stores = running.filter((node) => parseNodeId(node)?.kind === 'store');
   return stores.map((node, i) => [node, timeout(i, stores.length)] as const);

@@ -27,11 +27,8 @@ export const SETTING_VERBS: readonly Verb[] = [
     example: 'mutate M03 on',
     read(args) {
       const rule = switchNamed(args);
-      return toAction({
-        type: 'mutate',
-        rule,
-        on: args.oneOf(['on', 'off'], 'on-or-off') === 'on',
-      });
+      const on = args.oneOf(['on', 'off'], 'on-or-off') === 'on';
+      return toAction({ type: 'mutate', rule, on });
     },
   },
   {
@@ -86,19 +83,17 @@ function writeRule(args: Args): LineAction {
   const compiled = compileWritten(rule, token.text);
   if (compiled.ok) return toAction({ type: 'write-rule', rule, text: oneLine(token.text) });
   const { from, to, mistake } = compiled.problem;
-  throw new LineProblem(mistakeWords(mistake), {
-    from: token.from + 1 + from,
-    to: token.from + 1 + to,
-  });
+  const start = token.from + 1;
+  throw new LineProblem(mistakeWords(mistake), { from: start + from, to: start + to });
 }
 
 function config(args: Args): LineAction {
   const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'config-command');
   if (word === 'region-label') return regionLabel(args);
   if (word === 'placement-rules') return placementRules(args);
-  const ofPd = pdConfig(args, word);
-  if (ofPd !== null) return ofPd;
-  if (word === 'show') return shown(args);
+  const action = pdConfig(args, word);
+  if (action !== null) return action;
+  if (word === 'show') return showConfig(args);
   const place = args.place();
   const name = settingName(args);
   if (!changeableSettings.includes(name))
@@ -109,8 +104,7 @@ function config(args: Args): LineAction {
       }),
       place,
     );
-  const words =
-    SETTINGS[name].tikv === true || SETTINGS[name].tikv === false ? ['true', 'false'] : [];
+  const words = typeof SETTINGS[name].tikv === 'boolean' ? ['true', 'false'] : [];
   const token = args.withUnit(args.take('value', { type: 'words', words }));
   const value = valueOf(token.text, SETTINGS[name]);
   if (value === null)
@@ -125,7 +119,7 @@ function config(args: Args): LineAction {
 }
 
 /** Handles `config show`, which prints all settings, a single one, or PD's `replication` or `schedule` section. */
-function shown(args: Args): LineAction {
+function showConfig(args: Args): LineAction {
   const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
   const isAll = part === null && (args.has('all') || args.done);
   if (args.isPdCtl && (part !== null || isAll))

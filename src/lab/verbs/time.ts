@@ -77,7 +77,7 @@ export const TIME_VERBS: readonly Verb[] = [
         'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then.',
       ),
     example: 'share',
-    read: share,
+    read: (args) => ({ type: 'link', at: args.has('at') ? args.duration() : null }),
   },
   {
     usage: 'undo',
@@ -100,10 +100,6 @@ export const HELP: Verb = {
     word: args.done ? null : args.take('command', { type: 'verb' }).text,
   }),
 };
-
-function share(args: Args): LineAction {
-  return { type: 'link', at: args.has('at') ? args.duration() : null };
-}
 
 const SPEED_MIN = 1000;
 const SPEED_MAX = 30_000_000;

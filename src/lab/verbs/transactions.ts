@@ -33,10 +33,8 @@ export const TXN_QUERY_VERBS: readonly Verb[] = [
     example: 'mvcc ann',
     read: (args) => {
       const name = key(args);
-      return toQuery((world, reports) => reports.mvccText(world, name), {
-        type: 'versions',
-        key: name,
-      });
+      const look = { type: 'versions', key: name } as const;
+      return toQuery((world, reports) => reports.mvccText(world, name), look);
     },
   },
   {

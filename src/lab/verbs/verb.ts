@@ -25,10 +25,7 @@ import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
 import type * as reports from './reports.ts';
 
-/**
- * A request to show a figure. If `region` is null, the console's text describes the first Region, and the page draws
- * the Region that is in focus.
- */
+/** A request to show a figure. If `region` is null, the console uses the first Region and the page the one in focus. */
 interface FigureQuery {
   readonly type: 'figure';
   readonly name: FigureName;
@@ -152,7 +149,6 @@ export interface Verb {
   readonly read: (args: Args, client: NodeId) => LineAction;
 }
 
-/** Wraps a command in an action. */
 export const toAction = (command: Command): CommandAction => ({ type: 'command', command });
 
 export type QueryReports = typeof reports;
@@ -163,7 +159,7 @@ export const toQuery = (
   look?: QueryResult,
 ): LineAction => ({
   type: 'look',
-  tell: async (asked) => tell(asked.world, await import('./reports.ts'), asked),
+  tell: async (query) => tell(query.world, await import('./reports.ts'), query),
   ...(look && { look }),
 });
 

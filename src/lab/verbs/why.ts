@@ -8,9 +8,9 @@ import type { WhySubject } from '../../projections/explanations/why/answer/subje
 import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';
 import { anyNode, type Verb } from './verb.ts';
 
-const MOST = 999_999_999;
-/** The largest accepted operation number. It is this high because workloads give their operations very large numbers. */
-const OP_MOST = 999_999_999_999_999;
+const INDEX_MAX = 999_999_999;
+/** Workloads give their operations very large numbers. */
+const OP_MAX = 999_999_999_999_999;
 
 export const WHY_VERBS: readonly Verb[] = [
   {
@@ -39,7 +39,7 @@ export const WHY_VERBS: readonly Verb[] = [
 
 function traceSubjectOf(args: Args): TraceSubject {
   return args.oneOf(['op', 'txn'], 'op-or-txn') === 'op'
-    ? { type: 'operation', op: args.count('operation-number', OP_MOST) }
+    ? { type: 'operation', op: args.count('operation-number', OP_MAX) }
     : { type: 'transaction', name: args.transaction() };
 }
 
@@ -48,11 +48,11 @@ const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.r
 
 function subjectOf(args: Args): WhySubject {
   if (args.has('entry')) {
-    const index = args.count('index', MOST);
+    const index = args.count('index', INDEX_MAX);
     return { type: 'entry', index, region: regionOr1(args) };
   }
   if (args.has('op') || args.has('read'))
-    return { type: 'operation', op: args.count('operation-number', OP_MOST) };
+    return { type: 'operation', op: args.count('operation-number', OP_MAX) };
   if (args.has('vote')) {
     const store = args.node(['store'], 'store');
     return { type: 'vote', store, region: regionOr1(args) };
@@ -75,13 +75,12 @@ function subjectOf(args: Args): WhySubject {
   if (args.has('event'))
     return args.done
       ? { type: 'key', key: 'event' }
-      : { type: 'event', n: args.count('event-number', MOST, 0) };
+      : { type: 'event', n: args.count('event-number', INDEX_MAX, 0) };
   // Do not check that the Region exists, because `why` can also explain one that is gone.
-  if (/^r\d{1,9}$/.test(args.peek() ?? ''))
-    return {
-      type: 'region',
-      region: Number(args.take('region', { type: 'region' }).text.slice(1)),
-    };
+  if (/^r\d{1,9}$/.test(args.peek() ?? '')) {
+    const { text } = args.take('region', { type: 'region' });
+    return { type: 'region', region: Number(text.slice(1)) };
+  }
   if (args.isWord('leader'))
     return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
   const token = args.take('subject', { type: 'subject' });

@@ -1,5 +1,4 @@
-// Builds the text that describes a “What if” change to a run, such as leaving out a command or issuing it at another
-// time.
+// Describes a “What if” change to a run, such as leaving out a command or issuing it at another time.
 
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration } from '../../projections/state/format.ts';
@@ -52,12 +51,8 @@ export function changeWords(
   if (change.type === 'remove') {
     const breaksRule = command.type === 'mutate' && command.on;
     const name = breaksRule ? t('With the rule') : t('Without {command}', { command: noun });
-    return {
-      noun,
-      firstDifference,
-      question: t('What if {actor} had not {done}?', { actor, done }),
-      name,
-    };
+    const question = t('What if {actor} had not {done}?', { actor, done });
+    return { noun, firstDifference, question, name };
   }
   const when = whenWords(timed, change);
   const name =
@@ -80,12 +75,12 @@ function whenWords(
       ? t('{time} earlier', { time })
       : t('{time} later (context: postponed)', { time });
   }
-  const by =
+  const offset =
     COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(killStepOf(command) ?? change.step);
-  if (by === 0) return t('at the same step');
-  const count = Math.abs(by);
+  if (offset === 0) return t('at the same step');
+  const count = Math.abs(offset);
   const number = counted(count);
-  return by < 0
+  return offset < 0
     ? t('{number} {count, plural, one {step} other {steps}} earlier', { number, count })
     : t('{number} {count, plural, one {step} other {steps}} later', { number, count });
 }

@@ -32,8 +32,8 @@ export function actionAt({ commands }: Recording, index: number): RecordedAction
     ...must(commands[i], 'a command'),
     index: i,
   }));
-  const asked = mainCommandsOf(own);
-  return asked[0] ? { ...asked[0], asked: asked.map(({ command }) => command) } : null;
+  const main = mainCommandsOf(own);
+  return main[0] ? { ...main[0], asked: main.map(({ command }) => command) } : null;
 }
 
 export const actionsIn = (recording: Recording): RecordedAction[] =>
@@ -54,8 +54,8 @@ export const changedPart = ({ commands }: Recording, change: WhatIfChange): numb
   change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
 /**
- * Returns null if the action at `index` can be moved to time `at`, or else the forbidden time span around `at`. Some
- * actions have setup commands, and an action may neither interrupt another action's setup nor precede its own.
+ * Returns the forbidden time span around `at`, or null if the action at `index` can be moved there. An action may
+ * neither interrupt another action's setup commands nor precede its own.
  */
 export function forbiddenSpan(
   { commands }: Recording,
@@ -88,8 +88,8 @@ function ruleChangeProblem({ commands, end }: Recording, { rule, at }: RuleChang
     return t('This run ends at {end} s. Choose an earlier time, or let more time pass first.', {
       end: clock(end?.at ?? 0),
     });
-  const switches = commands.flatMap(({ at: given, command }) =>
-    given <= at && command.type === 'mutate' && command.rule === rule ? command.on : [],
+  const switches = commands.flatMap(({ at: time, command }) =>
+    time <= at && command.type === 'mutate' && command.rule === rule ? command.on : [],
   );
   return switches.at(-1) === true
     ? t('{name} is already switched off at {time} s.', { name, time: clock(at) })
@@ -113,10 +113,10 @@ export function changeProblem(recording: Recording, change: WhatIfChange): strin
     return t('Loom gave command {number} to prepare an action, so it cannot be changed.', {
       number,
     });
-  const closed = change.type === 'move' && forbiddenSpan(recording, change.index, change.at);
-  if (closed)
+  const forbidden = change.type === 'move' && forbiddenSpan(recording, change.index, change.at);
+  if (forbidden)
     return t('Loom is preparing an action until {time} s. Choose that time or a later one.', {
-      time: clock(Math.ceil(closed.to / 1000) * 1000),
+      time: clock(Math.ceil(forbidden.to / 1000) * 1000),
     });
   if (change.type === 'step' && killStepOf(timed.command) === null)
     return t(
@@ -189,10 +189,10 @@ export async function runChanged(
     change.type === 'rule-off'
       ? { type: 'add', command: switchOffCommand(change), at: forkOf(recording, change) }
       : moved;
-  const originOf = (place: number | null): number | null => kept[place ?? -1]?.index ?? null;
+  const originOf = (position: number | null): number | null => kept[position ?? -1]?.index ?? null;
   const rebased = await run({ ...recording, commands }, edit, {
     ...options,
-    onGiving: (place) => options.onGiving?.(originOf(place)),
+    onGiving: (position) => options.onGiving?.(originOf(position)),
   });
   const dropped = rebased.dropped.map((each) => ({ ...each, index: originOf(each.index) }));
   return { ...rebased, dropped };

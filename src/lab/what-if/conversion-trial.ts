@@ -47,10 +47,10 @@ export class ConversionTrial {
   /** Maps each operation number, and each client's latest workload, to the index of the command that started it. */
   readonly #origins = new Map<number | string, number>();
   /** The index of the recorded command that is being issued, or -1. */
-  #giving = -1;
+  #issuing = -1;
 
   readonly listeners: RebaseOptions = {
-    onGiving: (index) => void (this.#giving = index ?? -1),
+    onGiving: (index) => void (this.#issuing = index ?? -1),
     onRecords: (records) => records.forEach((record) => this.#take(record)),
   };
 
@@ -66,7 +66,7 @@ export class ConversionTrial {
     const client = record.id.node;
     if (event.type === 'command/given') {
       const origin = event.command.type === 'load' ? event.command.client : event.op;
-      if (origin !== null) this.#origins.set(origin, this.#giving);
+      if (origin !== null) this.#origins.set(origin, this.#issuing);
     } else if (event.type === 'client/op-started') {
       const { op, request } = event;
       const index = this.#origins.get(isLoadOp(op) ? client : op) ?? -1;

@@ -53,8 +53,7 @@ export async function fitConversion(recording: Recording, variation: Variation):
     const trial = new ConversionTrial(recording);
     await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
-    // Ignore wrong-kind writes that the original run also has, since the user may have mixed raw and transactional keys
-    // on purpose.
+    // Ignore wrong-kind writes that the original run also has: the user may have mixed the two kinds on purpose.
     if (found.length > 0 && originalStrays === undefined) {
       const original = new ConversionTrial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
@@ -93,10 +92,7 @@ function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string 
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/**
- * The maximum number of times to recompute the converted values. A delayed read can see later writes, so they may never
- * converge.
- */
+/** Limits recomputing the converted values. A delayed read can see later writes, so they may never converge. */
 const COPIES_MAX = 8;
 
 class Fitting implements Fitted {
@@ -107,7 +103,7 @@ class Fitting implements Fitted {
   /** The first command index of each remaining key conversion after the point where the histories diverge. */
   readonly #conversions: Set<number>;
   /** The mismatch that caused the moved write to be switched between raw and transactional, if any. */
-  #turned: StrayWrite | null = null;
+  #switched: StrayWrite | null = null;
   #copies = 0;
 
   constructor(recording: Recording, variation: Variation) {
@@ -122,9 +118,9 @@ class Fitting implements Fitted {
   }
 
   isNeeded(): boolean {
-    const asks = ({ command }: TimedCommand, index: number): boolean =>
+    const isFreeRequest = ({ command }: TimedCommand, index: number): boolean =>
       this.#variation.isFree(index) && (command.type === 'request' || command.type === 'load');
-    return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
+    return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(isFreeRequest);
   }
 
   /** Repairs one kind of mismatch per call, earliest first, since it may have caused the others. Returns false if none remain. */
@@ -140,7 +136,7 @@ class Fitting implements Fitted {
       if (!hasChanged && trial.isWhole(first) && !isOvertaken) continue;
       this.#conversions.delete(first);
       for (const index of this.#actionOf(first)) this.replaced.set(index, []);
-      this.leftOut.set(this.#nameOf(first), null);
+      this.leftOut.set(this.#actionIndex(first), null);
       return true;
     }
     return this.#fitWrites(free);
@@ -149,29 +145,29 @@ class Fitting implements Fitted {
   #fitWrites(strays: readonly StrayWrite[]): boolean {
     const seen = new Set<number>();
     for (const stray of strays) {
-      const name = this.#nameOf(stray.index);
-      if (seen.has(name)) continue;
-      seen.add(name);
-      for (const index of ownPartOf(this.#recording.commands, name)) this.replaced.set(index, []);
-      const isMoved = name === this.#variation.moved;
-      if (!isMoved) this.leftOut.set(name, stray);
-      else if (!this.#turn(stray)) this.leftOut.set(name, this.#turned ?? stray);
+      const action = this.#actionIndex(stray.index);
+      if (seen.has(action)) continue;
+      seen.add(action);
+      for (const index of ownPartOf(this.#recording.commands, action)) this.replaced.set(index, []);
+      const isMoved = action === this.#variation.moved;
+      if (!isMoved) this.leftOut.set(action, stray);
+      else if (!this.#switchSpace(stray)) this.leftOut.set(action, this.#switched ?? stray);
     }
     return strays.length > 0;
   }
 
   /** Switches the moved write between raw and transactional. Returns false if it has no equivalent or was already switched. */
-  #turn(stray: StrayWrite): boolean {
+  #switchSpace(stray: StrayWrite): boolean {
     const { index, command, asked } = changedCommand(this.#recording, stray);
-    if (this.#turned !== null || asked.length > 1 || command.type !== 'request') return false;
+    if (this.#switched !== null || asked.length > 1 || command.type !== 'request') return false;
     const requests =
       stray.space === 'raw'
         ? asTransaction(command.request, samplesIn(this.#recording))
         : asRaw(command.request);
-    this.#turned = stray;
+    this.#switched = stray;
     this.replaced.set(
       index,
-      requests.map((request, i) => this.#asking(index, request, i > 0 ? { continues: true } : {})),
+      requests.map((request, i) => this.#request(index, request, i > 0 ? { continues: true } : {})),
     );
     return requests.length > 0;
   }
@@ -191,7 +187,7 @@ class Fitting implements Fitted {
     const [begin] = find('begin', 'setup');
     const place = begin ?? deletion;
     const step = (request: ClientRequest): TimedCommand =>
-      this.#asking(place, request, {
+      this.#request(place, request, {
         continues: true,
         role: 'key' in request ? 'convert' : 'setup',
       });
@@ -208,7 +204,7 @@ class Fitting implements Fitted {
   }
 
   /** Builds a request with the same client and time as the command at `index`. */
-  #asking(index: number, request: ClientRequest, mark: Mark): TimedCommand {
+  #request(index: number, request: ClientRequest, mark: Mark): TimedCommand {
     const timed = this.#timed(index);
     const { command } = timed;
     return command.type === 'request'
@@ -226,7 +222,7 @@ class Fitting implements Fitted {
   }
 
   /** Returns the index that identifies the action containing this command. */
-  #nameOf(index: number): number {
+  #actionIndex(index: number): number {
     return actionAt(this.#recording, index)?.index ?? index;
   }
 }

@@ -57,15 +57,15 @@ export async function playableWhatIf(
       due[side] = due[side] < fork ? Math.max(at, Math.min(next, fork)) : next;
     },
   });
-  const filmed = (side: WhatIfSide, { world, operations }: HistoryOutcome): HistoryFrames => ({
+  const withFrames = (side: WhatIfSide, { world, operations }: HistoryOutcome): HistoryFrames => ({
     world,
     operations,
     frames: [...frames[side], { at: Math.max(from, world.at), world }],
   });
   return {
     ...compared,
-    yours: filmed('yours', yours),
-    other: filmed('other', other),
+    yours: withFrames('yours', yours),
+    other: withFrames('other', other),
     recording: other.rebased.recording,
   };
 }

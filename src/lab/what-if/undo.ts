@@ -20,15 +20,15 @@ export async function runWithout(
   progress: Pick<RebaseOptions, 'onProgress'>,
 ): Promise<string[]> {
   const { from, to } = actionAround(recording.commands, index);
-  const gone = Array.from({ length: to - from }, (_, i) => [from + i, []] as const);
+  const removed = Array.from({ length: to - from }, (_, i) => [from + i, []] as const);
   const run = (
     fitted: Replacements,
     options: RebaseOptions,
-    on?: typeof rebase,
+    replay?: typeof rebase,
   ): Promise<RebaseResult> =>
-    runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...gone]), {
+    runChanged(recording, { type: 'remove', index }, new Map([...fitted, ...removed]), {
       ...options,
-      run: on,
+      run: replay,
     });
   const { replaced, leftOut } = await fitConversion(recording, {
     isFree: (later) => later >= to,

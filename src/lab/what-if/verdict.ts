@@ -51,7 +51,7 @@ const LISTED_MAX = 3;
 /** The smallest difference in waiting time to report. Latency is random, so any change shifts later waits a bit. */
 const NOTICEABLE: Micros = 50_000;
 
-interface ChangeMade {
+interface ChangeInfo {
   /** Identifies the operations that the change removed, so that their absence is not reported as a difference. */
   readonly removed: readonly string[];
   readonly isRuleOff: boolean;
@@ -61,7 +61,7 @@ interface ChangeMade {
 export function whatIfVerdict(
   yours: HistoryOutcome,
   other: HistoryOutcome,
-  { removed, isRuleOff }: ChangeMade,
+  { removed, isRuleOff }: ChangeInfo,
   actor: Actor,
 ): WhatIfVerdict {
   const others = new Map(other.operations.map((op) => [op.id, op]));
@@ -78,7 +78,7 @@ export function whatIfVerdict(
   const invariants = invariantClauses(yours, other, actor);
   const rates = rateClauses(yours, other);
   const rest = [
-    ...few(opPairs.flatMap(answerClause), (count) =>
+    ...capped(opPairs.flatMap(answerClause), (count) =>
       t(
         '{count, plural, one {# more operation} other {# more operations}} would have ended differently',
         { count },
@@ -104,10 +104,10 @@ export function whatIfVerdict(
   if (data !== null || rates.length > 0 || !isSound)
     return { sentence: sentence(first), more: more.map(sentence) };
   const difference = first.text;
-  const both = isPartial(yours.world, other.world)
+  const summary = isPartial(yours.world, other.world)
     ? t('The most recently written data would be the same. But {difference}.', { difference })
     : t('The data would be the same. But {difference}.', { difference });
-  return { sentence: both, more: more.map(sentence) };
+  return { sentence: summary, more: more.map(sentence) };
 }
 
 /** Builds the verdict when nothing differs. It refers only to this run, because one run cannot prove a rule unnecessary. */
@@ -129,7 +129,7 @@ const sentence = ({ text, beginsWithName }: Clause): string =>
   asSentence(beginsWithName ? text : capital(text));
 
 /** Keeps the first `LISTED_MAX` clauses, and replaces any others with one clause that says how many there are. */
-function few(clauses: readonly string[], rest: (count: number) => string): Clause[] {
+function capped(clauses: readonly string[], rest: (count: number) => string): Clause[] {
   const named = [...new Set(clauses.slice(0, LISTED_MAX))];
   const left = clauses.length - named.length;
   return [...named, ...(left > 0 ? [rest(left)] : [])].map(nameClause);
@@ -174,8 +174,8 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
 };
 
 /**
- * Describes a list of invariants, or returns null if it is empty. `checks` names the first and counts the rest. `harm`
- * describes the effect of violating the first, if Loom has a message for it.
+ * `checks` names the first invariant and counts the rest. `harm` is the effect of violating the first, if Loom has
+ * words for it. Null for an empty list.
  */
 function invariantsWords([name, ...others]: readonly string[]): {
   checks: string;
@@ -192,22 +192,17 @@ function invariantsWords([name, ...others]: readonly string[]): {
   return { checks, harm: violationClause(name) };
 }
 
-/**
- * Compares the throughput of the two runs, if either has generated traffic. With traffic, any change alters nearly all
- * of the data, so throughput is the more useful comparison.
- */
+/** Compares throughput if either run has traffic, because any change then alters nearly all of the data. */
 function rateClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
   const doneIn = ({ world }: HistoryOutcome): number => Math.round(measureTraffic(world, 3).done);
   const actual = doneIn(yours);
   const would = doneIn(other);
-  return [
-    plainClause(
-      Math.abs(would - actual) > actual / 20
-        ? t('the cluster would now do {would} a second instead of {actual}', { would, actual })
-        : t('the cluster would now do about {would} a second either way', { would }),
-    ),
-  ];
+  const text =
+    Math.abs(would - actual) > actual / 20
+      ? t('the cluster would now do {would} a second instead of {actual}', { would, actual })
+      : t('the cluster would now do about {would} a second either way', { would });
+  return [plainClause(text)];
 }
 
 function dataClause(pairs: readonly KeyPair[]): string | null {
@@ -246,10 +241,7 @@ function lockClauses(pairs: readonly KeyPair[]): Clause[] {
 
 type Ending = 'ok' | 'failed' | 'undetermined' | 'abandoned' | 'open' | 'refused';
 
-/**
- * The wording for an operation whose outcome differs, keyed by its outcome in the changed run. `instead` describes its
- * outcome in the original run.
- */
+/** The wording for a differing outcome, keyed by the outcome in the changed run. `instead` describes the original. */
 const WOULD_END: Readonly<Record<Ending, (request: string, instead: string) => string>> = {
   ok: (request, instead) =>
     t('{request} would have succeeded instead of {instead}', { request, instead }),
@@ -315,8 +307,7 @@ function answerClause([yours, other]: OpPair): string[] {
   });
   const was = operationStatus(yours);
   const would = operationStatus(other);
-  // Say "answered" rather than "succeeded", because the original request may have taken effect even though its client
-  // died.
+  // Say "answered", not "succeeded": the original request may have taken effect even though its client died.
   if (was === 'abandoned' && would === 'ok')
     return [t('{request} would have been answered', { request })];
   if (was !== would) return [WOULD_END[would](request, ENDING_NOUNS[was]())];
@@ -334,9 +325,7 @@ function answerClause([yours, other]: OpPair): string[] {
   ];
 }
 
-/**
- * Compares the latency of each operation that had the same outcome in both runs. The largest difference comes first.
- */
+/** Compares the latency of each operation that had the same outcome in both runs, largest difference first. */
 function waitsOf(opPairs: readonly OpPair[]) {
   return opPairs
     .flatMap(([yours, other]) => {
@@ -345,7 +334,7 @@ function waitsOf(opPairs: readonly OpPair[]) {
         return [];
       const was = yours.endedAt - yours.startedAt;
       const would = other.endedAt - other.startedAt;
-      return [{ asked: yours, was, would, by: Math.abs(would - was) }];
+      return [{ op: yours, was, would, by: Math.abs(would - was) }];
     })
     .toSorted((a, b) => b.by - a.by);
 }
@@ -353,7 +342,7 @@ function waitsOf(opPairs: readonly OpPair[]) {
 function waitClauses(opPairs: readonly OpPair[]): Clause[] {
   const clauses = waitsOf(opPairs)
     .filter(({ by }) => by >= NOTICEABLE)
-    .map(({ asked: { client, request }, was, would }) => {
+    .map(({ op: { client, request }, was, would }) => {
       const operation = requestWords(request);
       const wait = seconds(would);
       const actual = seconds(was);
@@ -371,7 +360,7 @@ function waitClauses(opPairs: readonly OpPair[]): Clause[] {
             actual,
           });
     });
-  return few(clauses, (count) =>
+  return capped(clauses, (count) =>
     t('{count, plural, one {# more wait} other {# more waits}} would have changed', { count }),
   );
 }
@@ -415,10 +404,7 @@ function electionClauses(
   return [plainClause(text)];
 }
 
-/**
- * Reports that the runs end with different leaders. Clusters with several Regions have no single leader, so they are
- * skipped.
- */
+/** Reports that the runs end with different leaders. Skips clusters with several Regions, which have no single leader. */
 function leaderClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return [];
   const [actual = null, leader = null] = [yours, other].map(({ world }) => {

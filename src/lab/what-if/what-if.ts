@@ -58,10 +58,7 @@ export interface WhatIfComparison extends ChangeWords, WhatIfVerdict {
 export type WhatIf = WhatIfComparison &
   Readonly<Record<WhatIfSide, HistoryOutcome & { readonly rebased: RebaseResult }>>;
 
-/**
- * Replays the recording with and without the change, and compares the two runs. The caller must first validate the
- * change with `changeProblem`.
- */
+/** Replays the recording with and without the change, and compares the runs. Check `changeProblem` first. */
 export async function whatIf(
   recording: Recording,
   change: WhatIfChange,
@@ -71,10 +68,7 @@ export async function whatIf(
   const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
-  /**
-   * Returns an operation's id in the changed run. Ids include the time, so a moved request gets the id for its original
-   * time in order to match the same request in the original run.
-   */
+  /** Ids include the time, so in the changed run a moved request gets its original id, to match its counterpart. */
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
     const moved =
@@ -111,11 +105,12 @@ export async function whatIf(
   );
   // A write that is moved across the sample keys' conversion switches between raw and transactional. Its operations then
   // have no counterparts in the changed run, so treat them as removed and compare only the resulting data.
-  const isTurned = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
+  const isSwitched = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
-    change.type === 'remove' || isTurned
+    change.type === 'remove' || isSwitched
       ? part.map(({ at, command }) => operationId(at, command))
       : [];
+  const isRuleOff = change.type === 'rule-off';
   return {
     change,
     fork,
@@ -123,12 +118,7 @@ export async function whatIf(
     yours,
     other,
     ...changeWords(recording, change, perspective),
-    ...whatIfVerdict(
-      yours,
-      other,
-      { removed, isRuleOff: change.type === 'rule-off' },
-      perspective.actor,
-    ),
+    ...whatIfVerdict(yours, other, { removed, isRuleOff }, perspective.actor),
     dropped: [...leftOutLines(recording, leftOut), ...droppedWords(dropped, refusalWithoutAdvice)],
   };
 }
@@ -172,11 +162,10 @@ export async function answerWhatIf(
   change: WhatIfChange | null,
   onProgress: (share: number) => Promise<void>,
 ): Promise<Read<{ readonly text: string }>> {
-  if (change === null)
-    return {
-      ok: true,
-      text: numberedCommands(recording).join('\n') || t('This run has no commands yet.'),
-    };
+  if (change === null) {
+    const text = numberedCommands(recording).join('\n') || t('This run has no commands yet.');
+    return { ok: true, text };
+  }
   const problem = changeProblem(recording, change);
   if (problem !== null)
     return refuse(t('{problem} To list the commands: what-if', { problem }), 'cannot-compare');
