@@ -1,12 +1,10 @@
 // Runtime assertions. A failed assertion is a bug in Loom: it throws, the node that threw stops, and the journal records
 // `node/panicked` with the message. Expected failures are returned as values instead.
 
-/** The error thrown when an assertion fails. */
 export class AssertionFailed extends Error {
   override readonly name = 'AssertionFailed';
 }
 
-/** Throws `AssertionFailed` with `message` unless `condition` holds. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionFailed(message);
 }

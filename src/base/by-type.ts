@@ -4,7 +4,7 @@ type Typed = { readonly type: string };
 
 export type ByType<Union extends Typed, Result, Rest extends readonly unknown[] = []> = {
   readonly [Type in Union['type']]: (
-    of: Extract<Union, { readonly type: Type }>,
+    value: Extract<Union, { readonly type: Type }>,
     ...rest: Rest
   ) => Result;
 };
@@ -12,9 +12,9 @@ export type ByType<Union extends Typed, Result, Rest extends readonly unknown[] 
 /** Calls the handler for the value's type. The cast is needed because TypeScript cannot correlate handler and value. */
 export const byType = <Union extends Typed, Result, Rest extends readonly unknown[]>(
   table: ByType<Union, Result, Rest>,
-  of: Union,
+  value: Union,
   ...rest: Rest
 ): Result =>
   (table as Readonly<Record<string, unknown>> as Record<string, (...all: unknown[]) => Result>)[
-    of.type
-  ]!(of, ...rest);
+    value.type
+  ]!(value, ...rest);

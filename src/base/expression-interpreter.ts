@@ -29,7 +29,7 @@ const BUDGET_ALONE = 200;
 const COST_ALONE = 1 / 1000;
 /** The number of list items or characters that one step can process. */
 const PER_STEP = 100;
-/** The maximum length of a string that an expression can build. This stops a string from being doubled over and over. */
+/** The maximum length of a string that an expression can build, which stops repeated doubling. */
 const LONGEST_TEXT = 100_000;
 
 /** The placeholders that `join` writes for items other than strings and numbers. They are values, not UI messages. */
@@ -44,7 +44,6 @@ export type EvaluateResult =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-/** Evaluates `expression` against the vocabulary's current values. */
 export function evaluate(
   expression: Expression,
   vocabulary: Vocabulary,
@@ -82,28 +81,27 @@ class Evaluator {
   readonly #vocabulary: Vocabulary;
   #parameter: Parameter | null = null;
   readonly #budget: number;
-  #left: number;
+  #stepsLeft: number;
 
   constructor(vocabulary: Vocabulary, budget: number) {
     this.#vocabulary = vocabulary;
     this.#budget = budget;
-    this.#left = budget;
+    this.#stepsLeft = budget;
   }
 
-  /** Deducts steps from the budget, and aborts the evaluation if it runs out. */
-  #pay(at: Expression | ArrowExpression, steps: number): void {
-    this.#left -= steps;
-    if (this.#left < 0)
+  #charge(at: Expression | ArrowExpression, steps: number): void {
+    this.#stepsLeft -= steps;
+    if (this.#stepsLeft < 0)
       throw new EvaluationError(at, { type: 'too-many-steps', limit: this.#budget });
   }
 
-  #payFor(at: Expression, value: Value): Value {
-    if (typeof value === 'string' || isList(value)) this.#pay(at, value.length / PER_STEP);
+  #chargeFor(at: Expression, value: Value): Value {
+    if (typeof value === 'string' || isList(value)) this.#charge(at, value.length / PER_STEP);
     return value;
   }
 
   value(node: Expression): Value {
-    this.#pay(node, 1);
+    this.#charge(node, 1);
     switch (node.type) {
       case 'literal':
         return node.value;
@@ -170,9 +168,9 @@ class Evaluator {
     if (known === undefined)
       throw new EvaluationError(node, { type: 'unknown-function', name: node.name });
     const args = node.args.map((argument) => this.#argument(argument));
-    for (const given of args) if (Array.isArray(given)) this.#payFor(node, given);
+    for (const given of args) if (Array.isArray(given)) this.#chargeFor(node, given);
     try {
-      return this.#payFor(node, known.call(args));
+      return this.#chargeFor(node, known.call(args));
     } catch (thrown) {
       if (thrown instanceof BadArgument)
         throw new EvaluationError(node, { type: 'refused-arguments', sentence: thrown.message });
@@ -198,14 +196,14 @@ class Evaluator {
       const alone = new Evaluator(this.#vocabulary, BUDGET_ALONE);
       alone.#parameter = { name: arrow.parameter, value, outer: null };
       const result = alone.value(arrow.body);
-      this.#pay(arrow, (BUDGET_ALONE - alone.#left) * COST_ALONE);
+      this.#charge(arrow, (BUDGET_ALONE - alone.#stepsLeft) * COST_ALONE);
       return result;
     };
     return { closed: arrow.closed, site: arrow, test, testAlone };
   }
 
   #method(node: Expression & { type: 'method' }): Value {
-    const of = this.#payFor(node, this.value(node.of));
+    const of = this.#chargeFor(node, this.value(node.of));
     if (of === null) return null;
     const args = node.args.map((argument) => this.#argument(argument));
     const [first] = args;
@@ -218,7 +216,9 @@ class Evaluator {
       case 'includes':
         return of.includes(plain);
       case 'at':
-        return typeof plain === 'number' ? (of.at(plain) ?? null) : this.#wants(node, 'number');
+        return typeof plain === 'number'
+          ? (of.at(plain) ?? null)
+          : this.#wrongArgument(node, 'number');
       case 'slice':
         return this.#slice(node, of, args);
       case 'join':
@@ -226,7 +226,7 @@ class Evaluator {
       case 'sort':
         return sorted(of, (item) => item);
       default:
-        return this.#wants(node, 'predicate');
+        return this.#wrongArgument(node, 'predicate');
     }
   }
 
@@ -242,7 +242,7 @@ class Evaluator {
 
   #text(node: Expression, text: string): string {
     this.#checkLength(node, text.length);
-    this.#payFor(node, text);
+    this.#chargeFor(node, text);
     return text;
   }
 
@@ -253,7 +253,7 @@ class Evaluator {
   #slice(node: Expression, of: readonly Value[], args: readonly CallArgument[]): Value {
     const [from, to = null] = args as readonly Value[];
     if (typeof from !== 'number' || (to !== null && typeof to !== 'number'))
-      return this.#wants(node, 'numbers');
+      return this.#wrongArgument(node, 'numbers');
     return to === null ? of.slice(from) : of.slice(from, to);
   }
 
@@ -277,7 +277,7 @@ class Evaluator {
       case 'sort':
         return sorted(of, (item) => predicate.test(item));
       default:
-        return this.#wants(node, 'value');
+        return this.#wrongArgument(node, 'value');
     }
   }
 
@@ -291,7 +291,7 @@ class Evaluator {
     throw new EvaluationError(node, { type: 'not-a-list', method: node.name, found: 'text' });
   }
 
-  #wants(node: Expression, wanted: ExpectedArgument): never {
+  #wrongArgument(node: Expression, wanted: ExpectedArgument): never {
     throw new EvaluationError(node, { type: 'wrong-argument', wanted });
   }
 }

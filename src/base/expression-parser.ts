@@ -54,7 +54,7 @@ export class ExpressionError extends Error {
 }
 
 /** Binary operators by precedence, lowest first. */
-const LEVELS: readonly (readonly BinaryOperator[])[] = [
+const PRECEDENCE: readonly (readonly BinaryOperator[])[] = [
   ['??'],
   ['||'],
   ['&&'],
@@ -65,10 +65,10 @@ const LEVELS: readonly (readonly BinaryOperator[])[] = [
 ];
 
 /** Keyword operators from other languages, and their equivalents here. */
-const SIGN_OF: Readonly<Record<string, string>> = { not: '!', and: '&&', or: '||', is: '==' };
+const KEYWORDS: Readonly<Record<string, string>> = { not: '!', and: '&&', or: '||', is: '==' };
 
 function wrongSign(written: string): Mistake | null {
-  const meant = Object.hasOwn(SIGN_OF, written) ? SIGN_OF[written] : undefined;
+  const meant = Object.hasOwn(KEYWORDS, written) ? KEYWORDS[written] : undefined;
   return meant === undefined ? null : { type: 'wrong-sign', written, meant };
 }
 
@@ -79,7 +79,7 @@ class Parser {
   readonly #vocabulary: Vocabulary;
   #next = 0;
   #depth = 0;
-  /** The enclosing arrow functions. One is `closed` as long as it uses nothing but its own parameter. */
+  /** The enclosing arrow functions. Each is `closed` as long as it uses nothing but its own parameter. */
   readonly #arrows: { parameter: string; closed: boolean }[] = [];
 
   constructor(tokens: readonly ExpressionToken[], vocabulary: Vocabulary) {
@@ -133,7 +133,7 @@ class Parser {
   }
 
   #binary(level: number): Expression {
-    const operators = LEVELS[level];
+    const operators = PRECEDENCE[level];
     if (operators === undefined) return this.#unary();
     let left = this.#binary(level + 1);
     for (;;) {
@@ -245,20 +245,14 @@ class Parser {
 
   #call(token: ExpressionToken & { type: 'word' }): Expression {
     for (const arrow of this.#arrows) arrow.closed = false;
-    const functions = this.#vocabulary.functions;
-    if (!Object.hasOwn(functions, token.text))
-      throw new ExpressionError(token, this.#unknownName(token.text));
-    const { min, max, usage } = functions[token.text] as (typeof functions)[string];
+    const { text: name, from } = token;
+    const { functions } = this.#vocabulary;
+    if (!Object.hasOwn(functions, name)) throw new ExpressionError(token, this.#unknownName(name));
+    const { min, max, usage } = functions[name]!;
     const { args, to } = this.#args();
     if (args.length < min || args.length > max)
-      throw new ExpressionError(token, {
-        type: 'argument-count',
-        name: token.text,
-        min,
-        max,
-        usage,
-      });
-    return { type: 'call', name: token.text, args, from: token.from, to };
+      throw new ExpressionError(token, { type: 'argument-count', name, min, max, usage });
+    return { type: 'call', name, args, from, to };
   }
 
   #args(): { args: ArgumentNode[]; to: number } {
@@ -287,20 +281,13 @@ class Parser {
 
   /** Parses an arrow function. `at` is the parameter's token index, and `tokens` is the token count before the body. */
   #arrow(at: number, tokens: number): ArrowExpression {
-    const name = this.#tokens[at] as ExpressionToken;
+    const { text: parameter, from } = this.#tokens[at] as ExpressionToken;
     this.#next += tokens;
-    const arrow = { parameter: name.text, closed: true };
+    const arrow = { parameter, closed: true };
     this.#arrows.push(arrow);
     const body = this.#expression();
     this.#arrows.pop();
-    return {
-      type: 'arrow',
-      parameter: name.text,
-      body,
-      closed: arrow.closed,
-      from: name.from,
-      to: body.to,
-    };
+    return { type: 'arrow', parameter, body, closed: arrow.closed, from, to: body.to };
   }
 
   /** Whether the word that was just read is the first argument of a call. */

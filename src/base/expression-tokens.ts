@@ -47,7 +47,7 @@ const SIGNS = [
   '=',
 ];
 const LONGEST_SIGN = 3;
-const SAME: Readonly<Record<string, string>> = { '===': '==', '!==': '!=' };
+const ALIASES: Readonly<Record<string, string>> = { '===': '==', '!==': '!=' };
 /** Characters that word processors, papers and input methods use in place of ASCII operators and quotes. */
 const TYPESET: Readonly<Record<string, string>> = {
   '–': '-',
@@ -109,12 +109,12 @@ function nextToken(
 ): ExpressionToken | ExpressionProblem {
   const word = match(WORD);
   if (word !== null) {
-    const place = { from, to: from + word.length };
-    const typed = text.slice(from, place.to);
+    const span = { from, to: from + word.length };
+    const typed = text.slice(from, span.to);
     // Reject full-width letters in a name, because code that substitutes values for names needs an exact match.
     return typed === word
-      ? { type: 'word', text: word, ...place }
-      : { ...place, mistake: { type: 'wrong-sign', written: typed, meant: word } };
+      ? { type: 'word', text: word, ...span }
+      : { ...span, mistake: { type: 'wrong-sign', written: typed, meant: word } };
   }
   const number = match(NUMBER);
   if (number !== null)
@@ -125,7 +125,7 @@ function nextToken(
   const ahead = toHalfWidth(text.slice(from, from + LONGEST_SIGN));
   const sign = SIGNS.find((known) => ahead.startsWith(known));
   if (sign !== undefined)
-    return { type: 'sign', text: SAME[sign] ?? sign, from, to: from + sign.length };
+    return { type: 'sign', text: ALIASES[sign] ?? sign, from, to: from + sign.length };
   const written = text.charAt(from);
   const meant = TYPESET[written];
   if (meant !== undefined)

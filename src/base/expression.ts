@@ -13,16 +13,14 @@ export type Value =
   | readonly Value[]
   | { readonly [field: string]: Value };
 
-/** An error in the expression text, spanning the characters from `from` up to but not including `to`. */
-export interface ExpressionProblem {
-  readonly from: number;
-  readonly to: number;
-  readonly mistake: Mistake;
-}
-
+/** The characters of an expression from `from` up to but not including `to`. */
 export interface SourceSpan {
   readonly from: number;
   readonly to: number;
+}
+
+export interface ExpressionProblem extends SourceSpan {
+  readonly mistake: Mistake;
 }
 
 export type UnaryOperator = '!' | '-';

@@ -24,8 +24,8 @@ export const ofBoolean = (value: boolean): FieldHash => (value ? 3 : 2);
 /** Returns an object's hash, given the sum of its field hashes. */
 export const ofFields = (sum: number): FieldHash => mix(OBJECT, sum | 0);
 
-export const ofInteger = (value: number, place: string): FieldHash =>
-  (value | 0) === value ? mix(INTEGER, value) : ofLarge(value, place);
+export const ofInteger = (value: number, path: string): FieldHash =>
+  (value | 0) === value ? mix(INTEGER, value) : ofLarge(value, path);
 
 const BEFORE_INTEGER = imul(INTEGER, 0x9e3779b1);
 
@@ -37,8 +37,8 @@ export const ofIntegerField = (name: FieldHash, value: number): FieldHash => {
   return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
 };
 
-function ofLarge(value: number, place: string): FieldHash {
-  if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
+function ofLarge(value: number, path: string): FieldHash {
+  if (!Number.isSafeInteger(value)) throw new TypeError(`${path}: ${value} is not an integer`);
   return mix(mix(INTEGER, Math.floor(value / 4294967296)), value | 0);
 }
 
@@ -68,23 +68,23 @@ export const ofName = (name: string): FieldHash => {
 
 export const ofList = <T>(
   items: readonly T[],
-  ofItem: (item: T, place: string) => FieldHash,
-  place: string,
+  ofItem: (item: T, path: string) => FieldHash,
+  path: string,
 ): FieldHash => {
   let sum = items.length;
-  for (let i = 0; i < items.length; i++) sum = mix(sum, ofItem(items[i] as T, place));
+  for (let i = 0; i < items.length; i++) sum = mix(sum, ofItem(items[i] as T, path));
   return mix(LIST, sum);
 };
 
 /** Hashes canonical plain data. Anything else throws a TypeError that names the field. */
-export const ofPlain = (value: unknown, place: string): FieldHash => {
-  if (typeof value === 'number') return ofInteger(value, place);
+export const ofPlain = (value: unknown, path: string): FieldHash => {
+  if (typeof value === 'number') return ofInteger(value, path);
   if (typeof value === 'string')
-    return place === 'type' || place === 'rule' ? ofName(value) : ofText(value);
+    return path === 'type' || path === 'rule' ? ofName(value) : ofText(value);
   if (typeof value === 'boolean') return ofBoolean(value);
-  if (typeof value !== 'object') throw new TypeError(`${place}: ${typeof value} is not plain data`);
+  if (typeof value !== 'object') throw new TypeError(`${path}: ${typeof value} is not plain data`);
   if (value === null) return OF_NULL;
-  if (Array.isArray(value)) return ofList(value, ofPlain, place);
+  if (Array.isArray(value)) return ofList(value, ofPlain, path);
   const fields = value as Record<string, unknown>;
   let sum = 0;
   for (const key in fields) {

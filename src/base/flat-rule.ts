@@ -53,14 +53,13 @@ export function compileRule(text: string, types: FactTypes): CompileResult {
 export function parseCheckedRule(text: string): FlatRule {
   const read = readTokens(text);
   const names = (read.ok ? read.tokens : [])
-    .filter((token) => token.type === 'word' && !KNOWN_WORDS.has(token.text))
+    .filter((token) => token.type === 'word' && !RESERVED.has(token.text))
     .map((token) => [token.text, null] as const);
   const parsed = parseExpression(text, vocabularyOf(Object.fromEntries(names)));
   assert(parsed.ok, 'a written rule was checked before it reached a node');
   return { text, expression: parsed.expression };
 }
 
-/** Evaluates the rule against the given input values. */
 export const evaluateRule = (rule: FlatRule, facts: Facts): boolean =>
   isTrue(evaluatePart(rule.expression, facts));
 
@@ -88,11 +87,8 @@ function vocabularyOf(facts: Facts): Vocabulary {
   return { names, functions: {} };
 }
 
-/**
- * Reserved words, which are never variable names. The parser either accepts them or suggests an operator instead, such
- * as `&&` for `and`.
- */
-const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
+/** Reserved words. The parser either accepts them or suggests an operator instead, such as `&&` for `and`. */
+const RESERVED = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
 const NOT_FLAT: Mistake = { type: 'not-flat' };
 
 function strayToken(text: string, names: readonly string[]): ExpressionProblem | null {
@@ -101,19 +97,12 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
     const { from, to } = read.problem;
     const written = text.charAt(from);
     const sign = toHalfWidth(written);
+    const meant = `${sign}${sign}`;
     if (sign === '&' || sign === '|')
-      return {
-        from,
-        to: from + 1,
-        mistake: { type: 'wrong-sign', written, meant: `${sign}${sign}` },
-      };
-    return /\d/.test(sign)
-      ? {
-          from,
-          to,
-          mistake: { type: 'not-a-number', text: text.slice(from, to), mayBeDuration: false },
-        }
-      : read.problem;
+      return { from, to: from + 1, mistake: { type: 'wrong-sign', written, meant } };
+    if (!/\d/.test(sign)) return read.problem;
+    const number = text.slice(from, to);
+    return { from, to, mistake: { type: 'not-a-number', text: number, mayBeDuration: false } };
   }
   for (const [i, { type, text: word, from, to }] of read.tokens.entries()) {
     if (type === 'sign' && word === '=>')
@@ -121,7 +110,7 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
     const next = read.tokens[i + 1];
     if (type === 'sign' && word === '.' && next?.text !== 'includes')
       return { from, to: next?.to ?? to, mistake: NOT_FLAT };
-    if (type !== 'word' || names.includes(word) || KNOWN_WORDS.has(word)) continue;
+    if (type !== 'word' || names.includes(word) || RESERVED.has(word)) continue;
     const near = closestWord(word, [...names, 'true', 'false', 'null']);
     if (near === null && next?.type === 'sign' && ['(', '.'].includes(next.text))
       return { from, to, mistake: NOT_FLAT };

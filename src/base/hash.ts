@@ -31,7 +31,6 @@ function hashWord(hash: Hash, word: number): void {
   hash.b = nextB(hash.b, word);
 }
 
-/** Feeds the words to the hash in order. */
 export function hashWords(hash: Hash, words: Int32Array): void {
   let { a, b } = hash;
   for (let i = 0; i < words.length; i++) {
@@ -46,7 +45,7 @@ export function hashWords(hash: Hash, words: Int32Array): void {
 export const unitAt = (value: string, i: number): number =>
   String.prototype.charCodeAt.call(value, i);
 
-function text(hash: Hash, value: string): void {
+function hashText(hash: Hash, value: string): void {
   hashWord(hash, value.length);
   const last = value.length - 1;
   let { a, b } = hash;
@@ -63,13 +62,13 @@ function text(hash: Hash, value: string): void {
 const TAG = { null: 1, false: 2, true: 3, integer: 4, text: 5, list: 6, record: 7 } as const;
 
 /** Adds `value` to the fingerprint. Anything but canonical plain data throws a TypeError that names the field. */
-export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
+export function hashPlain(hash: Hash, value: unknown, path = 'value'): void {
   switch (typeof value) {
     case 'string':
       hashWord(hash, TAG.text);
-      return text(hash, value);
+      return hashText(hash, value);
     case 'number':
-      if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
+      if (!Number.isSafeInteger(value)) throw new TypeError(`${path}: ${value} is not an integer`);
       hashWord(hash, TAG.integer);
       hashWord(hash, value | 0);
       return hashWord(hash, Math.floor(value / 4294967296) | 0);
@@ -78,13 +77,13 @@ export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
     case 'object':
       break;
     default:
-      throw new TypeError(`${place}: ${typeof value} is not plain data`);
+      throw new TypeError(`${path}: ${typeof value} is not plain data`);
   }
   if (value === null) return hashWord(hash, TAG.null);
   if (Array.isArray(value)) {
     hashWord(hash, TAG.list);
     hashWord(hash, value.length);
-    for (let i = 0; i < value.length; i++) hashPlain(hash, value[i], place);
+    for (let i = 0; i < value.length; i++) hashPlain(hash, value[i], path);
     return;
   }
   const fields = value as Record<string, unknown>;
@@ -92,7 +91,7 @@ export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
   hashWord(hash, TAG.record);
   hashWord(hash, keys.length);
   for (const key of keys) {
-    text(hash, key);
+    hashText(hash, key);
     hashPlain(hash, fields[key], key);
   }
 }

@@ -39,7 +39,7 @@ export class Heap<T extends { readonly at: number }> {
     const items = this.#items;
     const least = items[0];
     const last = items.pop();
-    if (items.length > 0 && last !== undefined) this.#sink(last);
+    if (items.length > 0 && last !== undefined) this.#siftDown(last);
     return least;
   }
 
@@ -63,7 +63,7 @@ export class Heap<T extends { readonly at: number }> {
     return a.at - b.at || this.#breakTie(a, b);
   }
 
-  #sink(item: T): void {
+  #siftDown(item: T): void {
     const items = this.#items;
     let i = 0;
     for (;;) {

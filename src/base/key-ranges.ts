@@ -4,7 +4,7 @@
 import { SortedMap } from './sorted-map.ts';
 
 /** The size at which a map gets an index. Smaller maps are cheaper to scan. */
-const INDEXED_FROM = 256;
+const MIN_INDEXED_SIZE = 256;
 
 const indexes = new WeakMap<object, SortedMap<null>>();
 
@@ -20,7 +20,7 @@ export function deleteKey(map: Map<string, unknown>, key: string): void {
 
 /** Returns the keys with `from` ≤ key < `to`. A null `to` means no upper bound. */
 export function keysInRange(map: Map<string, unknown>, from: string, to: string | null): string[] {
-  if (map.size >= INDEXED_FROM && !indexes.has(map))
+  if (map.size >= MIN_INDEXED_SIZE && !indexes.has(map))
     indexes.set(map, SortedMap.of([...map.keys()].map((key) => [key, null])));
   const index = indexes.get(map);
   return index === undefined

@@ -3,15 +3,15 @@
 const CACHE_SIZE = 256;
 
 /** Memoizes a pure function, clearing the cache when it is full. Results are shared, so callers must not modify them. */
-export function memoizeByText<T>(work: (text: string) => T): (text: string) => T {
-  const answers = new Map<string, T>();
+export function memoizeByText<T>(compute: (text: string) => T): (text: string) => T {
+  const cache = new Map<string, T>();
   return (text) => {
-    const known = answers.get(text);
-    if (known !== undefined) return known;
-    if (answers.size === CACHE_SIZE) answers.clear();
-    const answer = work(text);
-    answers.set(text, answer);
-    return answer;
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
+    if (cache.size === CACHE_SIZE) cache.clear();
+    const result = compute(text);
+    cache.set(text, result);
+    return result;
   };
 }
 

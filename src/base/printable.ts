@@ -34,9 +34,9 @@ export function cutsAround(text: string, at: number): { before: number; after: n
   return { before: at, after: at };
 }
 
-/** Truncates the text to at most `most` characters, including an ellipsis. */
-export const clipped = (text: string, most: number): string =>
-  text.length <= most ? text : `${text.slice(0, cutsAround(text, most - 1).before)}…`;
+/** Truncates the text to at most `limit` characters, including an ellipsis. */
+export const clipped = (text: string, limit: number): string =>
+  text.length <= limit ? text : `${text.slice(0, cutsAround(text, limit - 1).before)}…`;
 
 /** Escapes every control character except the line breaks. */
 export const safeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n');

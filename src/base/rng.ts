@@ -34,7 +34,6 @@ export class RngStreams {
     this.#seed = seed;
   }
 
-  /** Creates and registers a stream for `owner`. */
   open(owner: string): Rng {
     const rng = newRng(this.#seed, owner);
     this.#byOwner.set(owner, rng);
@@ -74,7 +73,7 @@ export function chance(rng: Rng, perMillion: number): boolean {
   return below(rng, 1_000_000) < perMillion;
 }
 
-/** Draws and discards the given number of words. */
+/** Draws and discards the given number of 32-bit words. */
 export function skip(rng: Rng, words: number): void {
   for (let i = 0; i < words; i++) nextWord(rng);
 }

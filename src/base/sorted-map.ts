@@ -41,7 +41,7 @@ export class SortedMap<V> {
     return this.#tree.valuesArray();
   }
 
-  /** Returns an independent copy in O(1). Either map can be modified afterwards. */
+  /** Returns an independent copy in O(1). Either map can be modified afterward. */
   snapshot(): SortedMap<V> {
     return new SortedMap(this.#tree.clone());
   }
@@ -56,7 +56,7 @@ export class SortedMap<V> {
 
   /** Entries with `from` ≤ key < `to` (unbounded if null), descending. */
   *reverseRange(from = '', to: string | null = null): Generator<[string, V]> {
-    const start = to === null ? this.#tree.maxKey() : to;
+    const start = to ?? this.#tree.maxKey();
     if (start === undefined) return;
     for (const pair of this.#tree.entriesReversed(start)) {
       if (to !== null && pair[0] >= to) continue;
@@ -67,8 +67,7 @@ export class SortedMap<V> {
 
   /** Deletes the entries with `from` ≤ key < `to` (unbounded if null), and returns how many were deleted. */
   deleteRange(from: string, to: string | null): number {
-    const keys: string[] = [];
-    for (const [key] of this.range(from, to)) keys.push(key);
+    const keys = Array.from(this.range(from, to), ([key]) => key);
     for (const key of keys) this.#tree.delete(key);
     return keys.length;
   }

@@ -16,10 +16,7 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
 export const quantile = (sorted: readonly number[], percent: number): number | null =>
   sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
 
-/**
- * Returns a sorted copy, or `list` itself if already sorted. Peer and store lists usually are, and sorting has a high
- * fixed cost.
- */
+/** Returns a sorted copy, or `list` itself if it is sorted, as peer and store lists usually are. Sorting is costly. */
 export function ensureSorted<T>(list: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < list.length; i++)
     if (compare(list[i - 1] as T, list[i] as T) > 0) return list.toSorted(compare);

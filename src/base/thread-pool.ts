@@ -59,7 +59,7 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
   ): Promise<Awaited<ReturnType<Jobs[Kind]>>> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ kind, job, resolve, reject });
-      this.#handOut();
+      this.#dispatch();
     });
   }
 
@@ -75,8 +75,8 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
 
   /** Rejects all unfinished jobs and terminates the busy threads. */
   cancel(): void {
-    for (const order of [...this.#waiting.splice(0), ...this.#busy.keys()])
-      order.reject(new Canceled());
+    for (const task of [...this.#waiting.splice(0), ...this.#busy.keys()])
+      task.reject(new Canceled());
     for (const thread of this.#busy.values()) endThread(thread);
     this.#busy.clear();
   }
@@ -87,21 +87,21 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
     for (const thread of this.#idle.splice(0)) endThread(thread);
   }
 
-  #handOut(): void {
-    const order = this.#busy.size < this.size ? this.#waiting.shift() : undefined;
-    if (order !== undefined) void this.#carryOut(order, this.#idle.pop() ?? this.#start());
+  #dispatch(): void {
+    const task = this.#busy.size < this.size ? this.#waiting.shift() : undefined;
+    if (task !== undefined) void this.#run(task, this.#idle.pop() ?? this.#start());
   }
 
-  async #carryOut(order: QueuedJob, thread: Promise<PoolThread>): Promise<void> {
-    this.#busy.set(order, thread);
+  async #run(task: QueuedJob, thread: Promise<PoolThread>): Promise<void> {
+    this.#busy.set(task, thread);
     try {
-      order.resolve((await (await thread).work(order.kind, order.job)) as never);
-      if (this.#busy.delete(order)) this.#idle.push(thread);
+      task.resolve((await (await thread).work(task.kind, task.job)) as never);
+      if (this.#busy.delete(task)) this.#idle.push(thread);
     } catch (error) {
-      order.reject(error);
-      if (this.#busy.delete(order)) endThread(thread);
+      task.reject(error);
+      if (this.#busy.delete(task)) endThread(thread);
     }
-    this.#handOut();
+    this.#dispatch();
   }
 }
 

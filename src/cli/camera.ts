@@ -64,7 +64,7 @@ export class Camera extends Take {
       await this.#devtools.send('Animation.setPlaybackRate', { playbackRate: 0 });
       await this.finishMotion(stage);
     } else if (before === null) {
-      const onFrame = ({ data }: { data: Buffer }): void => this.#keep(data);
+      const onFrame = ({ data }: { data: Buffer }): void => this.#addFrame(data);
       await page.screencast.start({ size: this.#size, quality: QUALITY, onFrame });
     }
   }
@@ -73,13 +73,13 @@ export class Camera extends Take {
     if (this.#devtools === null) return super.frame(stage);
     await stage.remote('drawFrame', FRAME_MS);
     // Capture through DevTools, because Playwright's screenshot has too much overhead for a thousand frames.
-    const window = stage.page.viewportSize() ?? this.#size;
+    const viewport = stage.page.viewportSize() ?? this.#size;
     const { data } = await this.#devtools.send('Page.captureScreenshot', {
       format: 'jpeg',
       quality: QUALITY,
-      clip: { x: 0, y: 0, ...window, scale: this.#size.width / window.width },
+      clip: { x: 0, y: 0, ...viewport, scale: this.#size.width / viewport.width },
     });
-    return this.#keep(Buffer.from(data, 'base64'));
+    return this.#addFrame(Buffer.from(data, 'base64'));
   }
 
   override async hold(stage: DemoStage, ms: number): Promise<void> {
@@ -91,7 +91,7 @@ export class Camera extends Take {
     for (let frame = 0; frame < Math.round(ms / FRAME_MS); frame++) {
       // After three identical frames the page is static, so repeat the last frame instead of capturing it again.
       const [first, ...others] = frame < 3 ? [] : this.pictures.slice(-3);
-      if (first && others.every(({ data }) => data === first.data)) this.#keep(first.data);
+      if (first && others.every(({ data }) => data === first.data)) this.#addFrame(first.data);
       else await this.frame(stage);
     }
     return undefined;
@@ -129,11 +129,11 @@ export class Camera extends Take {
   }
 
   async #shoot({ page }: DemoStage): Promise<void> {
-    this.#keep(await page.screenshot({ type: 'jpeg', quality: QUALITY }));
+    this.#addFrame(await page.screenshot({ type: 'jpeg', quality: QUALITY }));
   }
 
   /** Appends a frame. Identical consecutive frames share one buffer to save memory. */
-  #keep(data: Buffer): void {
+  #addFrame(data: Buffer): void {
     if (this.#isSkipping) return;
     const last = this.pictures.at(-1)?.data;
     this.pictures.push({ data: last?.equals(data) ? last : data, at: this.now() });

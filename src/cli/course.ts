@@ -107,7 +107,7 @@ export async function checkTasks(
 ): Promise<void> {
   const progress = new TerminalProgress();
   const names = roster.filter((row) => !isSummary(row)).map(({ name }) => name);
-  const wrong: string[] = [];
+  const problems: string[] = [];
   for (const task of assignment.tasks) {
     if (print === undefined && names.length === 0 && hasTestedSeeds(assignment, task)) continue;
     progress.show(() => `Checking ${task.id}`);
@@ -115,18 +115,18 @@ export async function checkTasks(
     progress.clear();
     for (const finding of findings) {
       const { ok, needsFixedSeed } = finding;
-      const says = needsFixedSeed
+      const message = needsFixedSeed
         ? `${finding.says}. Add \`seed: fixed\` to the task`
         : finding.says;
-      print?.(`  ${labelOf(finding)} ${task.id}: ${says}`);
-      if (finding.isAdvice && !print) process.stderr.write(`${task.id}: ${says}\n`);
-      if (!ok) wrong.push(`${task.id}: ${withPeriod(says)}`);
+      print?.(`  ${labelOf(finding)} ${task.id}: ${message}`);
+      if (finding.isAdvice && !print) process.stderr.write(`${task.id}: ${message}\n`);
+      if (!ok) problems.push(`${task.id}: ${withPeriod(message)}`);
     }
   }
-  if (wrong.length === 0) return;
+  if (problems.length === 0) return;
   throw new ExitError(
     1,
-    print ? `${plural(wrong.length, 'thing is', 'things are')} wrong.` : wrong.join('\n'),
+    print ? `${plural(problems.length, 'thing is', 'things are')} wrong.` : problems.join('\n'),
   );
 }
 
@@ -149,30 +149,23 @@ export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster F
   --names         the roster’s columns with the names, as for loom grade
   --headings      yes or no: whether the roster’s first row has headings`;
 
+const ASSIGN_OPTIONS = {
+  page: { type: 'string' },
+  roster: { type: 'string' },
+  names: { type: 'string' },
+  headings: { type: 'string' },
+} as const;
+
 export async function printLink(args: readonly string[]): Promise<void> {
-  const {
-    name,
-    page = '',
-    roster,
-    names,
-    headings,
-  } = readOptions(
-    args,
-    {
-      page: { type: 'string' },
-      roster: { type: 'string' },
-      names: { type: 'string' },
-      headings: { type: 'string' },
-    },
-    { usage: ASSIGN_USAGE, which: 'The assignment is missing.' },
-  );
+  const help = { usage: ASSIGN_USAGE, which: 'The assignment is missing.' };
+  const { name, page = '', roster, names, headings } = readOptions(args, ASSIGN_OPTIONS, help);
   if (page !== '' && !/^https?:\/\/[^\s#]+$/.test(page))
     throw new ExitError(2, `${page} is not the address of a page. Try https://example.org/loom/.`);
   const assignment = assignmentIn(name);
   await checkTasks(assignment, rosterIn(roster, names, headings).students);
-  const made = writeAssignmentLink(assignment);
-  if (!made.ok) throw new ExitError(1, made.reason);
-  say(`${page}${made.fragment}`);
+  const link = writeAssignmentLink(assignment);
+  if (!link.ok) throw new ExitError(1, link.reason);
+  say(`${page}${link.fragment}`);
 }
 
 export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
@@ -195,23 +188,23 @@ export async function writeScorm(args: readonly string[]): Promise<void> {
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }
 
-/** Grades all submissions under `place`. Only the grades are kept, so that a large class needs little memory. */
+/** Grades all submissions under `path`. Only the grades are kept, so that a large class needs little memory. */
 export async function gradeClass(
   assignment: Assignment,
-  place: string,
+  path: string,
   roster: readonly Student[],
   { given = [], earlier = [] }: { given?: readonly string[]; earlier?: readonly Assignment[] } = {},
 ): Promise<Gradebook> {
   const progress = new TerminalProgress();
   const entries: GradeEntry[] = [];
   const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
-  const marker = new WorkGrader(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
-  for await (const submission of collect(sourcesUnder(place))) {
+  const grader = new WorkGrader(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
+  for await (const submission of collect(sourcesUnder(path))) {
     showProgress();
-    entries.push({ ...(await marker.check(submission)), work: null });
+    entries.push({ ...(await grader.check(submission)), work: null });
   }
   progress.clear('Checked every hand-in.');
-  if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
+  if (entries.length === 0) throw new ExitError(2, `${path} is empty.`);
   const book = gradebookOf(assignment, entries, roster);
   if (given.length === 0) return book;
   return gradebookOf(assignment, entries, roster, parseGiveOptions(given, book));
@@ -241,7 +234,7 @@ const GRADEBOOK_USAGE =
 /** Implements `loom grade`. For a single challenge without a roster, it lists the runs instead of building a gradebook. */
 export async function gradeAnything(args: string[]): Promise<void> {
   const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
-  const [name = '', place = '', more] = loose.positionals;
+  const [name = '', path = '', extra] = loose.positionals;
   const { give = [], ...values } = loose.values;
   const isList = !isAssignment(name) && values.roster === undefined;
   const isWrong = Object.entries(values).some(
@@ -249,18 +242,20 @@ export async function gradeAnything(args: string[]): Promise<void> {
       !Object.hasOwn(GRADE_OPTIONS, flag) ||
       (flag === 'replace' ? value !== true : typeof value !== 'string'),
   );
-  if (place === '' || more !== undefined || isWrong || give.includes(true))
+  if (path === '' || extra !== undefined || isWrong || give.includes(true))
     throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
   const flags = values as GradeFlags;
-  const { out, return: back } = flags;
+  const { out, return: returnFile } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
   checkOutputs(flags, isList);
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
   const fill =
-    back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
+    returnFile === undefined
+      ? null
+      : prepareReturn(roster.table, assignmentTitle(assignment), flags);
   // Accept earlier revisions only for a built-in class plan. A file may have been edited, so they may not apply to it.
   const earlier = planNamed(name) === undefined ? [] : plannedRevisions(name).slice(0, -1);
-  const book = await gradeClass(assignment, place, roster.students, {
+  const book = await gradeClass(assignment, path, roster.students, {
     given: give.map(String),
     earlier,
   });
@@ -268,34 +263,34 @@ export async function gradeAnything(args: string[]): Promise<void> {
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : reviewSummary(book)}\n`);
   if (out !== undefined) await save(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
-  if (back === undefined || fill === null) return;
+  if (returnFile === undefined || fill === null) return;
   const { csv, notes } = fill(book);
-  await save(back, csv);
-  process.stderr.write(`Wrote ${back}. ${notes.join('\n')}\n`);
+  await save(returnFile, csv);
+  process.stderr.write(`Wrote ${returnFile}. ${notes.join('\n')}\n`);
 }
 
 const save = (file: string, table: string): Promise<void> =>
   orExit(() => writeFileSync(file, table), `Cannot write ${file}`);
 
 function checkOutputs(flags: GradeFlags, isList: boolean): void {
-  const { out, roster, return: back } = flags;
+  const { out, roster, return: returnFile } = flags;
   // The exit code is 1 for a list of runs and 2 for a gradebook, for compatibility with earlier releases.
-  for (const file of [out, back])
+  for (const file of [out, returnFile])
     if (file !== undefined && !existsSync(dirname(file)))
       throw new ExitError(
         isList ? 1 : 2,
         `Cannot write ${file}: there is no folder ${dirname(file)}.`,
       );
-  if (back === undefined && (flags.into ?? flags['out-of'] ?? flags.replace) !== undefined)
+  if (returnFile === undefined && (flags.into ?? flags['out-of'] ?? flags.replace) !== undefined)
     throw new ExitError(2, '--into, --out-of and --replace need --return FILE.');
-  if (back === undefined) return;
+  if (returnFile === undefined) return;
   if (roster === undefined)
     throw new ExitError(
       2,
       '--return names the file to write. Give your platform’s table with --roster FILE.',
     );
-  if ([out, roster].some((file) => file !== undefined && resolve(file) === resolve(back)))
-    throw new ExitError(2, `--return would overwrite ${back}. Give it a file of its own.`);
+  if ([out, roster].some((file) => file !== undefined && resolve(file) === resolve(returnFile)))
+    throw new ExitError(2, `--return would overwrite ${returnFile}. Give it a file of its own.`);
 }
 
 function singleChallenge(name: string): Assignment {

@@ -22,7 +22,7 @@ interface TrackedCommand {
 export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
-  #open: TrackedCommand[] = [];
+  #tracked: TrackedCommand[] = [];
 
   /** Call this before the record is applied to the cluster state, because event lines describe the state before the event. */
   take({ world }: ClusterLab, record: JournalRecord): void {
@@ -32,7 +32,7 @@ export class EffectPrinter {
 
   /** Starts tracking this command's effects. */
   follow({ record, line, op }: Extract<RunAnswer, { kind: 'command' }>): void {
-    this.#open.push({
+    this.#tracked.push({
       record,
       line,
       tellsOwn: op === null,
@@ -43,27 +43,27 @@ export class EffectPrinter {
 
   /** Returns the tracked commands' new effects since the last call, in journal order. */
   news({ journal }: ClusterLab): string[] {
-    const [oldest] = this.#open;
+    const [oldest] = this.#tracked;
     if (oldest === undefined) return [];
     const context = {
       lines: this.#list.lines,
       numbers: this.#numbers,
       kept: journal.since(oldest.record),
     };
-    const found = this.#open.flatMap((open) => {
-      open.what.look(context);
-      const { own, lines } = open.what;
-      const fresh = [...(open.tellsOwn && own !== null ? [own] : []), ...lines].slice(open.printed);
-      open.printed += fresh.length;
-      return fresh.map((line): [ListLine, string] => [line, open.line]);
+    const found = this.#tracked.flatMap((each) => {
+      each.what.look(context);
+      const { own, lines } = each.what;
+      const fresh = [...(each.tellsOwn && own !== null ? [own] : []), ...lines].slice(each.printed);
+      each.printed += fresh.length;
+      return fresh.map((line): [ListLine, string] => [line, each.line]);
     });
-    this.#open = this.#open.filter(({ what }) => !what.done);
+    this.#tracked = this.#tracked.filter(({ what }) => !what.done);
     return found
       .toSorted(([a], [b]) => a.n - b.n)
-      .map(([line, of]) => {
+      .map(([line, source]) => {
         // A line about a lost message already names the command, so avoid repeating it.
-        const text = lineText(line).replace(` (${of})`, '');
-        return `           ${clock(line.at)}  ${text}  (${of})`;
+        const text = lineText(line).replace(` (${source})`, '');
+        return `           ${clock(line.at)}  ${text}  (${source})`;
       });
   }
 }

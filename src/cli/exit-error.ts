@@ -37,13 +37,13 @@ export function readOptions<const T extends Options>(
   { usage, which }: { readonly usage: string; readonly which: string },
 ) {
   const { values, positionals } = parseOptions(args, options, usage);
-  const [name = '', more] = positionals;
-  if (more !== undefined) throw new ExitError(2, `Unknown option ${more}.\n\n${usage}`);
+  const [name = '', extra] = positionals;
+  if (extra !== undefined) throw new ExitError(2, `Unknown option ${extra}.\n\n${usage}`);
   if (name === '') throw new ExitError(2, `${which}\n\n${usage}`);
   return { ...values, name };
 }
 
-/** Runs work that can fail for reasons outside Loom's control, and reports such a failure without a stack trace. */
+/** Runs work that can fail for reasons outside Loom's control, and reports a failure without a stack trace. */
 export async function orExit<T>(work: () => T | Promise<T>, what?: string): Promise<T> {
   try {
     return await work();
@@ -55,7 +55,7 @@ export async function orExit<T>(work: () => T | Promise<T>, what?: string): Prom
 }
 
 /** Exits if reading failed. The message may quote untrusted text, so its control characters are escaped. */
-export function orRefuse<Found>(place: string, read: Read<Found>): Found {
-  if (!read.ok) throw new ExitError(2, safeLines(`${place}: ${read.reason}`));
+export function orRefuse<Found>(source: string, read: Read<Found>): Found {
+  if (!read.ok) throw new ExitError(2, safeLines(`${source}: ${read.reason}`));
   return read;
 }

@@ -62,9 +62,9 @@ const OPTIONS = {
 
 export async function experimentCommand(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
-  const [name, more] = positionals;
+  const [name, extra] = positionals;
   if (args.length === 0) return listBuiltIn();
-  if (name === undefined || more !== undefined)
+  if (name === undefined || extra !== undefined)
     throw new ExitError(2, `Name one experiment.\n\n${EXPERIMENT_USAGE}`);
   const experiment = withSeedsOption(experimentNamed(name), values.seeds);
   if (values.yaml === true) return say(writeExperimentText(experiment).trimEnd());
@@ -93,8 +93,8 @@ function experimentNamed(name: string): Experiment {
   const file = readAuthored(name);
   if (file !== null)
     return orRefuse(name, readExperimentText(orRefuse(name, file).text)).experiment;
-  const meant = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
-  throw new ExitError(2, `There is no experiment or file ${name}. ${meant}`);
+  const hint = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
+  throw new ExitError(2, `There is no experiment or file ${name}. ${hint}`);
 }
 
 function withSeedsOption(experiment: Experiment, option: string | undefined): Experiment {
@@ -140,7 +140,7 @@ function printResults(experiment: Experiment, runs: readonly ExperimentRun[]): v
 function tableOf(experiment: Experiment, runs: readonly ExperimentRun[]): string[][] {
   const { points, theories } = experiment;
   const [measure] = experiment.measures;
-  const shown = (value: number | null | undefined): string =>
+  const format = (value: number | null | undefined): string =>
     typeof value === 'number' ? measureWords(measure, value) : '-';
   const band = measure.summary === 'share' ? '95% interval' : '80% of runs';
   const head = [
@@ -155,9 +155,9 @@ function tableOf(experiment: Experiment, runs: readonly ExperimentRun[]): string
     ...Object.values(points[point]?.values ?? {}).map(String),
     `${count}`,
     `${late}`,
-    shown(estimate?.value),
-    estimate === null ? '-' : `${shown(estimate.low)} to ${shown(estimate.high)}`,
-    ...theories.map(({ values }) => shown(values[point])),
+    format(estimate?.value),
+    estimate === null ? '-' : `${format(estimate.low)} to ${format(estimate.high)}`,
+    ...theories.map(({ values }) => format(values[point])),
   ]);
   return [head, ...rows];
 }

@@ -14,10 +14,7 @@ export function runFfmpeg(
   return { log: run.stderr ?? '', failure: failureOf(run) };
 }
 
-/**
- * Searches PATH, because spawn errors are misleading: a broken ffmpeg can give ENOENT, and an unreadable directory can
- * give EACCES.
- */
+/** Searches PATH, because spawn errors mislead: a broken ffmpeg can give ENOENT, and an unreadable directory EACCES. */
 const hasFfmpeg = (): boolean =>
   (process.env['PATH'] ?? '')
     .split(delimiter)

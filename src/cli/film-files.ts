@@ -64,14 +64,14 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
   // Write to a temporary file, so that an earlier video is neither mistaken for this one nor lost if ffmpeg fails.
   const draft = draftOf(file);
   try {
-    const made = runFfmpeg(['-loglevel', 'error', ...inputs, ...video, draft.path], {
+    const run = runFfmpeg(['-loglevel', 'error', ...inputs, ...video, draft.path], {
       cwd: folder,
       stdio: ['ignore', 'inherit', 'inherit'],
     });
     const kept = `${folder}: ${pictures.length} pictures.`;
-    if (made === null) return `${kept} Install ffmpeg to get a video.`;
+    if (run === null) return `${kept} Install ffmpeg to get a video.`;
     const isEmpty = !statSync(draft.path, { throwIfNoEntry: false })?.size;
-    const failure = made.failure ?? (isEmpty ? 'it wrote no video' : null);
+    const failure = run.failure ?? (isEmpty ? 'it wrote no video' : null);
     if (failure !== null) throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);
     draft.finish();
   } finally {

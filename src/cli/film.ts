@@ -55,10 +55,10 @@ const OPTIONS = {
   theme: text,
   to: text,
 };
-const WHICH = `Name a film (${NAMES}), a lesson, or the file of either.`;
+const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of either.`;
 
 export async function makeFilm(args: string[]): Promise<void> {
-  const options = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: WHICH });
+  const options = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: NAME_HINT });
   const { name, at, theme = 'light' } = options;
   const pace = Number(options.pace ?? 1);
   if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${options.pace}.`);
@@ -139,13 +139,13 @@ function timetable({ chapters, captions }: Demo, length: number): string {
 }
 
 /** Parses `WxH`. Both dimensions must be even, because H.264 stores color in 2×2 pixel blocks. */
-function readSize(options: string): FilmSize {
-  const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(options)?.map(Number) ?? [];
+function readSize(value: string): FilmSize {
+  const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(value)?.map(Number) ?? [];
   if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
     return { width, height };
   throw new ExitError(
     2,
-    `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${options}.`,
+    `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${value}.`,
   );
 }
 
@@ -164,7 +164,7 @@ async function scriptNamed(name: string): Promise<Script> {
   if (builtIn !== undefined) return builtIn;
   const isBuiltIn = BUILT_IN.some(({ id }) => id === name);
   if (!isBuiltIn && !existsSync(name))
-    throw new ExitError(2, `There is no film or file ${name}. ${WHICH}`);
+    throw new ExitError(2, `There is no film or file ${name}. ${NAME_HINT}`);
   if (!isBuiltIn && /^(\.[cm]?[jt]s)?$/.test(extname(name))) return loadScript(name);
   const { title } = sceneNamed(name);
   const query = new URLSearchParams({ scene: isBuiltIn ? name : resolve(name) });

@@ -1,5 +1,4 @@
-// Parses `loom grade --give FILE=STUDENT`, which assigns a submission to a student, as a teacher can in the page's
-// gradebook.
+// Parses `loom grade --give FILE=STUDENT`, which assigns a submission to a student, as the page's gradebook can.
 
 import { handInKey, type Decisions } from '../grading/attribution.ts';
 import { locationWords } from '../grading/files/location.ts';
@@ -18,10 +17,10 @@ export function parseGiveOptions(
   for (const text of given) {
     const [, file = '', student = ''] = /^(.*\S)\s*=\s*(\S.*)$/.exec(text) ?? [];
     if (file === '') throw new ExitError(2, `--give ${text} is incomplete. ${GIVE_ADVICE}`);
-    const meant = outcomes.filter(
+    const matches = outcomes.filter(
       ({ entry }) => locationWords(entry).normalize() === file.normalize(),
     );
-    if (meant.length === 0)
+    if (matches.length === 0)
       throw new ExitError(
         2,
         `--give: There is no hand-in ${file}. Write it as the column \`file\` does.`,
@@ -31,7 +30,7 @@ export function parseGiveOptions(
         2,
         `--give: There is no student ${student}. Use an email address or ID from the roster, or a name from the table.`,
       );
-    for (const { entry } of meant) decisions.set(handInKey(entry), student);
+    for (const { entry } of matches) decisions.set(handInKey(entry), student);
   }
   return decisions;
 }

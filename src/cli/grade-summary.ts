@@ -54,15 +54,15 @@ function choiceWords(book: Gradebook, { entries, unknown }: GradeRow): string {
 export function listSummary({ outcomes }: Gradebook): string {
   const count = (state: GradeStatus) =>
     outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === state).length;
-  const early = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-version').length;
+  const foreign = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-version').length;
   const equal = equalRuns(outcomes).filter((names) => names !== '').length;
   const parts = [
     `${plural(outcomes.length, 'run')}: ${count('solved')} solved`,
     `${count('attempted')} not solved`,
     ...(count('copied') === 0 ? [] : [`${count('copied')} copied`]),
     `${count('edited')} edited`,
-    `${early} made with another version of Loom`,
-    `${count('unreadable') - early} not readable or of another challenge`,
+    `${foreign} made with another version of Loom`,
+    `${count('unreadable') - foreign} not readable or of another challenge`,
     `${equal} equal to another learner’s`,
   ];
   return `${parts.join(', ')}.`;

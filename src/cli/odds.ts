@@ -96,12 +96,12 @@ export async function oddsCommand(args: string[]): Promise<void> {
   const options = readOptions(args, OPTIONS, { usage: ODDS_USAGE, which: 'The file is missing.' });
   const { name, outcome, csv, svg, save } = options;
   if (outcome === undefined) throw new ExitError(2, `--outcome is missing.\n\n${ODDS_USAGE}`);
-  const asked =
+  const runs =
     options.runs === undefined ? null : checkedRuns(wholeNumber('runs', options.runs, 1));
   const jobs = jobCount(options.jobs);
   for (const file of [csv, svg, save]) if (file !== undefined) ensureWritable(file);
   const scan = await scanFile(name, outcome, options['in-order']);
-  const odds = await searchWithProgress(scan, checkedRuns(asked ?? usualRuns(scan), scan), jobs);
+  const odds = await searchWithProgress(scan, checkedRuns(runs ?? usualRuns(scan), scan), jobs);
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));
   if (svg !== undefined) writeOut(svg, oddsSvg(odds));
   say(reportOf(odds));

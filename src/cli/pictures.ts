@@ -60,13 +60,13 @@ async function takePictures(scripts: readonly [string, ScreenshotScript][]): Pro
 }
 
 export async function makePictures(args: string[]): Promise<void> {
-  const asked = args.length > 0 ? args : NAMES;
-  const unknown = asked.find((name) => !NAMES.includes(name));
+  const names = args.length > 0 ? args : NAMES;
+  const unknown = names.find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
     throw new ExitError(2, `Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
   mkdirSync(DRAFTS, { recursive: true });
-  await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => asked.includes(name)));
-  if (!asked.includes(ANIMATION)) return;
+  await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => names.includes(name)));
+  if (!names.includes(ANIMATION)) return;
   await makeFilm([ANIMATION, '--gif', '--no-pictures']);
   copyFileSync(`${DRAFTS}/${ANIMATION}.gif`, `public/${ANIMATION}.gif`);
 }

@@ -64,7 +64,7 @@ export class PlaygroundConsole {
     if (action.type === 'step' && !live.isPaused) return 'Pause time first, with: stop';
     if (action.type === 'until') return this.#waitUntil(action);
     if (action.type === 'settle') return this.#settle(action.within ?? WITHIN);
-    if (action.type !== 'wait') return isInOrder ? this.#passInOrder(line) : this.#pass(line);
+    if (action.type !== 'wait') return isInOrder ? this.#forwardInOrder(line) : this.#forward(line);
     await sleep(action.for / 1000, null, { ref: false });
     return null;
   }
@@ -97,16 +97,16 @@ export class PlaygroundConsole {
     return hasSettled ? null : notSettledWords(lab.world, within);
   }
 
-  async #passInOrder(line: string): Promise<string | null> {
+  async #forwardInOrder(line: string): Promise<string | null> {
     const awaitEffect = this.#order.follow(this.#playground.lab, line);
     // Do not wait for the response, because the request may be blocked on a lock that only a later line releases.
-    const refusal = await this.#pass(line, false);
+    const refusal = await this.#forward(line, false);
     const warning = refusal === null ? await awaitEffect() : null;
     if (warning !== null) say(warning);
     return refusal;
   }
 
-  async #pass(line: string, awaitsAnswer = true): Promise<string | null> {
+  async #forward(line: string, awaitsAnswer = true): Promise<string | null> {
     const playground = this.#playground;
     const answer = await playground.run(line);
     if (!answer.ok) return answer.reason;

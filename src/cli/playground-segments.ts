@@ -63,8 +63,8 @@ export class PlaygroundSegments {
   /** The file that `--save` writes. */
   readonly #file: string | undefined;
   readonly #kept: EndedSegment[] = [];
-  readonly #brokenIn: number[] = [];
-  #judged = new RunChecker();
+  readonly #failed: number[] = [];
+  #checker = new RunChecker();
   #number = 1;
   /** A background queue that runs invariant checks and saves one at a time. */
   #background: Promise<unknown> = Promise.resolve();
@@ -74,7 +74,7 @@ export class PlaygroundSegments {
   }
 
   take(records: readonly JournalRecord[]): void {
-    this.#judged.take(records);
+    this.#checker.take(records);
   }
 
   #inBackground<T>(work: () => Promise<T>): Promise<T> {
@@ -85,8 +85,8 @@ export class PlaygroundSegments {
 
   /** Ends a segment and checks it in the background. Waits for earlier checks first, so that they cannot pile up. */
   async end(lab: ClusterLab): Promise<void> {
-    const checker = this.#judged;
-    this.#judged = new RunChecker();
+    const checker = this.#checker;
+    this.#checker = new RunChecker();
     await this.#background;
     void this.#inBackground(() => this.#checkAndKeep(lab, checker));
   }
@@ -99,7 +99,7 @@ export class PlaygroundSegments {
       `${at}, and the cluster goes on from its disks.${isFine ? ' Every safety check passed.' : ''}`,
     );
     if (!isFine) {
-      this.#brokenIn.push(ended.number);
+      this.#failed.push(ended.number);
       say(verdict.join('\n'));
     }
     if (this.#file !== undefined && (await write(numbered(this.#file, ended.number), ended)))
@@ -125,8 +125,8 @@ export class PlaygroundSegments {
   async finish(lab: ClusterLab): Promise<number> {
     await this.#background;
     const isSaved = this.#file === undefined || (await this.save(lab, this.#file));
-    const { regions, verdict, isFine } = runSummaryOf(lab, this.#judged);
-    const earlier = this.#brokenIn.map((number) => `A safety check failed in segment ${number}.`);
+    const { regions, verdict, isFine } = runSummaryOf(lab, this.#checker);
+    const earlier = this.#failed.map((number) => `A safety check failed in segment ${number}.`);
     const scope = this.#number === 1 ? [] : [`In segment ${this.#number}, the last one:`];
     say(['', ...regions, ...earlier, ...scope, ...verdict].join('\n'));
     return isSaved && isFine && earlier.length === 0 ? 0 : 1;

@@ -72,8 +72,8 @@ function readPlan(args: string[]) {
     if (problem !== null) throw usageError(problem);
   }
   const pds = options.pds === undefined ? undefined : wholeNumber('pds', options.pds);
-  const unfit = pdsProblem(pds ?? 1);
-  if (unfit !== null) throw usageError(unfit);
+  const pdProblem = pdsProblem(pds ?? 1);
+  if (pdProblem !== null) throw usageError(pdProblem);
   const broken = [...new Set((options.break ?? []).flatMap(readRules))];
   const cluster: ClusterConfig = {
     stores:
@@ -133,11 +133,11 @@ async function startPage(
   playground: Playground,
 ): Promise<PageServer | string> {
   const { servePage } = await import('./playground/page-server.ts');
-  const anywhere = () => servePage({ host, port: 0, playground });
+  const onAnyPort = () => servePage({ host, port: 0, playground });
   const serving =
     port === PD_PORT
-      ? servePage({ host, port: PAGE_PORT, playground }).catch(anywhere)
-      : anywhere();
+      ? servePage({ host, port: PAGE_PORT, playground }).catch(onAnyPort)
+      : onAnyPort();
   return serving.catch((error: Error) => `There is no page. ${error.message}`);
 }
 
@@ -182,8 +182,7 @@ export async function runPlayground(args: string[]): Promise<number> {
     if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
     const save = async (file: string): Promise<boolean> => {
-      // Wrap the promise so that `inTurn` does not await it. Otherwise the cluster would freeze while the file is
-      // written.
+      // Wrap the promise so that `inTurn` does not await it, or the cluster would freeze while the file is written.
       const { saved } = await playground.live.inTurn(async (lab) => ({
         saved: segments.save(lab, file),
       }));

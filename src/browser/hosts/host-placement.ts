@@ -1,7 +1,6 @@
-// Decides which threads a cluster's nodes run in. Normally each node has its own worker, just as each TiKV server has its
-// own machine. At high speed or under heavy load, messaging between threads would dominate, so the nodes and their disks
-// move into this thread. The move happens between windows (slices of virtual time) and leaves no trace in the event
-// journal.
+// Decides which threads a cluster's nodes run in. Normally each node has its own worker, just as each TiKV server has
+// its own machine. At high speed or under heavy load, messaging between threads would dominate, so the nodes and their
+// disks move into this thread. The move happens between slices of virtual time and leaves no trace in the journal.
 
 import { yieldThread } from '../protocol/yield-thread.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -10,18 +9,12 @@ import type { BrowserHosts } from './hosts.ts';
 
 /** The interval between checks of the engine's load. */
 const CHECK_MS = 300;
-/**
- * Thresholds for the share of wall-clock time spent simulating. Nodes move into this thread at BUSY or above, and may
- * return to their workers below CALM.
- */
+/** Shares of wall-clock time spent simulating. Nodes move into this thread at BUSY, and may move back below CALM. */
 const BUSY = 0.6;
 const CALM = 0.3;
 /** The nodes move back to their workers after this many consecutive checks with low load. */
 const CALM_CHECKS = 6;
-/**
- * The maximum time before this thread yields to other tasks. It also limits how far the simulation gets ahead of its disk
- * writes.
- */
+/** The longest this thread runs without yielding. It also limits how far the simulation gets ahead of its disk writes. */
 const TURN_MS = 30;
 
 export interface HostPlacementOptions {
@@ -37,43 +30,39 @@ export interface HostPlacementOptions {
 
 export class HostPlacement {
   readonly #options: HostPlacementOptions;
-  /** The wall-clock time of the last load check. */
-  #lookedMs: number;
-  /**
-   * The time spent simulating since the last check, when that total was last updated, and how many callers are advancing
-   * time.
-   */
-  #movedMs = 0;
+  #lastCheckMs: number;
+  /** The time spent simulating since the last check, counted up to `#sinceMs`. */
+  #busyMs = 0;
   #sinceMs = 0;
+  /** How many callers are advancing time. */
   #movers = 0;
   /** When the current call or frame started advancing time. */
   #begunMs = 0;
   /** The number of consecutive checks with low load. */
   #calm = 0;
-  /** Whether the workers are starting or ready. */
   #workers: 'none' | 'starting' | 'up' = 'none';
   /** The wall-clock time at which this thread last resumed after yielding. */
   #turnMs: number;
   /** The disk log write that was in flight when this thread last resumed after yielding. */
-  #behind: Promise<void> | null = null;
+  #earlierWrite: Promise<void> | null = null;
 
   constructor(options: HostPlacementOptions) {
     this.#options = options;
-    this.#lookedMs = options.wallMs();
-    this.#turnMs = this.#lookedMs;
+    this.#lastCheckMs = options.wallMs();
+    this.#turnMs = this.#lastCheckMs;
     if (options.mayGather) options.hosts.log = options.log;
   }
 
   /** Records that a caller has started or stopped advancing time. */
   moves(isAdvancing: boolean): void {
-    this.#count();
+    this.#addBusyTime();
     if (this.#movers === 0) this.#begunMs = this.#sinceMs;
     this.#movers += isAdvancing ? 1 : -1;
   }
 
-  #count(): void {
+  #addBusyTime(): void {
     const now = this.#options.wallMs();
-    if (this.#movers > 0) this.#movedMs += now - this.#sinceMs;
+    if (this.#movers > 0) this.#busyMs += now - this.#sinceMs;
     this.#sinceMs = now;
   }
 
@@ -81,19 +70,19 @@ export class HostPlacement {
   note(conductor: Conductor): Promise<void> | null {
     const { hosts, wallMs } = this.#options;
     const now = wallMs();
-    if (now - this.#lookedMs >= CHECK_MS) {
-      const moving = this.#look(conductor, now);
+    if (now - this.#lastCheckMs >= CHECK_MS) {
+      const moving = this.#checkLoad(conductor, now);
       if (moving !== null) return moving;
     }
-    return hosts.log !== null && now - this.#turnMs >= TURN_MS ? this.#giveWay(now) : null;
+    return hosts.log !== null && now - this.#turnMs >= TURN_MS ? this.#yieldToTasks(now) : null;
   }
 
-  #look(conductor: Conductor, now: number): Promise<void> | null {
+  #checkLoad(conductor: Conductor, now: number): Promise<void> | null {
     const { hosts, log, mayGather, mayPart, isHeavy } = this.#options;
-    this.#count();
-    const share = isHeavy() ? 1 : this.#movedMs / (now - this.#lookedMs);
-    this.#movedMs = 0;
-    this.#lookedMs = now;
+    this.#addBusyTime();
+    const share = isHeavy() ? 1 : this.#busyMs / (now - this.#lastCheckMs);
+    this.#busyMs = 0;
+    this.#lastCheckMs = now;
     if (hosts.log === null) {
       if (!mayGather || share < BUSY) return null;
       hosts.log = log;
@@ -101,11 +90,11 @@ export class HostPlacement {
     }
     this.#calm = share < CALM ? this.#calm + 1 : 0;
     if (!mayPart || this.#calm < CALM_CHECKS) return null;
-    if (this.#workers === 'none') this.#bringUp(conductor);
+    if (this.#workers === 'none') this.#startWorkers(conductor);
     return this.#workers === 'up' ? this.part(conductor) : null;
   }
 
-  #bringUp(conductor: Conductor): void {
+  #startWorkers(conductor: Conductor): void {
     const running = [...conductor.nodes.values()].filter((status) => status !== 'down').length;
     this.#workers = 'starting';
     void this.#options.hosts.prepare(running).then(() => (this.#workers = 'up'));
@@ -122,12 +111,12 @@ export class HostPlacement {
   }
 
   /** Yields to other tasks. It first waits until all writes from before the previous yield are in the disk log. */
-  async #giveWay(now: number): Promise<void> {
+  async #yieldToTasks(now: number): Promise<void> {
     const { log, wallMs } = this.#options;
-    await this.#behind;
+    await this.#earlierWrite;
     await yieldThread();
     // Writes are flushed at the end of each frame, so force an extra flush only during a long frame.
-    this.#behind = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
+    this.#earlierWrite = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
     this.#turnMs = wallMs();
   }
 }

@@ -57,10 +57,7 @@ export interface HostsOptions {
   readonly spawn: (() => NodeThread) | null;
   /** Returns the disk epoch (restart count) for a node that starts now (idb-disk.ts). */
   readonly era: (node: NodeId) => number;
-  /**
-   * True while the cluster is being opened. A node that fails to start during that time fails the open, and is not
-   * treated as a crash.
-   */
+  /** True while the cluster is being opened. A node's failure to start then fails the open, and is not a crash. */
   readonly opening: () => boolean;
   /** Called when a node dies unexpectedly. The simulation's conductor also gets a `HostDied` on its next request. */
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
@@ -75,7 +72,6 @@ export interface BrowserHosts extends Hosts {
   workers(): NodeId[];
   /** Terminates a node's worker without warning, as a browser crash would. Returns false if the node has no worker. */
   terminate(node: NodeId): boolean;
-  /** Stops all nodes. */
   stop(): Promise<void>;
 }
 
@@ -90,7 +86,7 @@ interface RunningNode extends NodeHost {
 
 export function browserHosts(options: HostsOptions): BrowserHosts {
   const running = new Map<NodeId, RunningNode>();
-  const seen = new Set<string>();
+  const created = new Set<string>();
   /** Workers that have started but have no node yet. */
   const prepared: NodeThread[] = [];
   let isStopped = false;
@@ -108,10 +104,10 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     },
     async start(boot, saved) {
       const name = nameOf(boot.node, boot.generation);
-      const place = { name, era: options.era(boot.node), exists: seen.has(name), options };
+      const place = { name, era: options.era(boot.node), exists: created.has(name), options };
       try {
         const host = await start(boot, place, saved);
-        seen.add(name);
+        created.add(name);
         running.set(boot.node, host);
         await options.watch.add(name);
         return {
@@ -130,7 +126,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       }
     },
     async wipe(node, life) {
-      seen.delete(nameOf(node, life));
+      created.delete(nameOf(node, life));
       options.watch.remove(nameOf(node, life));
       await deleteDatabase(nameOf(node, life));
     },
@@ -154,8 +150,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     saved?: Plain,
   ): Promise<RunningNode> => {
     const { log } = hosts;
-    if (log !== null)
-      return reportIfSlow(place.name, startTogether(boot, { ...place, log }, saved));
+    if (log !== null) return reportIfSlow(place.name, startWithLog(boot, { ...place, log }, saved));
     const { spawn } = options;
     // Check a prepared worker again, because the browser may have terminated it in the meantime.
     const thread = spawn && (await startThread(() => prepared.shift() ?? spawn()));
@@ -186,7 +181,7 @@ interface NodeStartOptions extends DiskLocation {
 }
 
 /** Starts a node in this thread alongside the others. It responds synchronously, and its writes go through the shared log. */
-async function startTogether(
+async function startWithLog(
   boot: Boot,
   { log, options, ...place }: NodeStartOptions & { readonly log: DiskLog },
   saved?: Plain,

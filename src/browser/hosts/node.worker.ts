@@ -10,7 +10,7 @@ import { serve, type RpcHandlers } from '../protocol/rpc.ts';
 
 let node: IdbNode | null = null;
 
-const table: RpcHandlers<NodeCalls> = {
+const handlers: RpcHandlers<NodeCalls> = {
   greet: () => undefined,
   hold: async (name) => void (await browserLocks().hold(name)),
   held: () => browserLocks().held(),
@@ -25,4 +25,4 @@ const table: RpcHandlers<NodeCalls> = {
   },
 };
 
-serve<NodeCalls>(self, table);
+serve<NodeCalls>(self, handlers);

@@ -22,14 +22,14 @@ export class ClassCheck {
   readonly assignment: Assignment;
   readonly #report: (change: Partial<ClassCheckState>) => void;
   readonly #pool = startJudges();
-  readonly #marker: WorkGrader;
+  readonly #grader: WorkGrader;
   readonly #submissions: Submission[] = [];
   /** This list has gaps when a later submission finishes before an earlier one. */
   readonly #entries: (GradeEntry | undefined)[] = [];
   #started = 0;
   #done = 0;
   /** The number of `#work` loops that are running. */
-  #lanes = 0;
+  #loops = 0;
   #reportedMs = performance.now();
   #isStopped = false;
 
@@ -40,7 +40,7 @@ export class ClassCheck {
     otherRevisions: readonly Assignment[] = [],
   ) {
     this.assignment = assignment;
-    this.#marker = new WorkGrader(assignment, library, this.#pool.judges, otherRevisions);
+    this.#grader = new WorkGrader(assignment, library, this.#pool.judges, otherRevisions);
     this.#report = (change) => {
       if (!this.#isStopped) report(change);
     };
@@ -50,7 +50,7 @@ export class ClassCheck {
     if (submissions.length === 0) return;
     for (const submission of submissions) this.#submissions.push(submission);
     this.#reportProgress();
-    await Promise.all(Array.from({ length: this.#pool.size - this.#lanes }, () => this.#work()));
+    await Promise.all(Array.from({ length: this.#pool.size - this.#loops }, () => this.#work()));
   }
 
   /** Stops grading. Nothing is reported afterward. */
@@ -61,22 +61,22 @@ export class ClassCheck {
 
   /** Grades queued submissions until none are left. Several of these loops run at once, and the last one wraps up. */
   async #work(): Promise<void> {
-    this.#lanes++;
+    this.#loops++;
     try {
       while (!this.#isStopped) {
         const index = this.#started;
         const submission = this.#submissions[index];
         if (submission === undefined) break;
         this.#started++;
-        this.#entries[index] = await this.#marker.check(submission);
+        this.#entries[index] = await this.#grader.check(submission);
         this.#done++;
         this.#reportProgress();
         if (performance.now() - this.#reportedMs > BATCH_MS) this.#reportEntries();
       }
     } finally {
-      this.#lanes--;
+      this.#loops--;
     }
-    if (this.#lanes === 0) await this.#finish();
+    if (this.#loops === 0) await this.#finish();
   }
 
   async #finish(): Promise<void> {
@@ -87,9 +87,9 @@ export class ClassCheck {
     ]);
     for (const task of [...used].flatMap(({ tasks }) => tasks))
       if (task.kind === 'lesson' && !questions.has(task.id))
-        questions.set(task.id, await this.#marker.questions(task.scene).catch(() => []));
+        questions.set(task.id, await this.#grader.questions(task.scene).catch(() => []));
     // Grading may have restarted for new submissions while the questions were loading.
-    if (this.#lanes > 0) return;
+    if (this.#loops > 0) return;
     this.#pool.rest();
     this.#reportEntries();
     this.#report({ progress: null, questions });

@@ -30,7 +30,7 @@ export class FrameClock {
   #due = NOTHING;
   #lag: Lag = NO_LAG;
   /** The virtual time that the previous frame requested. Frames vary in length, so progress is compared with this amount. */
-  #asked: Micros = 0;
+  #requested: Micros = 0;
   /** The engine's virtual time at the previous frame. */
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
@@ -67,8 +67,8 @@ export class FrameClock {
     const { state, stretch } = paceFrame(this.#pace, wallMs, { speed, autoPace, napMs });
     this.#pace = state;
     if (!wasStopped)
-      this.#lag = noteLag(this.#lag, this.#asked, Math.max(0, reached - this.#reached));
-    this.#asked = stretch.by;
+      this.#lag = noteLag(this.#lag, this.#requested, Math.max(0, reached - this.#reached));
+    this.#requested = stretch.by;
     this.#reached = reached;
     this.#due = addFrameSteps(this.#due, stretch, { speed, autoPace, napMs });
     if (this.#pumping !== null || this.#due.by === 0) return;

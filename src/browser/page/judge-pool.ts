@@ -13,7 +13,6 @@ interface JudgePool {
   readonly judges: TaskJudges;
   /** The recommended number of concurrent calls. Each call gets its own thread. */
   readonly size: number;
-  /** Terminates the idle threads. Later calls start new ones. */
   readonly rest: () => void;
   readonly end: () => void;
 }

@@ -27,15 +27,15 @@ export class PageJournal {
     this.#begin = begin;
     this.#records = [];
     this.#reached = begin?.at ?? 0;
-    for (const listener of this.#listeners) listener.reset(this.#world());
+    for (const listener of this.#listeners) listener.reset(this.#initialWorld());
   }
 
   /** Rewinds to the cluster state `begin`. Keeps the first `shared` records if the new history continues from them. */
   rewind(begin: World, shared: number): void {
     const first = this.#records[0]?.n ?? Infinity;
-    const goesOn = begin.records === shared && first < shared;
-    this.#records = goesOn ? this.#records.slice(0, shared - first) : [];
-    if (!goesOn) this.#begin = begin;
+    const continues = begin.records === shared && first < shared;
+    this.#records = continues ? this.#records.slice(0, shared - first) : [];
+    if (!continues) this.#begin = begin;
     this.#reached = begin.at;
     for (const listener of this.#listeners)
       if (listener.rewind === undefined) listener.reset(keepWorld(begin));
@@ -43,15 +43,15 @@ export class PageJournal {
   }
 
   /** Returns a copy of the initial cluster state, because each listener mutates the state that it receives. */
-  #world(): World | null {
+  #initialWorld(): World | null {
     return this.#begin === null ? null : keepWorld(this.#begin);
   }
 
   take(batch: readonly JournalRecord[], reached: Micros): void {
     for (const record of batch) this.#records.push(record);
     // Trim in large chunks, because every removal from the front copies all the remaining records.
-    const tooMany = this.#records.length - RECORDS_KEPT;
-    if (tooMany > RECORDS_KEPT / 4) this.#records = this.#records.slice(tooMany);
+    const excess = this.#records.length - RECORDS_KEPT;
+    if (excess > RECORDS_KEPT / 4) this.#records = this.#records.slice(excess);
     this.#reached = reached;
     for (const listener of this.#listeners) listener.records(batch, reached);
   }
@@ -59,7 +59,7 @@ export class PageJournal {
   /** Sends the listener the buffered records, then each new batch. Returns a function that unsubscribes. */
   listen(listener: RecordListener): () => void {
     this.#listeners.add(listener);
-    listener.reset(this.#world());
+    listener.reset(this.#initialWorld());
     listener.records(this.#records.slice(-RECORDS_KEPT), this.#reached);
     return () => this.#listeners.delete(listener);
   }

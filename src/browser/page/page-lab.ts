@@ -16,9 +16,9 @@ export function newPageLab(
   version: BrowserLab['version'],
 ): BrowserLab {
   const program = new Program({
-    start(id, asked) {
+    start(id, request) {
       session.noteDriven();
-      return call['program.start'](id, asked);
+      return call['program.start'](id, request);
     },
     move: call['program.move'],
     quiet: () => asWork('program', yieldThread()),
@@ -30,12 +30,12 @@ export function newPageLab(
   // Queue reads behind the script's earlier calls, unless those calls are blocked waiting for storage space.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
     session.unlessStorageRefuses(() => program.read(send), send);
-  const wrapCalls = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
+  const wrapCalls = <Calls extends object>(mode: 'read' | 'hold', calls: Calls): Calls =>
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [
         name,
         (...args: unknown[]) => {
-          if (way === 'read') return read(async () => send(...args));
+          if (mode === 'read') return read(async () => send(...args));
           session.noteDriven();
           return program.hold(async () => send(...args));
         },
@@ -81,14 +81,13 @@ export function newPageLab(
         const { phase, cluster } = session.state();
         if (phase.name !== 'failed' && phase.name !== 'newer')
           return { ok: false, kind: 'nothing-damaged', reason: 'Nothing is damaged.' };
-        const { name, stores, clients, seed, settings } = cluster ?? FIRST;
+        const { name, stores, clients, seed, settings } = cluster ?? DEFAULT_CLUSTER;
         return create({ name: `${name}, afresh`, stores, clients, seed, settings });
       },
     }),
     histories: wrapCalls<BrowserLab['histories']>('hold', {
       ...session.histories,
-      // Replace a non-string `line` with null, which the console rejects. A value such as a function cannot be sent to
-      // the worker.
+      // A value such as a function cannot be sent to the worker, so a non-string `line` becomes null, which is rejected.
       actAt: (cut, act) =>
         session.histories.actAt(
           cut,
@@ -111,7 +110,7 @@ export function newPageLab(
   };
 }
 
-const FIRST = { name: 'Cluster', stores: 3, clients: 1, seed: 1, settings: {} };
+const DEFAULT_CLUSTER = { name: 'Cluster', stores: 3, clients: 1, seed: 1, settings: {} };
 
 const microsOf = (speed: number | 'max'): Speed =>
   speed === 'max' ? speed : Math.max(1, Math.round(speed * 1000));

@@ -34,7 +34,7 @@ type ClockState = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind'
 const UNTIL_WITHIN = '60s';
 
 /** The page acknowledges records in batches of this size. The simulation waits if the page falls far behind (outbox.ts). */
-const REPORT_EVERY = 10_000;
+const ACK_EVERY = 10_000;
 
 /** Notices created by the page have negative ids, to distinguish them from the engine's notices. */
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
@@ -43,11 +43,11 @@ export class PageSession implements Session {
   /** True in a demo that must replay exactly, where time is advanced by the demo's script instead of the frame clock. */
   readonly isScripted = (globalThis as { name?: unknown }).name === EXACT_FRAME;
   readonly #caller: Caller<ConductorCalls>;
-  readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
+  readonly #clock = new FrameClock((step) => this.#pump(step));
   readonly #journal = new PageJournal();
   readonly #listeners = new Set<() => void>();
   #engine = STARTING;
-  /** The part of the state that the page owns. `#engine` mirrors the simulation thread's part. */
+  /** The page's part of the state. `#engine` mirrors the simulation thread's part. */
   #own: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
   #state: SessionState = { ...this.#engine, ...this.#own };
@@ -56,8 +56,8 @@ export class PageSession implements Session {
   #visible = true;
   #drawn = true;
   /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
-  #rushes = false;
-  #unreported = 0;
+  #isInLongCall = false;
+  #unacknowledged = 0;
   /** Counts the times that a program has acted or advanced time through `window.lab`. */
   #driven = 0;
   /** Whether frames advance time only while a condition is being waited for. */
@@ -93,7 +93,7 @@ export class PageSession implements Session {
   hear(port: Port): void {
     port.addEventListener(
       'message',
-      ({ data }: MessageEvent<ConductorEvent | ConductorEvent<Packed>>) => this.#hear(data),
+      ({ data }: MessageEvent<ConductorEvent | ConductorEvent<Packed>>) => this.#receive(data),
     );
   }
 
@@ -104,7 +104,7 @@ export class PageSession implements Session {
     this.#caller.call
       .begin(request)
       .then(({ linked }) => request.link !== null && !linked && this.play())
-      .catch(this.#failed);
+      .catch(this.#fail);
   }
 
   /** Reopens the cluster in a new thread after the conductor's thread has crashed. */
@@ -113,11 +113,11 @@ export class PageSession implements Session {
     const { cluster, storage } = this.#engine;
     this.#engine = { ...STARTING, cluster };
     if (request.stopped === null)
-      this.#tell({ id: -2, kind: 'thread-replaced', inMemory: storage.kind === 'memory' });
+      this.#addNotice({ id: -2, kind: 'thread-replaced', inMemory: storage.kind === 'memory' });
     this.open({ ...request, link: null });
   }
 
-  #tell(notice: Notice): void {
+  #addNotice(notice: Notice): void {
     this.#notices = [...this.#notices.filter(({ id }) => id !== notice.id), notice];
     this.#changed();
   }
@@ -126,31 +126,32 @@ export class PageSession implements Session {
   lose(reason: string): void {
     const error = new Error(reason);
     this.#caller.fail(error);
-    this.#failed(error);
+    this.#fail(error);
   }
 
-  #hear(news: ConductorEvent | ConductorEvent<Packed>): void {
-    switch (news.news) {
+  #receive(event: ConductorEvent | ConductorEvent<Packed>): void {
+    switch (event.news) {
       case 'state': {
         const known = this.#engine.violations.length;
-        this.#engine = news.state;
+        this.#engine = event.state;
         // Pause on a new invariant violation, but not while replaying a recording, whose violations are already known.
-        const seen = news.state.phase.name !== 'running';
-        if (news.state.violations.length > known && !seen && this.#expecting === 0) this.stop();
+        const isReplay = event.state.phase.name !== 'running';
+        if (event.state.violations.length > known && !isReplay && this.#expecting === 0)
+          this.stop();
         return this.#changed();
       }
       case 'reset':
-        this.#rushes = false;
+        this.#isInLongCall = false;
         this.#clock.stand();
-        return news.shared === undefined || news.begin === null
-          ? this.#journal.reset(news.begin)
-          : this.#journal.rewind(news.begin, news.shared);
+        return event.shared === undefined || event.begin === null
+          ? this.#journal.reset(event.begin)
+          : this.#journal.rewind(event.begin, event.shared);
       case 'records': {
-        const batch = 'words' in news.batch ? unpackRecords(news.batch) : news.batch;
-        this.#drawn = this.#drawn && batch.length === 0 && !this.#rushes;
-        this.#rushes = news.rushes === true;
-        this.#report(batch.length);
-        return this.#journal.take(batch, news.reached);
+        const batch = 'words' in event.batch ? unpackRecords(event.batch) : event.batch;
+        this.#drawn = this.#drawn && batch.length === 0 && !this.#isInLongCall;
+        this.#isInLongCall = event.rushes === true;
+        this.#acknowledge(batch.length);
+        return this.#journal.take(batch, event.reached);
       }
       default:
         // Ignore RPC responses, which arrive on the same port.
@@ -158,11 +159,11 @@ export class PageSession implements Session {
     }
   }
 
-  #report(records: number): void {
-    this.#unreported += records;
-    if (this.#unreported < REPORT_EVERY) return;
-    this.#caller.call.heard(this.#unreported).catch(this.#failed);
-    this.#unreported = 0;
+  #acknowledge(records: number): void {
+    this.#unacknowledged += records;
+    if (this.#unacknowledged < ACK_EVERY) return;
+    this.#caller.call.heard(this.#unacknowledged).catch(this.#fail);
+    this.#unacknowledged = 0;
   }
 
   #changed(): void {
@@ -176,7 +177,7 @@ export class PageSession implements Session {
     this.#changed();
   }
 
-  readonly #failed = (error: unknown): void => {
+  readonly #fail = (error: unknown): void => {
     if (this.#engine.phase.name === 'failed') return;
     this.#engine = {
       ...this.#engine,
@@ -185,12 +186,12 @@ export class PageSession implements Session {
     this.#changed();
   };
 
-  async #pump(stretch: Parameters<ConductorCalls['pump']>[0]): Promise<void> {
+  async #pump(step: Parameters<ConductorCalls['pump']>[0]): Promise<void> {
     try {
-      const { ended } = await this.#caller.call.pump(stretch, this.#onlyToGoal);
+      const { ended } = await this.#caller.call.pump(step, this.#onlyToGoal);
       if (ended) this.stop();
     } catch (error) {
-      this.#failed(error);
+      this.#fail(error);
     }
   }
 
@@ -211,21 +212,21 @@ export class PageSession implements Session {
     );
   };
 
-  /** Calls `ask`, but falls back to `instead` if storage is rejecting writes, because `ask` may then never resolve. */
-  unlessStorageRefuses<T>(ask: () => Promise<T>, instead: () => Promise<T>): Promise<T> {
-    if (isStorageRefusing(this.#engine)) return instead();
+  /** Calls `request`, but falls back to `fallback` if storage is rejecting writes, because `request` may then never resolve. */
+  unlessStorageRefuses<T>(request: () => Promise<T>, fallback: () => Promise<T>): Promise<T> {
+    if (isStorageRefusing(this.#engine)) return fallback();
     return new Promise((resolve, reject) => {
       const check = (): void => {
         if (!isStorageRefusing(this.#engine)) return;
         unsubscribe();
-        instead().then(resolve, reject);
+        fallback().then(resolve, reject);
       };
       const unsubscribe = this.subscribe(check);
-      void ask().then(resolve, reject).finally(unsubscribe);
+      void request().then(resolve, reject).finally(unsubscribe);
     });
   }
 
-  get #follows(): boolean {
+  get #isFollowing(): boolean {
     return this.#engine.playground?.link === 'following';
   }
 
@@ -254,19 +255,19 @@ export class PageSession implements Session {
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // Report no lag while following a playground or during narration, because both set their own speed.
-    const behind = this.#follows || this.#tempo !== null ? 1 : this.#clock.behind;
+    const behind = this.#isFollowing || this.#tempo !== null ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
   readonly rushes = (): boolean =>
-    this.#rushes || (this.#own.playing && isCatchingUp(this.#engine.playground));
+    this.#isInLongCall || (this.#own.playing && isCatchingUp(this.#engine.playground));
   readonly setVisible: Session['setVisible'] = (visible) => {
-    const back = visible && !this.#visible && this.#own.playing;
+    const hasReturned = visible && !this.#visible && this.#own.playing;
     this.#visible = visible;
-    if (back && !this.#follows) this.#tell(HIDDEN);
+    if (hasReturned && !this.#isFollowing) this.#addNotice(HIDDEN);
     if (visible) return;
     this.#clock.stand();
-    this.#caller.call.leave().catch(this.#failed);
+    this.#caller.call.leave().catch(this.#fail);
   };
 
   readonly play = (): void => this.#set({ playing: true });
@@ -282,7 +283,7 @@ export class PageSession implements Session {
     await this.stand();
     return this.#caller.call.until(expression, { within: UNTIL_WITHIN });
   };
-  readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#failed);
+  readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#fail);
   readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
   readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
   readonly setTempo: Session['setTempo'] = (speed) => {
@@ -295,13 +296,13 @@ export class PageSession implements Session {
     return () => void (this.#expecting -= 1);
   };
   readonly dismiss: Session['dismiss'] = (notice) => {
-    if (notice > 0) return void this.#caller.call.dismiss(notice).catch(this.#failed);
+    if (notice > 0) return void this.#caller.call.dismiss(notice).catch(this.#fail);
     this.#notices = this.#notices.filter(({ id }) => id !== notice);
     this.#changed();
   };
 
   readonly skipRerun: Session['skipRerun'] = () =>
-    void this.#caller.call.skipRerun().catch(this.#failed);
+    void this.#caller.call.skipRerun().catch(this.#fail);
 
   /** Ignore a failed preload. The error is reported later by the call that needs the code. */
   readonly loadRest: Session['loadRest'] = () =>
@@ -314,7 +315,7 @@ export class PageSession implements Session {
   readonly setPace = async (answer: RunAnswer): Promise<RunAnswer> => {
     if (!answer.ok || answer.kind !== 'pace') return answer;
     const { pace } = answer;
-    if (this.#follows && pace.type !== 'speed') {
+    if (this.#isFollowing && pace.type !== 'speed') {
       const paused = await this.playground.pause(pace.type === 'stop');
       this.play();
       if (!paused.ok) return paused;
@@ -328,7 +329,7 @@ export class PageSession implements Session {
   readonly clusters: Clusters;
   readonly histories: Session['histories'];
   readonly playground: Session['playground'];
-  readonly inside: Session['inside'] = (asked, cut) => this.#caller.call.inside(asked, cut);
+  readonly inside: Session['inside'] = (query, cut) => this.#caller.call.inside(query, cut);
   readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
   readonly openLink: Session['openLink'] = async (link) => {
     const { playing } = this.#own;

@@ -44,16 +44,15 @@ export const checkOfDraft = (scene: Scene, signal: AbortSignal) =>
 export const questionsFor = (scene: Scene, ms: number, signal: AbortSignal) =>
   inThread((call) => call.suggestQuestions(scene, ms), signal);
 
+interface HandoutCallbacks {
+  readonly onReady: (scene: Scene, handout: Awaited<ReturnType<typeof handoutOf>>) => void;
+  readonly signal: AbortSignal;
+}
+
 /** Builds a handout for each lesson in turn (scenes/handout.ts), until the signal is aborted. */
 export async function buildHandouts(
   scenes: readonly Scene[],
-  {
-    onReady,
-    signal,
-  }: {
-    readonly onReady: (scene: Scene, made: Awaited<ReturnType<typeof handoutOf>>) => void;
-    readonly signal: AbortSignal;
-  },
+  { onReady, signal }: HandoutCallbacks,
 ): Promise<void> {
   const { call, end } = await startReplays();
   try {

@@ -24,10 +24,7 @@ export interface SceneClock {
 
 export type SceneSession = ReturnType<typeof newSceneSession>;
 
-/**
- * Creates a lesson's or challenge's session. `close` ends its thread, and `addressEdition` is the engine version given in
- * the URL, if any.
- */
+/** Creates a scene's session. `close` ends its thread, and `addressEdition` is the URL's engine version, if any. */
 export function newSceneSession(
   session: PageSession,
   { call }: Caller<ConductorCalls>,
@@ -80,15 +77,13 @@ export function newSceneSession(
     },
     lab,
     /** Replaces the current cluster with the scene's cluster in its initial state. */
-    async begin(of: Scene): Promise<Done> {
+    async begin(target: Scene): Promise<Done> {
       await session.stand();
-      // Ignore the URL's engine version for challenges. They are graded, and a student could exploit a bug in an old
-      // version.
-      const edition = (of.challenge === null ? addressEdition : undefined) ?? editionOf(of);
-      // Pin the engine version. Otherwise the thread would upgrade the cluster to the latest version before its first
-      // step.
+      // Ignore the URL's engine version for challenges, which are graded: a student could exploit an old version's bug.
+      const edition = (target.challenge === null ? addressEdition : undefined) ?? editionOf(target);
+      // Pin the engine version, or the thread would upgrade the cluster to the latest one before its first step.
       await call.chooseEdition(String(edition));
-      return call.import(beginningOf(of, edition), 'beginning');
+      return call.import(beginningOf(target, edition), 'beginning');
     },
     /** Replaces the current cluster with the final state of a run that was recorded elsewhere. */
     async show(run: Recording): Promise<Done> {

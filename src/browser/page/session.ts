@@ -39,15 +39,15 @@ export async function openSession(
   session.open({ ...request, traffic, link: isLink(fragment) ? fragment : null });
   const lab = newPageLab(session, caller, VERSION);
   const shutdown = new AbortController();
-  void replaceEnded(conductor, { session, caller, request }, shutdown.signal);
+  void restartOnCrash(conductor, { session, caller, request }, shutdown.signal);
   return { session, showLab: () => void putLab(lab), end: () => shutdown.abort() };
 }
 
 /** A second crash within this time is treated as a persistent failure. */
-const AGAIN_MS = 30_000;
+const REPEAT_CRASH_MS = 30_000;
 
 /** Replaces a crashed conductor thread with a new one, which opens the same cluster. */
-async function replaceEnded(
+async function restartOnCrash(
   first: ConductorThread,
   { session, caller, request }: Connection & { readonly request: Omit<OpenRequest, 'link'> },
   signal: AbortSignal,
@@ -61,8 +61,8 @@ async function replaceEnded(
     const { phase, cluster } = session.state();
     const isRepeated =
       replacedMs !== null &&
-      (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
-    caller.disconnect(crashFallbacks(endedWords()), new Error(endedWords()));
+      (phase.name !== 'running' || performance.now() - replacedMs < REPEAT_CRASH_MS);
+    caller.disconnect(crashFallbacks(crashMessage()), new Error(crashMessage()));
     // Reopening must be the first call to the new thread, so that all other calls queue behind it.
     session.reopen({
       ...request,
@@ -79,7 +79,7 @@ async function replaceEnded(
   }
 }
 
-const endedWords = (): string =>
+const crashMessage = (): string =>
   t(
     'The cluster’s thread crashed before it answered, and is starting again. This command may or may not have run.',
   );
@@ -88,9 +88,9 @@ const VERSION = { loom: __VERSION__, build: __BUILD_ID__, recording: RECORDING_F
 
 /** Sets `window.lab` and returns its previous value. */
 function putLab(lab: BrowserLab): BrowserLab {
-  const place = globalThis as { lab?: BrowserLab };
-  const before = place.lab ?? lab;
-  place.lab = lab;
+  const globals = globalThis as { lab?: BrowserLab };
+  const before = globals.lab ?? lab;
+  globals.lab = lab;
   return before;
 }
 
@@ -133,9 +133,9 @@ export async function openSceneSession(
  * `stores`, `clients`, `pds`, `zones`, `seed` and any settings configure the first one.
  */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
-  const integerParam = (name: string, otherwise: number) => {
+  const integerParam = (name: string, fallback: number) => {
     const given = query.get(name) ?? '';
-    return /^\d{1,10}$/.test(given) ? Number(given) : otherwise;
+    return /^\d{1,10}$/.test(given) ? Number(given) : fallback;
   };
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
@@ -147,7 +147,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
     first: {
       stores: Math.min(Math.max(integerParam('stores', 3), 1), 7),
       clients: Math.min(Math.max(integerParam('clients', zones), 1), 4),
-      seed: integerParam('seed', rng()) % 2 ** 32,
+      seed: integerParam('seed', randomSeed()) % 2 ** 32,
       // Skip the page's default settings if the URL has a seed, so that the run matches a script with the same seed.
       settings: {
         ...withPds(
@@ -171,10 +171,7 @@ function settingsIn(query: URLSearchParams): SettingChanges {
   return Object.fromEntries(named.map(([name, text]) => [name, valueOf(text)]));
 }
 
-/**
- * Handles the `playground` parameter, whose value is the playground's access token, if it has one. The user's stored
- * clusters are left untouched.
- */
+/** Handles the `playground` parameter, which holds the access token, if any. Stored clusters are left untouched. */
 function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' | 'memory'>> {
   const secret = query.get('playground');
   if (secret === null) return {};
@@ -183,4 +180,4 @@ function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' 
   return { feed: feed.href.replace(/^http/, 'ws'), memory: 'This tab follows a playground.' };
 }
 
-const rng = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;

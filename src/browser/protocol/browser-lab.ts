@@ -8,7 +8,7 @@ import type { ClusterHistoryCalls, Clusters, Done, SessionState } from './sessio
 export interface NodePlace {
   readonly node: NodeId;
   readonly status: string;
-  /** True if the node runs in a worker of its own. */
+  /** True if the node runs in its own worker. */
   readonly worker: boolean;
 }
 
@@ -35,8 +35,8 @@ export interface BrowserLab extends PageLab {
   follow(recording: unknown): Promise<ImportAnswer>;
   /** Cancels all pending conditions. */
   cancel(): Promise<void>;
-  /** The nodes, and which of them run in a worker of their own. */
+  /** The nodes, and which of them run in their own workers. */
   hosts(): Promise<readonly NodePlace[]>;
-  /** Ends a node's worker as a crash would, without telling the cluster. False if the node has no worker of its own. */
+  /** Ends a node's worker as a crash would, without notifying the cluster. False if the node has no worker. */
   terminateNode(node: NodeId): Promise<boolean>;
 }

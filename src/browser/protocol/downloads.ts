@@ -10,7 +10,7 @@ import { beginWork } from './pending-work.ts';
 export class NotLoaded extends Error {}
 
 /** `failed` is sent for every failed download, even if nothing is waiting for it. */
-type Listener = (news: 'failed' | 'stalled' | 'resumed') => void;
+type Listener = (event: 'failed' | 'stalled' | 'resumed') => void;
 
 /** Adds a file to the document. Does nothing in a worker, which has no document. */
 let link = (_address: string): Promise<void> | undefined => undefined;
@@ -29,7 +29,7 @@ const listeners = new Set<Listener>();
 /** How new imports handle a failed download. Only `waits` pauses until the user retries. */
 let mode: 'waits' | 'once' | 'background' | 'startup' = 'waits';
 
-const notify: Listener = (news) => listeners.forEach((listener) => listener(news));
+const notify: Listener = (event) => listeners.forEach((listener) => listener(event));
 
 export function onDownloads(listener: Listener): () => void {
   listeners.add(listener);
@@ -54,7 +54,7 @@ export const settledOrStalled = (needed: Promise<unknown>): Promise<void> =>
       stopListening();
       resolve();
     };
-    const stopListening = onDownloads((news) => news === 'stalled' && end());
+    const stopListening = onDownloads((event) => event === 'stalled' && end());
     needed.then(end, end);
   });
 

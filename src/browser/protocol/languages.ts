@@ -34,23 +34,23 @@ export async function switchLanguage(code: string): Promise<void> {
 
 /** Sends this thread's language to a worker, now and after each change. Returns a function that unsubscribes. */
 export function sendLanguage(worker: Port): () => void {
-  const tell = (): void => worker.postMessage({ language: current } satisfies LanguageMessage);
-  if (current !== ENGLISH_CODE) tell();
-  return onLanguageChange(tell);
+  const send = (): void => worker.postMessage({ language: current } satisfies LanguageMessage);
+  if (current !== ENGLISH_CODE) send();
+  return onLanguageChange(send);
 }
 
-/** The worker's side of `sendLanguage`. The returned function gives a promise while a language is loading, or null. */
+/** The worker's side of `sendLanguage`. The returned function gives a promise while a language loads, and null otherwise. */
 export function receiveLanguage(page: Port): () => Promise<void> | null {
-  let arriving: Promise<void> | null = null;
+  let pending: Promise<void> | null = null;
   page.addEventListener('message', ({ data }) => {
     const { language } = data as Partial<LanguageMessage>;
     if (language === undefined) return;
-    const arrive = (): void => {
-      if (arriving === loading) arriving = null;
+    const finish = (): void => {
+      if (pending === loading) pending = null;
     };
     // Carry on even if the language fails to load, because a response in the wrong language is better than none.
-    const loading: Promise<void> = switchLanguage(language).then(arrive, arrive);
-    arriving = loading;
+    const loading: Promise<void> = switchLanguage(language).then(finish, finish);
+    pending = loading;
   });
-  return () => arriving;
+  return () => pending;
 }

@@ -34,7 +34,6 @@ export async function unlessDamaged<T>(reading: Promise<T>): Promise<T | null> {
   }
 }
 
-/** Formats a thrown value as text. */
 export const reasonOf = (error: unknown): string =>
   error instanceof Error
     ? error.message === ''
@@ -44,11 +43,10 @@ export const reasonOf = (error: unknown): string =>
 
 const nameOf = (error: unknown): string => (error instanceof Error ? error.name : '');
 
-/** True if the browser's storage has no room left. */
 export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'QuotaExceededError';
 
 /** A connection has this long to finish its writes before it closes for an upgrade. */
-const GIVE_WAY_MS = 5000;
+const CLOSE_DELAY_MS = 5000;
 
 /** Checks for a closed connection with a test read, because the browser aborts transactions before firing `close`. */
 export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
@@ -67,13 +65,13 @@ export async function openStored(
   fill: (database: IDBPDatabase) => void,
 ): Promise<IDBPDatabase | null> {
   let absent = false;
-  let refused: unknown = null;
+  let transactionError: unknown = null;
   try {
     return await openDatabase(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
         // Keep the transaction's error, which is more specific than the open request's.
         transaction.done.catch((error: unknown) => {
-          refused = error;
+          transactionError = error;
         });
         if (create) return fill(database);
         absent = true;
@@ -83,17 +81,17 @@ export async function openStored(
       blocking(_version, wanted, { target }) {
         const close = (): void => (target as IDBDatabase).close();
         if (wanted === null) close();
-        else setTimeout(close, GIVE_WAY_MS);
+        else setTimeout(close, CLOSE_DELAY_MS);
       },
     });
   } catch (error) {
     if (absent) return null;
-    if (nameOf(error) === 'VersionError') throw laterFormat(name);
-    throw refused ?? error;
+    if (nameOf(error) === 'VersionError') throw newerFormatError(name);
+    throw transactionError ?? error;
   }
 }
 
-const laterFormat = (name: string): DamagedData =>
+const newerFormatError = (name: string): DamagedData =>
   new DamagedData(
     name,
     'A newer version of Loom wrote this data, and this version cannot read it.',
@@ -119,7 +117,7 @@ export async function openWithFormat(
     if (missing !== undefined)
       throw new DamagedData(name, `The object store ${missing} is missing.`);
     const format: unknown = await database.get('loom', 'format');
-    if (typeof format === 'number' && format > DATA_FORMAT) throw laterFormat(`${name}, loom`);
+    if (typeof format === 'number' && format > DATA_FORMAT) throw newerFormatError(`${name}, loom`);
     if (format !== DATA_FORMAT)
       throw new DamagedData(`${name}, loom`, 'Its format number cannot be read.');
     return database;

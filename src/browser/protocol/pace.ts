@@ -62,11 +62,11 @@ export function addFrameSteps(
   b: FrameStep,
   { speed, autoPace, napMs = 0 }: PaceSettings,
 ): FrameStep {
-  const most = Math.floor((LONGEST_FRAME_MS * speed) / 1000);
-  const by = Math.min(a.by + b.by, most + Math.floor((napMs * speed) / 1000));
+  const maxStep = Math.floor((LONGEST_FRAME_MS * speed) / 1000);
+  const by = Math.min(a.by + b.by, maxStep + Math.floor((napMs * speed) / 1000));
   return {
     by,
-    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleFor(most, LONGEST_FRAME_MS) : by),
+    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleFor(maxStep, LONGEST_FRAME_MS) : by),
   };
 }
 

@@ -132,7 +132,7 @@ export interface ConductorCalls
    * Advances time for one frame: by the given step or, for `max`, as far as the frame's time budget allows. With
    * `onlyToGoal`, time advances only while a wait condition is pending.
    */
-  pump(stretch: FrameStep | 'max', onlyToGoal: boolean): PumpAnswer;
+  pump(step: FrameStep | 'max', onlyToGoal: boolean): PumpAnswer;
   /** Saves the current time immediately, because the page is being hidden or closed. */
   leave(): void;
   /** Acknowledges that the page has processed this many more records. */
@@ -164,7 +164,7 @@ export interface ConductorCalls
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
-  inside(asked: ReplicaQuery, cut: Cut): ReplicaDisk | null;
+  inside(query: ReplicaQuery, cut: Cut): ReplicaDisk | null;
   nodes(): readonly NodePlace[];
   /** Terminates a node's worker without warning. Returns false if the node has no worker. */
   terminate(node: NodeId): boolean;

@@ -1,5 +1,5 @@
-// Implements the background calls that do not need a live cluster. They replay a run in memory to grade it, modify it, or
-// turn it into a lesson or demo. Others search for a run that reproduces a violation.
+// Implements the background calls that do not need a live cluster. Most replay a run in memory to grade it, modify it,
+// or turn it into a lesson or demo. Others search for a run that reproduces a violation.
 
 import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
@@ -93,17 +93,17 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
     (loaded ??= import('../../grading/task-judges.ts').then(({ judgesOf }) =>
       judgesOf(__BUILD_ID__, throttledYield()),
     ));
-  let progress: SearchProgress | null = null;
-  let testing: RefereeProgress | null = null;
-  let reenacting: LessonProgress | null = null;
+  let searchProgress: SearchProgress | null = null;
+  let ruleProgress: RefereeProgress | null = null;
+  let lessonProgress: LessonProgress | null = null;
   let isStopped = false;
-  let trying: Promise<TryPlayer> | null = null;
-  let comparing = { done: 0 };
+  let player: Promise<TryPlayer> | null = null;
+  let latestWhatIf = { done: 0 };
   return {
     async findReproduction(rule, from) {
       const { searchReproduction } = await import('../../storm/shrink/reproduction-answer.ts');
       return searchReproduction(rule, from, __BUILD_ID__, async (now) => {
-        progress = now;
+        searchProgress = now;
         await nextTask();
         return isStopped ? 'stop' : undefined;
       });
@@ -114,7 +114,7 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
         import('../../exercises/reproduction-pictures.ts'),
       ]);
       const judged = await judgeRule(exercise, text, async (now) => {
-        testing = now;
+        ruleProgress = now;
         await nextTask();
         if (isStopped) throw new Error(t('The test was stopped.'));
       });
@@ -125,8 +125,8 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
         pictures: verdict.story && (await reproductionPictures(exercise, verdict.story)),
       };
     },
-    ruleProgress: () => testing,
-    reproductionProgress: () => progress,
+    ruleProgress: () => ruleProgress,
+    reproductionProgress: () => searchProgress,
     stopReproduction: () => void (isStopped = true),
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
@@ -136,13 +136,13 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
       (await import('../../grading/review-film.ts')).filmOf(scene, run, throttledYield()),
     checkTask: async (...args) => (await import('../../grading/task-judges.ts')).checkTask(...args),
     async sceneFromRun(recording, options) {
-      const making = await import('../../scenes/from-run/scene-from-run.ts');
-      return making.sceneFromRun(recording, options, (now) => {
-        reenacting = now;
+      const module = await import('../../scenes/from-run/scene-from-run.ts');
+      return module.sceneFromRun(recording, options, (now) => {
+        lessonProgress = now;
         return nextTask();
       });
     },
-    lessonProgress: () => reenacting,
+    lessonProgress: () => lessonProgress,
     recordingOfScript: async (...args) =>
       (await import('../../scenes/script-recording.ts')).recordingOfScript(...args),
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
@@ -158,21 +158,21 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
     runTrial,
     experimentJob: async (kind, job) =>
       doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),
-    startTry: async (...args) => (await (trying = startTry(...args))).before,
-    playTry: async (moves) => (await (await must(trying, 'a try')).play(moves)).tried,
+    startTry: async (...args) => (await (player = startTry(...args))).before,
+    playTry: async (moves) => (await (await must(player, 'a try')).play(moves)).tried,
     whatIf: async (recording, change, perspective) => {
-      const mine = (comparing = { done: 0 });
+      const current = (latestWhatIf = { done: 0 });
       let yieldedMs = performance.now();
       const onProgress = async (done: number): Promise<void> => {
-        mine.done = done;
+        current.done = done;
         if (performance.now() - yieldedMs < BUSY_MS) return;
         await nextTask();
         yieldedMs = performance.now();
-        if (comparing !== mine) throw new Error(t('A newer comparison replaced this one.'));
+        if (latestWhatIf !== current) throw new Error(t('A newer comparison replaced this one.'));
       };
       const { playableWhatIf } = await import('../../lab/what-if/frames.ts');
       return playableWhatIf(recording, change, { perspective, onProgress });
     },
-    whatIfProgress: () => comparing.done,
+    whatIfProgress: () => latestWhatIf.done,
   };
 }

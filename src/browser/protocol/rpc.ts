@@ -53,20 +53,20 @@ export function serve<Table>(
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
   /** Resolves when the last queued call starts. */
   let queue: Promise<unknown> | null = null;
-  const waitInLine = (needed: Promise<void> | null): Promise<unknown> => {
+  const enqueue = (needed: Promise<void> | null): Promise<unknown> => {
     // Each call starts in its own task, as if its message had just arrived.
     const turn = Promise.all([queue, needed && settledOrStalled(needed)]).then(nextTask);
-    const leave = (): void => {
+    const dequeue = (): void => {
       if (queue === turn) queue = null;
     };
-    void turn.then(leave);
+    void turn.then(dequeue);
     queue = turn;
     return turn.then(() => needed);
   };
   const answer = async ({ call, id, args }: Request) => {
     try {
       const needed = prepare(call, args);
-      if (needed !== null || queue !== null) await waitInLine(needed);
+      if (needed !== null || queue !== null) await enqueue(needed);
       const value = await finish(call, await functions[call]?.(...args));
       port.postMessage({ answer: id, value } satisfies Answer);
     } catch (error) {
@@ -112,8 +112,8 @@ export function connect<Table>(first: Port): Caller<Table> {
   const waiting = new Map<number, PendingCall>();
   let port: Port | null = null;
   let queued: Request[] = [];
-  let failed: Error | null = null;
-  let calls = 0;
+  let failure: Error | null = null;
+  let lastId = 0;
   let isAbandoned = false;
   const onMessage = (event: MessageEvent) => {
     const answer = event.data as Answer;
@@ -132,11 +132,11 @@ export function connect<Table>(first: Port): Caller<Table> {
   };
   const send = (name: string, args: readonly unknown[]) =>
     new Promise<unknown>((resolve, reject) => {
-      if (failed !== null) return reject(failed);
-      calls += 1;
+      if (failure !== null) return reject(failure);
+      lastId += 1;
       const endWork = isAbandoned ? null : beginWork(name);
-      waiting.set(calls, { call: name, resolve, reject, endWork });
-      const request: Request = { call: name, id: calls, args };
+      waiting.set(lastId, { call: name, resolve, reject, endWork });
+      const request: Request = { call: name, id: lastId, args };
       if (port === null) queued.push(request);
       else port.postMessage(request);
     });
@@ -161,7 +161,7 @@ export function connect<Table>(first: Port): Caller<Table> {
       endAllWork();
     },
     fail(error) {
-      failed = error;
+      failure = error;
       end({}, error);
     },
     disconnect(answers, error) {
@@ -182,10 +182,9 @@ function sentError(error: unknown): SentError {
   return { name: 'Error', message: String(error) };
 }
 
-function receivedError(sent: SentError): Error {
-  if (sent.damage !== undefined)
-    return new DamagedData(sent.damage.where, sent.damage.what, sent.damage.later);
-  const error = new Error(sent.message);
-  error.name = sent.name;
+function receivedError({ name, message, damage }: SentError): Error {
+  if (damage !== undefined) return new DamagedData(damage.where, damage.what, damage.later);
+  const error = new Error(message);
+  error.name = name;
   return error;
 }

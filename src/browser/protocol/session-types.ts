@@ -69,10 +69,7 @@ export type Notice = { readonly id: number } & (
       /** The location and nature of the damage, for a bug report. Null if nothing is damaged. */
       readonly reason: string | null;
     }
-  /**
-   * These nodes unexpectedly lost their disks and count as destroyed. `data` says how much of their data the others
-   * still hold.
-   */
+  /** These nodes unexpectedly lost their disks and count as destroyed. `data` says how much data the others still hold. */
   | {
       readonly kind: 'disks-lost';
       readonly nodes: readonly NodeId[];
@@ -307,9 +304,8 @@ export interface Clusters {
   forgetDeleted(): Promise<Done>;
   /**
    * Restarts the open cluster from time zero, with the same seed and empty disks. This can be undone until the next call,
-   * which moves the old history to the saved histories.
+   * which moves the old history to the saved histories. With `filled`, the cluster gets a leader and the sample keys.
    */
-  /** If `filled` is set, the restarted cluster gets a leader and the sample keys. */
   startOver(filled?: true): Promise<Done>;
   /** Undoes the last `startOver`. */
   undoStartOver(): Promise<Done>;
@@ -381,7 +377,7 @@ export interface Session {
   loadRest(): void;
 
   /** Returns a replica's disk contents at the given time, including unsynced writes, or null if no cluster is running. */
-  inside(asked: ReplicaQuery, cut: Cut): Promise<ReplicaDisk | null>;
+  inside(query: ReplicaQuery, cut: Cut): Promise<ReplicaDisk | null>;
 
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;

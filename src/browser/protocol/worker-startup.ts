@@ -10,14 +10,14 @@ interface StartingWorker {
   addEventListener(type: 'error', listener: () => void): void;
 }
 
-let hasLastTimedOut = false;
+let didLastTimeOut = false;
 
 /** Resolves with true when `greeting` does. If the worker fails or stays silent, terminates it and resolves with false. */
 export async function awaitStartup(
   worker: StartingWorker,
   greeting: Promise<unknown>,
 ): Promise<boolean> {
-  let secondsLeft = hasLastTimedOut ? NEXT_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
+  let secondsLeft = didLastTimeOut ? NEXT_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
   let timer: ReturnType<typeof setInterval> | undefined;
   const outcome = await new Promise<'started' | 'error' | 'timeout'>((resolve) => {
     // Count ticks rather than elapsed time, so that periods when this thread was busy or asleep do not count.
@@ -32,7 +32,7 @@ export async function awaitStartup(
     );
   });
   clearInterval(timer);
-  hasLastTimedOut = outcome === 'timeout';
+  didLastTimeOut = outcome === 'timeout';
   if (outcome !== 'started') worker.terminate();
   return outcome === 'started';
 }

@@ -1,6 +1,5 @@
 // Saves periodic checkpoints of the whole cluster, so that a reload replays only the rest of the history and takes
-// seconds. Checkpoints are a cache: if one is missing, unreadable or from another engine build, the reload is just
-// slower.
+// seconds. Checkpoints are a cache: if one is missing, unreadable or from another build, the reload is just slower.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import type { Plain } from '../../base/plain.ts';
@@ -32,10 +31,7 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/**
- * The maximum number of records between checkpoints, except during a long wait. A reload replays them before the JIT has
- * warmed up.
- */
+/** The most records between checkpoints, except during a long wait. A reload replays them before the JIT warms up. */
 export const CHECKPOINT_EVERY = 50_000;
 /** At slow speeds, take checkpoints up to this many times more often, but spend at most `SHARE` of real time on them. */
 const SLOW_PACE_FACTOR = 25;
@@ -86,11 +82,11 @@ export class CheckpointSchedule {
   note(
     conductor: Conductor,
     take: (conductor: Conductor) => Promise<void>,
-    rushes = false,
+    isLongWait = false,
   ): Promise<void> | null {
     const { every, wallMs } = this.#timing;
     const since = conductor.records - this.#last;
-    if (since < (rushes ? every * LONG_WAIT_FACTOR : every / SLOW_PACE_FACTOR)) return null;
+    if (since < (isLongWait ? every * LONG_WAIT_FACTOR : every / SLOW_PACE_FACTOR)) return null;
     const began = wallMs();
     if (since < every && began < this.#cheapAtMs) return null;
     this.#last = conductor.records;
@@ -109,40 +105,37 @@ export interface CheckpointOptions extends CheckpointTiming {
 }
 
 export class Checkpoints {
-  readonly #home: StoredCluster;
-  readonly #followers: JournalReaders;
+  readonly #cluster: StoredCluster;
+  readonly #readers: JournalReaders;
   readonly #options: CheckpointOptions;
   readonly #schedule: CheckpointSchedule;
   #hasEnded = false;
   #stopReading: ((disks: null) => void) | null = null;
 
   constructor(home: StoredCluster, followers: JournalReaders, options: CheckpointOptions) {
-    this.#home = home;
-    this.#followers = followers;
+    this.#cluster = home;
+    this.#readers = followers;
     this.#options = options;
     this.#schedule = new CheckpointSchedule(options);
   }
 
   /** Takes a checkpoint if one is due, and otherwise returns null. Call this only between simulation steps. */
-  note(conductor: Conductor, rushes = false): Promise<void> | null {
-    return this.#hasEnded ? null : this.#schedule.note(conductor, this.#try, rushes);
+  note(conductor: Conductor, isLongWait = false): Promise<void> | null {
+    return this.#hasEnded ? null : this.#schedule.note(conductor, this.#tryToTake, isLongWait);
   }
 
-  /**
-   * Stops checkpointing and aborts any attempt in progress. Disks cannot be read reliably after a storage loss or during
-   * an upgrade.
-   */
+  /** Stops checkpointing, even in mid-attempt. Disks cannot be read reliably after a storage loss or during an upgrade. */
   end(): void {
     this.#hasEnded = true;
     this.#stopReading?.(null);
   }
 
   /** Takes a checkpoint and ignores errors. Full storage or a dead node is reported by the next regular write anyway. */
-  readonly #try = (conductor: Conductor): Promise<void> =>
+  readonly #tryToTake = (conductor: Conductor): Promise<void> =>
     this.#take(conductor).catch(() => undefined);
 
   async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
-    const { id, generation } = this.#home.entry;
+    const { id, generation } = this.#cluster.entry;
     const images = conductor.generations().map(async ([node, life]) => {
       const image = await this.#options.imageOf(diskName(id, generation, node, life));
       return image === null ? [] : [[node, image] as const];
@@ -151,7 +144,7 @@ export class Checkpoints {
   }
 
   async #take(conductor: Conductor): Promise<void> {
-    const { entry, session } = this.#home;
+    const { entry, session } = this.#cluster;
     const { commands, end } = conductor.recording();
     const disks = await new Promise<Checkpoint['disks'] | null>((resolve, reject) => {
       this.#stopReading = resolve;
@@ -170,14 +163,14 @@ export class Checkpoints {
         commands: commands.length,
         conductor: saved,
         disks,
-        followers: this.#followers.save(),
+        followers: this.#readers.save(),
       };
       this.#options.onTaken(conductor.now, checkpoint);
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
-      const place: CheckpointKey = [conductor.now, conductor.records];
-      unwrap(transaction.store).put(checkpoint, [...place]);
-      const places = await transaction.store.getAllKeys();
-      for (const old of places.slice(0, -MAX_STORED)) unwrap(transaction.store).delete(old);
+      const key: CheckpointKey = [conductor.now, conductor.records];
+      unwrap(transaction.store).put(checkpoint, [...key]);
+      const keys = await transaction.store.getAllKeys();
+      for (const old of keys.slice(0, -MAX_STORED)) unwrap(transaction.store).delete(old);
       await transaction.done;
     } finally {
       database.close();
@@ -194,13 +187,13 @@ export async function checkpointBefore(
   const database = await open(entry, false).catch(() => null);
   if (database === null) return null;
   try {
-    const places = (await database.getAllKeys(STORE)) as unknown as CheckpointKey[];
-    const place = bestOf(
-      places.filter((each) => each[0] <= at),
+    const keys = (await database.getAllKeys(STORE)) as unknown as CheckpointKey[];
+    const key = bestOf(
+      keys.filter((each) => each[0] <= at),
       at,
     );
-    if (place === null) return null;
-    const checkpoint = (await database.get(STORE, [...place])) as Checkpoint | undefined;
+    if (key === null) return null;
+    const checkpoint = (await database.get(STORE, [...key])) as Checkpoint | undefined;
     if (checkpoint?.engine === engine) return checkpoint;
     // Delete checkpoints from another engine build, so that they are never chosen over new ones.
     await database.clear(STORE);
@@ -213,9 +206,9 @@ export async function checkpointBefore(
 }
 
 /** Picks the newest checkpoint, or the previous one if that provides some recent history at little extra cost. */
-function bestOf(places: readonly CheckpointKey[], at: Micros): CheckpointKey | null {
-  const newest = places.at(-1);
-  const older = places.at(-2);
+function bestOf(keys: readonly CheckpointKey[], at: Micros): CheckpointKey | null {
+  const newest = keys.at(-1);
+  const older = keys.at(-2);
   if (newest === undefined) return null;
   const isNear = older !== undefined && newest[1] - older[1] < FEW_RECORDS;
   return isNear && at - newest[0] < RECENT ? older : newest;

@@ -19,11 +19,9 @@ import { isClosed, openWithFormat, unlessDamaged } from '../protocol/open-databa
 const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
-  /**
-   * The current generation, which identifies the cluster's recording and disks. Starting over creates a new generation,
-   * and `last` is the highest number used so far.
-   */
+  /** Identifies the cluster's current recording and disks. Starting over creates a new generation. */
   readonly generation: number;
+  /** The highest generation number used so far. */
   readonly last: number;
   /** The generation to return to if the user undoes starting over, or null if there is none. */
   readonly aside: number | null;

@@ -30,7 +30,7 @@ const relaxed = { durability: 'relaxed' } as const;
 /** Writes are flushed to the disks when this many have accumulated, or after `PERIOD_MS` without a new one. */
 const FLUSH_THRESHOLD = 20_000;
 const PERIOD_MS = 500;
-/** Under steady load, flush every this many `PERIOD_MS`. By then, most writes have been overwritten or compacted away. */
+/** Under steady load, flush after this many periods. By then, most writes have been overwritten or compacted away. */
 const PERIODS_MAX = 10;
 
 const open = (
@@ -66,13 +66,10 @@ export class DiskLog {
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of running nodes. */
   readonly #disks = new Map<string, IdbDisk>();
-  /**
-   * In-memory copies of the disks, including pending writes. A copy comes from `known`, or is made when a checkpoint
-   * reads the disk.
-   */
+  /** In-memory copies of the disks, including pending writes. Each comes from `known` or from a checkpoint's read. */
   readonly #copies = new Map<string, MemoryDisk>();
   /** The writes collected for the next log transaction. */
-  #filling: Writes = new Map();
+  #pending: Writes = new Map();
   /** The writes that are in the log but not yet on the disks, and the last group among them. */
   #logged: Writes = new Map();
   #last: { readonly n: number; readonly clock: StoredClock } | null = null;
@@ -81,7 +78,7 @@ export class DiskLog {
   #next: Promise<void> | null = null;
   #draining: Promise<void> | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
-  #isLeft = false;
+  #hasGivenUp = false;
 
   constructor(entry: StoredCluster['entry'], options: DiskLogOptions) {
     this.#entry = entry;
@@ -96,7 +93,7 @@ export class DiskLog {
     return {
       load: () => this.#copies.get(disk.name)?.load() ?? disk.load(),
       commit: (ops) => {
-        addTo(this.#filling, disk.name, ops);
+        addTo(this.#pending, disk.name, ops);
         this.#copies.get(disk.name)?.commit(ops);
       },
     };
@@ -134,11 +131,11 @@ export class DiskLog {
 
   /** Stops retrying writes that the browser rejects. */
   leave(): void {
-    this.#isLeft = true;
+    this.#hasGivenUp = true;
   }
 
   /** Retries a write until the browser accepts it. Time is paused until then, so nothing is lost. */
-  async #insist(work: () => Promise<unknown>): Promise<void> {
+  async #retry(work: () => Promise<unknown>): Promise<void> {
     const { onStuck, isLost } = this.#options;
     for (let tries = 0; ; tries++)
       try {
@@ -147,7 +144,7 @@ export class DiskLog {
         return;
       } catch (error) {
         if (isLost()) return onStuck(null);
-        if (this.#isLeft) {
+        if (this.#hasGivenUp) {
           onStuck(null);
           throw new LogRefused(reasonOf(error));
         }
@@ -163,7 +160,7 @@ export class DiskLog {
    * time, so the log has no gaps. Rejects with LogRefused.
    */
   settle(): Promise<void> | null {
-    if (this.#filling.size === 0) return this.#writing;
+    if (this.#pending.size === 0) return this.#writing;
     this.#next ??= this.#writeNext();
     return this.#next;
   }
@@ -182,7 +179,7 @@ export class DiskLog {
       })
       .then(() => {
         if (this.#writing === next) this.#writing = null;
-        this.#drainInTime();
+        this.#scheduleDrain();
       });
     // Avoid an unhandled rejection. Callers that await `next` still get the error.
     next.catch(() => undefined);
@@ -190,8 +187,8 @@ export class DiskLog {
   }
 
   async #write(): Promise<void> {
-    const writes = [...this.#filling].map(([disk, each]) => [disk, each.ops()] as const);
-    this.#filling = new Map();
+    const writes = [...this.#pending].map(([disk, each]) => [disk, each.ops()] as const);
+    this.#pending = new Map();
     const n = (this.#last?.n ?? 0) + 1;
     const clock = this.#options.stand();
     const put = (rows: IDBObjectStore): void => {
@@ -199,7 +196,7 @@ export class DiskLog {
       if (n === 1) rows.clear();
       rows.put({ clock, writes } satisfies Group, n);
     };
-    await this.#insist(() => this.#change(put));
+    await this.#retry(() => this.#change(put));
     this.#last = { n, clock };
     for (const [disk, ops] of writes) addTo(this.#logged, disk, ops);
   }
@@ -232,7 +229,7 @@ export class DiskLog {
     }
   }
 
-  #drainInTime(): void {
+  #scheduleDrain(): void {
     // Ignore errors from a background flush. They surface when the cluster is closed.
     const drain = (): void => void this.drain().catch(() => undefined);
     const wait = (periods: number): void => {
@@ -261,8 +258,8 @@ export class DiskLog {
   async #drain({ n, clock }: { readonly n: number; readonly clock: StoredClock }): Promise<void> {
     const writes = [...this.#logged].map(([disk, each]) => [disk, each.ops()] as const);
     this.#logged = new Map();
-    await Promise.all(writes.map(([disk, ops]) => this.#insist(() => this.#writeTo(disk, ops))));
-    await this.#insist(() =>
+    await Promise.all(writes.map(([disk, ops]) => this.#retry(() => this.#writeTo(disk, ops))));
+    await this.#retry(() =>
       this.#change((rows) => {
         rows.delete(IDBKeyRange.upperBound(n));
         rows.put({ clock, writes: [] } satisfies Group, n);

@@ -33,11 +33,11 @@ export type DiskHealth = 'whole' | 'damaged' | 'lost' | 'destroyed';
  * destroyed disks. Throws DamagedData if a newer Loom wrote a disk.
  */
 export async function findDisks(
-  place: { readonly cluster: string; readonly generation: number; readonly locks: Locks },
+  options: { readonly cluster: string; readonly generation: number; readonly locks: Locks },
   nodes: readonly NodeId[],
   commands: readonly TimedCommand[],
 ): Promise<FoundDisk[]> {
-  const { cluster, generation, locks } = place;
+  const { cluster, generation, locks } = options;
   const find = async (node: NodeId): Promise<FoundDisk> => {
     const destroyed = commands.filter(
       ({ command }) => command.type === 'destroy' && command.node === node,
@@ -50,8 +50,8 @@ export async function findDisks(
     try {
       const { state, image, window } = await readDisk(name);
       // Ignore a stored window (batch of inputs) from an earlier incarnation, since the history already includes it.
-      const current = window?.era === diskEpochOf(node, commands);
-      return { node, name, state, image, window: current ? window : null };
+      const isCurrent = window?.era === diskEpochOf(node, commands);
+      return { node, name, state, image, window: isCurrent ? window : null };
     } finally {
       release();
     }
@@ -66,10 +66,10 @@ export async function readDisk(
   const disk = await unlessDamaged(IdbDisk.openExisting(name));
   if (disk === null) return lost;
   try {
-    const place = await unlessDamaged(disk.window().then((window) => ({ window })));
-    if (place === null) return lost;
+    const position = await unlessDamaged(disk.window().then((window) => ({ window })));
+    if (position === null) return lost;
     const image = await unlessDamaged(disk.load());
-    return { state: image === null ? 'damaged' : 'whole', image, ...place };
+    return { state: image === null ? 'damaged' : 'whole', image, ...position };
   } finally {
     disk.close();
   }

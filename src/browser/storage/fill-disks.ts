@@ -1,5 +1,4 @@
-// Writes an in-memory history's disks to IndexedDB. Each row needs its own request, so progress is reported for large
-// disks.
+// Writes an in-memory history's disks to IndexedDB. Each row takes a request, so large disks report their progress.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
@@ -11,7 +10,7 @@ import type { DiskImages } from './lost-disks.ts';
 export type NamedDisks = readonly (readonly [name: string, image: DiskImage])[];
 export type OnFilling = (filling: SessionState['filling']) => void;
 
-const SHOWN_FROM_ROWS = 5000;
+const MIN_ROWS_FOR_PROGRESS = 5000;
 
 export const countRows = (disks: NamedDisks): number =>
   disks.flatMap(([, image]) => Object.values(image)).reduce((sum, rows) => sum + rows.length, 0);
@@ -46,7 +45,7 @@ async function writeAll(
   onFilling?: OnFilling,
 ): Promise<void> {
   const of = disks.reduce((sum, { rows }) => sum + rows, 0);
-  if (of < SHOWN_FROM_ROWS) {
+  if (of < MIN_ROWS_FOR_PROGRESS) {
     const written = await Promise.allSettled(disks.map(({ write }) => write()));
     for (const disk of written) if (disk.status === 'rejected') throw disk.reason;
     return;

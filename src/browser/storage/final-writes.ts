@@ -36,12 +36,12 @@ export class FinalWrites {
           rows.delete(key);
           this.size -= 1;
         }
-    const place = `${store} ${from}`;
-    const known = this.#ranges.get(place);
+    const rangeKey = `${store} ${from}`;
+    const known = this.#ranges.get(rangeKey);
     const covers =
       known !== undefined && (known.to === null || (to !== null && sortKeyOf(known.to) >= to));
     if (covers) return;
-    this.#ranges.set(place, range);
+    this.#ranges.set(rangeKey, range);
     if (known === undefined) this.size += 1;
   }
 

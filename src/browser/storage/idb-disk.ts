@@ -42,19 +42,13 @@ type StoredKey = Uint8Array<ArrayBuffer> | string | number | [number, number];
 const LOOM = 'loom';
 const WINDOW = 'window';
 
-/**
- * Returns the database name of a node's disk. `life` starts at 1 and increases whenever the node's disk is destroyed, so
- * that names are never reused.
- */
+/** Returns the database name of a node's disk. `life` increases when the disk is destroyed, so names are never reused. */
 export const diskName = (cluster: string, generation: number, node: NodeId, life = 1): string =>
   `loom/${cluster}/${life === 1 ? generation : `${generation}.${life}`}/${node}`;
 
 export class IdbDisk implements DiskBackend {
   readonly name: string;
-  /**
-   * Set if the browser closed the database and a write was dropped. The writer must report this, so that the cluster gets
-   * saved again.
-   */
+  /** Set if the browser closed the database and dropped a write. The writer reports this, so the cluster is saved again. */
   isLost = false;
   #isInUse = true;
   readonly #database: IDBPDatabase;

@@ -15,10 +15,7 @@ export interface Locks {
   held(): Promise<ReadonlySet<string>>;
 }
 
-/**
- * Returns the browser's Web Locks. Insecure origins have none, so `hold` always succeeds and only `claim` excludes other
- * tabs.
- */
+/** Returns the browser's Web Locks. Insecure origins have none, so there only `claim` keeps other tabs out. */
 export function browserLocks(): Locks {
   // The DOM types say that this always exists, but it is missing on insecure origins.
   const manager = navigator.locks as LockManager | undefined;
@@ -29,16 +26,16 @@ function webLocks(manager: LockManager): Locks {
   return {
     exclusive: true,
     hold: (name, signal) =>
-      new Promise<Release>((granted, refused) => {
+      new Promise<Release>((resolve, reject) => {
         signal?.throwIfAborted();
         // Do not use the lock manager's own `signal` option, which misses an abort while the request is in flight.
-        signal?.addEventListener('abort', () => refused(new DOMException('', 'AbortError')));
+        signal?.addEventListener('abort', () => reject(new DOMException('', 'AbortError')));
         const held = () =>
           new Promise<void>((release) => {
             if (signal?.aborted === true) release();
-            else granted(release);
+            else resolve(release);
           });
-        manager.request(name, { mode: 'exclusive' }, held).catch(refused);
+        manager.request(name, { mode: 'exclusive' }, held).catch(reject);
       }),
     async held() {
       const { held = [] } = await manager.query();
@@ -56,10 +53,7 @@ export const noLocks: Locks = {
 const CHANNEL = 'loom';
 /** How long `claim` waits for a lock by default. A tab that is closing usually releases its lock much sooner. */
 export const CLAIM_TIMEOUT_MS = 5000;
-/**
- * How long to wait for the owning tab to respond when Web Locks are unavailable. Older releases have no other way to
- * detect an owner.
- */
+/** How long to wait for the owning tab's reply without Web Locks. Older releases have no other way to detect an owner. */
 export const ANSWER_MS = 400;
 
 const RETRY_MS = 1000;

@@ -34,10 +34,10 @@ export function expendableStores(found: readonly FoundDisk[], history: DiskImage
       ({ node, state }) => state === 'lost' && isStore(node) && !isEmpty(imageByNode.get(node)),
     )
     .map(({ node }) => node);
-  const left = history
+  const survivors = history
     .filter(([node, image]) => !isEmpty(image) && !lost.includes(node))
     .map(([node]) => node);
-  return haveMajorities(history, left) ? lost : [];
+  return haveMajorities(history, survivors) ? lost : [];
 }
 
 /** The nodes whose disk is missing or damaged, other than by a `destroy` command. Clients store nothing, so they are excluded. */
@@ -64,8 +64,8 @@ export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
   const members = disks.filter(({ node }) => isPdNode(node));
   const gone = lostDisksOf(members).length;
-  const left = members.filter(({ state }) => state !== 'destroyed').length - gone;
-  const isLost = gone > 0 && left * 2 <= members.length;
+  const survivors = members.filter(({ state }) => state !== 'destroyed').length - gone;
+  const isLost = gone > 0 && survivors * 2 <= members.length;
   return disks.map((disk) =>
     isPdNode(disk.node) && isLost && stores.length > 0
       ? { ...disk, state: 'whole', image: recoveredPd(stores) }
@@ -77,25 +77,25 @@ export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
 function haveMajorities(images: DiskImages, stores: readonly NodeId[]): boolean {
   return regionsOn(images).every(({ peers }) => {
     const voters = peers.filter(({ role }) => role !== 'Learner');
-    const left = voters.filter(({ storeId }) => stores.includes(storeNode(storeId)));
-    return voters.length === 0 || left.length * 2 > voters.length;
+    const survivors = voters.filter(({ storeId }) => stores.includes(storeNode(storeId)));
+    return voters.length === 0 || survivors.length * 2 > voters.length;
   });
 }
 
 /** The newest version of each Region. Stores that fell behind or were removed from a Region have older versions. */
 function regionsOn(images: DiskImages): Region[] {
   const newest = new Map<number, Region>();
-  const note = (region: Region): void => {
+  const keepIfNewer = (region: Region): void => {
     if (!Array.isArray((region as Partial<Region> | null)?.peers)) return;
     const known = newest.get(region.id)?.epoch ?? { confVer: 0, version: 0 };
     const { confVer, version } = region.epoch;
     if (confVer >= known.confVer && version >= known.version) newest.set(region.id, region);
   };
   for (const [, image] of images) {
-    for (const { region } of regionStatesOn(image)) note(region);
+    for (const { region } of regionStatesOn(image)) keepIfNewer(region);
     // PD's disk may list Regions that are on none of the other disks.
     for (const [key, row] of image.meta ?? [])
-      if (String(key).startsWith('region/')) note(row as unknown as Region);
+      if (String(key).startsWith('region/')) keepIfNewer(row as unknown as Region);
   }
   return [...newest.values()];
 }
@@ -110,18 +110,19 @@ export async function repairDisks(
   history: DiskImages,
   isFullReplay: boolean,
 ): Promise<NodeId[]> {
-  const right = new Map(history);
-  const isRight = ({ node, image }: FoundDisk) => isSameImage(image ?? {}, right.get(node) ?? {});
-  const wrong = found.filter((disk) => disk.state !== 'destroyed' && !isRight(disk));
-  const [contradicts, ...others] = wrong.filter(({ state }) => state === 'whole');
+  const expected = new Map(history);
+  const matches = ({ node, image }: FoundDisk) =>
+    isSameImage(image ?? {}, expected.get(node) ?? {});
+  const mismatched = found.filter((disk) => disk.state !== 'destroyed' && !matches(disk));
+  const [conflict, ...others] = mismatched.filter(({ state }) => state === 'whole');
   const agrees = found.some(
-    (disk) => isStore(disk.node) && disk.state === 'whole' && isRight(disk),
+    (disk) => isStore(disk.node) && disk.state === 'whole' && matches(disk),
   );
-  if (contradicts !== undefined && (!isFullReplay || others.length > 0 || !agrees))
-    throw new DisksDiffer(`The disk of ${contradicts.node} does not match its history.`);
-  for (const { node, name, state } of wrong) {
+  if (conflict !== undefined && (!isFullReplay || others.length > 0 || !agrees))
+    throw new DisksDiffer(`The disk of ${conflict.node} does not match its history.`);
+  for (const { node, name, state } of mismatched) {
     if (state === 'lost') await deleteDatabase(name);
-    await fillDisk(name, right.get(node) ?? {});
+    await fillDisk(name, expected.get(node) ?? {});
   }
-  return wrong.map(({ node }) => node);
+  return mismatched.map(({ node }) => node);
 }

@@ -59,10 +59,7 @@ class Ownership {
   readonly #rows: IDBPDatabase;
   readonly #name: string;
   #row: Row = { owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), turn: 0 };
-  /**
-   * The current and next tokens. The next is opened early, because Firefox may stall new connections behind a blocked
-   * deletion.
-   */
+  /** The current and next tokens. The next opens early, because Firefox may stall connections behind a blocked deletion. */
   readonly #tokens: Promise<Token>[] = [];
 
   constructor(rows: IDBPDatabase, name: string) {

@@ -154,7 +154,6 @@ export class SessionDb {
   }
 }
 
-/** Deletes a cluster's session database. */
 export const deleteSession = (cluster: string): Promise<void> =>
   deleteDatabase(sessionName(cluster));
 

@@ -51,10 +51,10 @@ export class WriteAhead {
     this.#options.onBehind?.(this.#missing.length > 0);
   }
 
-  /** Stores the current clock, at most once per real second unless `now` is set. */
-  clock(readClock: () => StoredClock | null, wallMs: number, now = false): void {
+  /** Stores the current clock, at most once per real second unless `force` is set. */
+  clock(readClock: () => StoredClock | null, wallMs: number, force = false): void {
     const early = this.#clockWallMs !== null && wallMs - this.#clockWallMs < CLOCK_EVERY_MS;
-    if (early && !now) return;
+    if (early && !force) return;
     const clock = readClock();
     if (clock === null || clock.at === this.#clock?.at) return;
     this.#clockWallMs = wallMs;

@@ -30,18 +30,18 @@ export class Activity {
         if (event.message.type.startsWith('pd-') && !isClient(event.from) && !isClient(event.to))
           return;
         // A held message has no arrival time, so it does not count as activity until it is released.
-        return this.#lasts(event.arrivesAt ?? event.lostAt ?? 0);
+        return this.#extendTo(event.arrivesAt ?? event.lostAt ?? 0);
       }
       case 'network/rescheduled':
-        return this.#lasts(event.arrivesAt ?? event.lostAt ?? 0);
+        return this.#extendTo(event.arrivesAt ?? event.lostAt ?? 0);
       case 'disk/write-started':
-        return this.#lasts(event.durableAt);
+        return this.#extendTo(event.durableAt);
       default:
         return;
     }
   }
 
-  #lasts(until: Micros): void {
+  #extendTo(until: Micros): void {
     if (until < NEVER) this.#until = Math.max(this.#until, until);
   }
 

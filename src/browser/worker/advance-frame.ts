@@ -31,11 +31,11 @@ export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep)
   const end = await advance(context, start + by);
   if (end !== 'went') return end === 'there';
   const limit = goal?.limit ?? Infinity;
-  const far = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
+  const idleEnd = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
   const known = judging.violations.length;
   const busy = () => underWay.at(conductor.now) || judging.violations.length > known;
-  if (far > conductor.now && !busy())
-    await conductor.advance(far, () => goal?.look() === true || busy());
+  if (idleEnd > conductor.now && !busy())
+    await conductor.advance(idleEnd, () => goal?.look() === true || busy());
   return goal?.isOverAt(conductor.now) ?? false;
 }
 
@@ -64,20 +64,20 @@ const WATCHED_CHUNK: Micros = 1000;
 async function advance(context: FrameContext, to: Micros): Promise<End> {
   const { conductor, playback, judging, goal } = context;
   const known = judging.violations.length;
-  const broken = () => judging.violations.length > known;
+  const isViolated = () => judging.violations.length > known;
   if (goal !== null) {
-    await conductor.advance(Math.min(to, goal.limit), () => goal.look() || broken());
+    await conductor.advance(Math.min(to, goal.limit), () => goal.look() || isViolated());
     if (goal.isOverAt(conductor.now)) return 'there';
-    return broken() ? 'promise-broken' : 'went';
+    return isViolated() ? 'promise-broken' : 'went';
   }
   if (playback === null) {
     const grain = judging.onGuard ? 'input' : 'window';
-    return (await conductor.advance(to, broken, grain)) ? 'promise-broken' : 'went';
+    return (await conductor.advance(to, isViolated, grain)) ? 'promise-broken' : 'went';
   }
   while (conductor.now < to) {
     const next = judging.onGuard ? Math.min(to, conductor.now + WATCHED_CHUNK) : to;
     if (await playback.advance(next)) return 'there';
-    if (broken()) return 'promise-broken';
+    if (isViolated()) return 'promise-broken';
   }
   return 'went';
 }

@@ -1,6 +1,5 @@
-// Replays a cluster in memory to another point in time, without disturbing the live cluster or the page. The replay
-// starts from the last savepoint (in-memory snapshot) that both histories share, and keeps the records that the page will
-// need.
+// Replays a cluster in memory to another point in time, without disturbing the live cluster or the page. It starts from
+// the last savepoint (in-memory snapshot) that both histories share, and keeps the records that the page will need.
 
 import { clonePlain } from '../../base/plain.ts';
 import { divergenceTime, runTo, type Destination } from '../../lab/histories/destination.ts';
@@ -22,10 +21,7 @@ interface RecordSegment {
   readonly records: JournalRecord[];
 }
 
-/**
- * The number of records per segment. The page gets only the last two segments, because it would soon drop older records
- * anyway.
- */
+/** The number of records per segment. The page gets only the last two segments, since it would soon drop older ones. */
 const SEGMENT_RECORDS = 100_000;
 
 /** A background replay shows its progress only once it has taken this long. */
@@ -50,10 +46,7 @@ export interface ReplayContext {
 
 type Live = Pick<Readers, 'lab' | 'savepoints'>;
 
-/**
- * Restores the journal readers and disks from the last savepoint before `instant`. The returned `start` resumes the
- * simulation.
- */
+/** Restores the readers and disks from the last savepoint before `instant`. The returned `start` resumes from there. */
 function restore(cluster: ReplayContext, live: Live, recording: Recording, instant: Micros) {
   const readers = cluster.newReaders(live.savepoints.before(instant));
   const point = readers.savepoints.newest;
@@ -72,23 +65,23 @@ function restore(cluster: ReplayContext, live: Live, recording: Recording, insta
 }
 
 /** Limits for `prepare`, in records: the gap between savepoints, and the shortest and longest replay worth doing. */
-const NEAR_EVERY = 8000;
-const NEAR_ENOUGH = 100;
-const PREPARED_MAX = 300_000;
+const SAVEPOINT_GAP = 8000;
+const MIN_REPLAY = 100;
+const MAX_REPLAY = 300_000;
 
 /** Takes savepoints up to just before a point in the past, so that branching from there needs almost no replay. */
 export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Promise<void> {
   const recording = live.lab.conductor.recording();
   const { records, now } = live.lab.conductor;
   const from = live.savepoints.before(cut.at).newest?.records ?? 0;
-  const far = (cut.records ?? records) - from;
-  if (cut.at > now || far < NEAR_ENOUGH || (cut.records !== null && far > PREPARED_MAX)) return;
+  const span = (cut.records ?? records) - from;
+  if (cut.at > now || span < MIN_REPLAY || (cut.records !== null && span > MAX_REPLAY)) return;
   const { readers, hosts, start } = restore(cluster, live, recording, cut.at);
   const { savepoints } = readers;
   const conductor = await start({
     onRecords: (batch) => void readers.take(batch),
     betweenWindows: (running) =>
-      running.records < (savepoints.newest?.records ?? 0) + NEAR_EVERY
+      running.records < (savepoints.newest?.records ?? 0) + SAVEPOINT_GAP
         ? null
         : savepoints.take(running, hosts, readers),
   });

@@ -13,7 +13,7 @@ import type { LockClaim } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 /** The seed to use if the URL gives none. It is fixed, so that all students who open the URL see the same cluster. */
-const USUAL_SEED = 1;
+const DEFAULT_SEED = 1;
 
 type TrafficChoice =
   | { readonly open: ClusterEntry | ClusterPlan }
@@ -29,10 +29,10 @@ export async function chooseTraffic(
   entries: readonly ClusterEntry[],
   claim: ((entry: ClusterEntry) => Promise<LockClaim>) | null,
 ): Promise<TrafficChoice> {
-  const fitting = entries
+  const candidates = entries
     .filter((entry) => entry.isTraffic && (seed === null || entry.seed === seed))
     .toSorted((a, b) => Number(b.id === last) - Number(a.id === last));
-  for (const entry of fitting) {
+  for (const entry of candidates) {
     const claimed = await claim?.(entry);
     if (claimed?.status === 'unanswered') return { waitFor: entry };
     if (claimed?.status === 'granted') claimed.release();
@@ -41,7 +41,7 @@ export async function chooseTraffic(
   const taken = new Set(entries.map((entry) => entry.name));
   let name = t('Traffic');
   for (let number = 2; taken.has(name); number++) name = t('Traffic {number}', { number });
-  return { open: { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true } };
+  return { open: { ...TRAFFIC_CLUSTER, name, seed: seed ?? DEFAULT_SEED, isTraffic: true } };
 }
 
 /**

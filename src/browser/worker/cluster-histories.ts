@@ -87,55 +87,55 @@ const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'settle', 'ste
 
 export class ClusterHistories extends Histories<ReplayedDraft> {
   readonly #cluster: Cluster;
-  readonly #moves: HistoryMover;
+  readonly #mover: HistoryMover;
 
   constructor(cluster: Cluster, storage: HistoryStorage) {
-    const moves = new HistoryMover(cluster, storage);
+    const mover = new HistoryMover(cluster, storage);
     super({
       historyStore: storage.historyStore,
       generations: () => {
-        const { generation, last } = moves.entering ?? storage.entry();
+        const { generation, last } = mover.entering ?? storage.entry();
         return { live: generation, next: last + 1 };
       },
       conductor: () => must(cluster.running, 'a running cluster').lab.conductor,
       date: Date.now,
-      draft: (destination) => moves.draft(destination),
+      draft: (destination) => mover.draft(destination),
     });
     this.#cluster = cluster;
-    this.#moves = moves;
+    this.#mover = mover;
   }
 
   /** Resolves once the running history's disks are written. A write failure is reported only to the first caller. */
   settled(): Promise<void> {
-    const { settling } = this.#moves;
-    this.#moves.settling = Promise.resolve();
+    const { settling } = this.#mover;
+    this.#mover.settling = Promise.resolve();
     return settling;
   }
 
   /** Prevents any history of this cluster from branching off before the current moment, where a challenge begins. */
   fence(): void {
-    this.#moves.fence = this.#cluster.running?.lab.conductor.stand.at ?? null;
-    this.#moves.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
+    this.#mover.fence = this.#cluster.running?.lab.conductor.stand.at ?? null;
+    this.#mover.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
   }
 
   /** Runs a command at a point in the past. This starts a new history, unless the command is rejected or is only a query. */
   async actAt(cut: Cut, act: Act): Promise<Acted> {
-    const made = await this.draftAt(cut);
+    const drafted = await this.draftAt(cut);
     const refused = (refusal: Refused): Acted => ({
       answer: lineRefused(refusal, cut.at / 1000),
       switched: null,
     });
-    if (!made.ok) return refused(made);
-    const { lab, conductor } = made.draft;
+    if (!drafted.ok) return refused(drafted);
+    const { lab, conductor } = drafted.draft;
     const before = conductor.commands.length;
-    const fenced = this.#moves.fenceProblem(conductor.now, before);
+    const fenceRefusal = this.#mover.fenceProblem(conductor.now, before);
     conductor.goLive(this.#cluster.edition);
     const answer = await advisingWithin(act.allowance, () => answerOf(lab, act));
     const issued = conductor.commands.slice(before).at(-1)?.command;
     if (answer !== null && (!answer.ok || issued === undefined)) return { answer, switched: null };
-    if (fenced !== null) return refused(fenced);
+    if (fenceRefusal !== null) return refused(fenceRefusal);
     const facts = { from: cut.at, ...(issued && { line: shortLine(issued) }) };
-    const switched: Read<Switched> = await this.branch(made.draft, facts);
+    const switched: Read<Switched> = await this.branch(drafted.draft, facts);
     return switched.ok ? { answer, switched } : refused(switched);
   }
 
@@ -171,7 +171,7 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
-/** How long a trial replay runs before showing its progress. The notice shrinks the picture, so quick replays show none. */
+/** How long a trial replay runs before showing progress. The notice shrinks the picture, so quick replays show none. */
 const TRIAL_QUIET_MS = 2000;
 
 /** Moves the cluster from one history to another. */
@@ -183,11 +183,11 @@ class HistoryMover {
   fence: Micros | null = null;
   fenced = 0;
   readonly #cluster: Cluster;
-  readonly #keeping: HistoryStorage;
+  readonly #storage: HistoryStorage;
 
   constructor(cluster: Cluster, storage: HistoryStorage) {
     this.#cluster = cluster;
-    this.#keeping = storage;
+    this.#storage = storage;
   }
 
   /** Returns why a history cannot branch off at this instant after this many commands, or null if it can. */
@@ -221,9 +221,9 @@ class HistoryMover {
       );
       const { conductor, dropped, readers } = replay;
       const kept = destination.without ?? conductor.commands.length;
-      const fenced = this.fenceProblem(divergesAt, kept);
+      const fenceRefusal = this.fenceProblem(divergesAt, kept);
       const enter: HistoryDraft['enter'] = async (store) =>
-        fenced ?? this.#enter(old, replay, store);
+        fenceRefusal ?? this.#enter(old, replay, store);
       return { ok: true, draft: { conductor, dropped, lab: readers.lab, enter } };
     } catch (error) {
       const refused = replayRefusal(error);
@@ -251,7 +251,7 @@ class HistoryMover {
       if (cluster.running !== old)
         return refuse(t('This cluster is no longer open here.'), 'no-cluster');
       const running = cluster.enter(replay, inMemory(replay.conductor));
-      this.entering = nextGeneration(this.#keeping.entry());
+      this.entering = nextGeneration(this.#storage.entry());
       this.settling = running.lab
         .serve(() => this.#settle(old, running, replay))
         .finally(() => (this.entering = null));
@@ -268,26 +268,26 @@ class HistoryMover {
   ): Promise<void> {
     const cluster = this.#cluster;
     // Yield first, so that the reply is sent before the disk writes tie up the thread.
-    await new Promise((later) => setTimeout(later));
+    await new Promise((resolve) => setTimeout(resolve));
     await cluster.stop(old);
-    const entry = this.#keeping.entry();
-    const session = this.#keeping.session();
-    if (session === null) return this.#keeping.keep(nextGeneration(entry));
+    const entry = this.#storage.entry();
+    const session = this.#storage.session();
+    if (session === null) return this.#storage.keep(nextGeneration(entry));
     const { conductor, hosts } = replay;
     const disks = disksByName({ entry, session }, conductor, hosts.images());
     const reuse = await planReuse(disks);
     if (cluster.running !== running) return;
     const environment = cluster.surroundings(replay.readers);
     if (reuse === null) return this.#moveToNext(running, session, replay, environment);
-    const { historyStore } = this.#keeping;
+    const { historyStore } = this.#storage;
     await overwriteGeneration({ entry, session }, reuse, { conductor, historyStore }, environment);
     if (cluster.running !== running) return;
     const { last } = nextGeneration(entry);
     await reassignGeneration(historyStore, last, entry.generation);
     this.entering = null;
     // Mark the skipped generation number as used, because it is part of the new history's storage key.
-    await this.#keeping.keep({ ...this.#keeping.entry(), last });
-    await this.#goOn(
+    await this.#storage.keep({ ...this.#storage.entry(), last });
+    await this.#resume(
       running,
       await resumeStored({ entry, session }, { conductor, disks }, environment),
     );
@@ -299,19 +299,19 @@ class HistoryMover {
     replay: BackgroundReplay,
     environment: ClusterEnv,
   ): Promise<void> {
-    const entry = this.#keeping.entry();
+    const entry = this.#storage.entry();
     const home = { entry: nextGeneration(entry), session };
     await dropGeneration(home);
     const live = await finishStartup(storeAndResume(home, replay, environment), async () => {
-      if (this.#cluster.running === running) await this.#keeping.keep(home.entry);
+      if (this.#cluster.running === running) await this.#storage.keep(home.entry);
     });
     // If the old disks cannot be deleted now, they are deleted when the cluster next starts over.
-    if (await this.#goOn(running, live))
+    if (await this.#resume(running, live))
       await dropGeneration({ entry, session }).catch(() => undefined);
   }
 
   /** Continues on the new disks. Returns false if another tab has taken over, in which case that tab finishes the switch. */
-  async #goOn(running: ActiveCluster, live: LiveCluster): Promise<boolean> {
+  async #resume(running: ActiveCluster, live: LiveCluster): Promise<boolean> {
     const isOurs = this.#cluster.running === running;
     if (isOurs) replaceLive(running, live);
     else await live.stop();

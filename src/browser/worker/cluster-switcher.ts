@@ -67,10 +67,7 @@ import { DamagedData, reasonOf } from '../protocol/open-database.ts';
 
 const DONE: Done = { ok: true };
 
-/**
- * The resources that this tab holds for its open cluster: the lock that keeps other tabs out, and the session database.
- * They are held even if the cluster's data turns out to be damaged.
- */
+/** The open cluster's lock and session database. This tab holds them even if the data turns out to be damaged. */
 interface ClusterResources {
   release: Release;
   session: SessionDb | null;
@@ -92,8 +89,8 @@ export class ClusterSwitcher {
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: ClusterResources | null = null;
-  /** Reopens the cluster that the last call to `#instead` replaced. */
-  #back = (): Promise<void> => this.#openRecent();
+  /** Reopens the cluster that the last call to `#replaceWith` replaced. */
+  #reopenPrevious = (): Promise<void> => this.#openRecent();
   /** The configuration for the first cluster, used if none exists yet. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
   /**
@@ -111,7 +108,7 @@ export class ClusterSwitcher {
       entry: () => this.#entry,
       historyStore: (id) => this.#storeOf(id),
       session: () => this.#held?.session ?? null,
-      keep: (entry) => this.#keep(entry),
+      keep: (entry) => this.#saveEntry(entry),
     });
   }
 
@@ -123,7 +120,7 @@ export class ClusterSwitcher {
     const { memory, first, cluster, stopped } = request;
     this.#first = first;
     const reason = memory ?? (await this.#openList());
-    if (reason !== null) this.#inMemory(reason);
+    if (reason !== null) this.#switchToMemory(reason);
     if (this.#cluster.state.phase.name === 'newer') return refuse(newerWords(), 'newer-data');
     await this.#showDeleted();
     if (stopped !== null) {
@@ -140,7 +137,7 @@ export class ClusterSwitcher {
   async #openRecent(id: string | null = null): Promise<void> {
     const entry =
       (id === null ? null : await this.#list?.get(id)) ?? (await recentOutsideTraffic(this.#list));
-    if (entry === null) await this.#make(this.#first);
+    if (entry === null) await this.#createOrFallBack(this.#first);
     else await this.#open(entry);
   }
 
@@ -177,10 +174,7 @@ export class ClusterSwitcher {
     return held.session;
   }
 
-  /**
-   * Records that a database was lost or is about to be upgraded, which can happen during any other call. Returns true if
-   * `recover` needs to run.
-   */
+  /** Records that a database was lost or is about to be upgraded, at any time. Returns true if `recover` must run. */
   interrupt({ kind, where }: Interruption): boolean {
     if (this.#list === null) return false;
     const cluster = this.#cluster;
@@ -211,8 +205,8 @@ export class ClusterSwitcher {
     const where = this.#interruptions.get('upgrade');
     if (where === undefined) return;
     await this.histories.loaded?.settled().catch(() => undefined);
-    await this.#leave();
-    this.#inMemory(newerWords());
+    await this.#close();
+    this.#switchToMemory(newerWords());
     this.#entry = null;
     this.#cluster.dismissAll('storage-lost');
     this.#cluster.set({ phase: { name: 'newer', where, gaveWay: true } });
@@ -230,7 +224,7 @@ export class ClusterSwitcher {
       else {
         const entry = must(this.#entry, 'an open cluster');
         const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
-        const keep = (next: ClusterEntry): Promise<void> => this.#keep(next);
+        const keep = (next: ClusterEntry): Promise<void> => this.#saveEntry(next);
         await running.lab.serve(async () => {
           const { storeAgain } = await cluster.loadDeferred();
           await storeAgain(cluster, running, { entry, reconnect, keep });
@@ -239,7 +233,7 @@ export class ClusterSwitcher {
         if (this.#held !== null) await this.#claim(entry);
       }
     } catch (error) {
-      this.#inMemory(reasonOf(error));
+      this.#switchToMemory(reasonOf(error));
     }
     if (this.#interruptions.has('lost')) return;
     const place = this.#list === null ? 'memory' : 'stored';
@@ -248,7 +242,7 @@ export class ClusterSwitcher {
     cluster.notice({ kind: 'storage-lost', cluster: running === null ? 'none' : place });
     await this.#showDeleted();
     if (running !== null || cluster.state.phase.name === 'elsewhere') return;
-    await this.#leave();
+    await this.#close();
     await this.#openRecent(this.#entry?.id);
   }
 
@@ -278,13 +272,13 @@ export class ClusterSwitcher {
   }
 
   /** Saves a cluster's entry in the cluster list, and updates the page if that cluster is the open one. */
-  async #keep(entry: ClusterEntry): Promise<void> {
+  async #saveEntry(entry: ClusterEntry): Promise<void> {
     await this.#list?.put(entry);
     if (this.#entry?.id === entry.id) this.#show(entry);
   }
 
   /** Stops the open cluster and releases its lock. */
-  async #leave(): Promise<void> {
+  async #close(): Promise<void> {
     await this.#cluster.end();
     this.#release();
   }
@@ -301,7 +295,10 @@ export class ClusterSwitcher {
    * Acquires the cluster's lock and runs `work` with its session database. If another tab holds the lock or a newer Loom
    * wrote the data, the problem is reported in the page's `phase` instead of being thrown.
    */
-  async #hold(entry: ClusterEntry, work: (home: StoredCluster) => Promise<void>): Promise<void> {
+  async #withLock(
+    entry: ClusterEntry,
+    work: (home: StoredCluster) => Promise<void>,
+  ): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
     const held = await this.#claim(entry);
@@ -310,7 +307,7 @@ export class ClusterSwitcher {
     // another tab may have changed it before this tab got the lock.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
-      return this.#leave().then(() => this.#openRecent(entry.id));
+      return this.#close().then(() => this.#openRecent(entry.id));
     try {
       await work({ entry, session: await this.#connectSession(held, entry.id) });
       // Ignore a failure, such as full storage. At worst, Loom forgets which cluster was opened last.
@@ -325,8 +322,8 @@ export class ClusterSwitcher {
   async #claim(entry: ClusterEntry): Promise<ClusterResources | null> {
     this.#held?.release();
     this.#locks.cancelWait();
-    const claimed = await this.#locks.claim(entry, () => this.#yield());
-    if (claimed.status === 'owned') this.#yield();
+    const claimed = await this.#locks.claim(entry, () => this.#giveUp());
+    if (claimed.status === 'owned') this.#giveUp();
     if (claimed.status === 'unanswered') void this.#waitForLock(entry);
     if (claimed.status !== 'granted') return null;
     this.#held = { release: claimed.release, session: this.#held?.session ?? null };
@@ -341,15 +338,15 @@ export class ClusterSwitcher {
     this.schedule(async () => {
       const isWanted = this.#entry?.id === id && this.#cluster.state.phase.name === 'waiting';
       if (outcome === 'canceled' || !isWanted) return;
-      await this.#leave();
+      await this.#close();
       if (outcome === 'free') await this.#openRecent(id);
       else if (isTraffic) await this.openTraffic({ seed, last: null });
-      else this.#yield();
+      else this.#giveUp();
     });
   }
 
   /** Gives up the cluster, because another tab owns it. */
-  #yield(): void {
+  #giveUp(): void {
     this.#cluster.abandon();
     this.#cluster.set({ phase: { name: 'elsewhere' } });
   }
@@ -357,13 +354,13 @@ export class ClusterSwitcher {
   async #open(entry: ClusterEntry): Promise<void> {
     const next = nextGeneration(entry);
     try {
-      await this.#hold(entry, async (home) => {
+      await this.#withLock(entry, async (home) => {
         const freshStart = {
           prepare: async () => {
             await retireGenerations(home.session, entry);
             return { ...home, entry: next };
           },
-          flip: () => this.#flip(home, next),
+          flip: () => this.#commitGeneration(home, next),
         };
         const move = {
           historyStore: this.#storeOf(entry.id),
@@ -386,22 +383,22 @@ export class ClusterSwitcher {
    * Makes `next.generation` the cluster's current generation, and cleans up older ones. A generation is one run of the
    * cluster with its own disks. The new one must already be fully stored.
    */
-  async #flip({ session }: StoredCluster, next: ClusterEntry): Promise<void> {
-    await this.#keep(next);
+  async #commitGeneration({ session }: StoredCluster, next: ClusterEntry): Promise<void> {
+    await this.#saveEntry(next);
     // A failed cleanup is harmless: the old generations keep their databases until the next cleanup.
     await retireGenerations(session, next).catch(() => undefined);
   }
 
   /** Creates a cluster, falling back to memory if storage is full. */
-  async #make(plan: ClusterPlan): Promise<void> {
+  async #createOrFallBack(plan: ClusterPlan): Promise<void> {
     const entry = await newEntry(plan, this.#list);
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
       const refused = switchRefusalOf(error, this.#cluster.state);
       if (refused === null || this.#list === null) throw error;
-      await this.#leave();
-      this.#inMemory(refused.reason);
+      await this.#close();
+      this.#switchToMemory(refused.reason);
       await this.#beginNew(entry, plan.filled);
     }
   }
@@ -420,7 +417,7 @@ export class ClusterSwitcher {
   }
 
   /** Closes the databases. From now on, clusters and their histories are kept in memory only. */
-  #inMemory(reason: string): void {
+  #switchToMemory(reason: string): void {
     this.#release();
     this.#watch.clear();
     this.#interruptions.clear();
@@ -440,11 +437,11 @@ export class ClusterSwitcher {
       this.#show(entry);
       return start(null);
     }
-    await this.#hold({ ...entry, starting: true }, start);
-    await this.#keep(entry);
+    await this.#withLock({ ...entry, starting: true }, start);
+    await this.#saveEntry(entry);
   }
 
-  async list(): Promise<Awaited<ReturnType<Clusters['list']>>> {
+  async list(): ReturnType<Clusters['list']> {
     const isHeld = this.#list && (await this.#locks.held());
     // Exclude this tab's own lock, which it keeps even after its cluster has failed.
     const isElsewhere = (id: string) =>
@@ -474,18 +471,18 @@ export class ClusterSwitcher {
     if (problem !== null) return refuse(problem);
     const entry = await newEntry(plan, this.#list);
     if (isSwitch || this.#list !== null) this.#park();
-    return this.#instead(
+    return this.#replaceWith(
       () => this.#beginNew(entry, plan.filled),
       () => discardCluster(this.#list, entry.id),
     );
   }
 
   /** Replaces the open cluster with another, and reopens the original if that fails for any reason. */
-  async #instead(begin: () => Promise<void>, discard?: () => Promise<void>): Promise<Done> {
+  async #replaceWith(begin: () => Promise<void>, discard?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
-    this.#back = async () => {
-      await this.#leave();
+    this.#reopenPrevious = async () => {
+      await this.#close();
       await discard?.();
       if (before === null) await this.#openRecent();
       else if (this.#list !== null) await this.#open(before);
@@ -493,54 +490,48 @@ export class ClusterSwitcher {
       else await this.#resume(before, recording);
     };
     try {
-      await this.#leave();
+      await this.#close();
       await begin();
       return DONE;
     } catch (error) {
-      if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
-      await this.#back();
+      if (await this.#isLost()) return this.#revertAfterLoss(before, recording, discard);
+      await this.#reopenPrevious();
       return switchRefusalOf(error, this.#cluster.state) ?? bugRefusal(error);
     }
   }
 
-  /**
-   * Opens a stored cluster in place of the current one. A damaged cluster stays selected, so that the page can say what
-   * is wrong with it.
-   */
+  /** Opens a stored cluster in place of the current one. A damaged one stays selected, so the page can say what is wrong. */
   async #openInstead(entry: ClusterEntry, prepare?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
     try {
       await prepare?.();
-      await this.#leave();
+      await this.#close();
       await this.#open(entry);
     } catch (error) {
       if (!(await this.#isLost())) throw error;
     }
     // Check for lost storage even after a success, because `#open` may have read databases that were just cleared.
     const goesBack = recording !== undefined || this.#cluster.running === null;
-    return goesBack && (await this.#isLost()) ? this.#backAfterLoss(before, recording) : DONE;
+    return goesBack && (await this.#isLost()) ? this.#revertAfterLoss(before, recording) : DONE;
   }
 
   async #isLost(): Promise<boolean> {
     return (await this.isInterrupted()) && this.#interruptions.has('lost');
   }
 
-  async #backAfterLoss(
+  async #revertAfterLoss(
     before: ClusterEntry | null,
     recording: Recording | undefined,
     discard?: () => Promise<void>,
   ): Promise<Done> {
-    await this.#leave();
+    await this.#close();
     await discard?.().catch(() => undefined);
     if (before !== null && recording !== undefined) await this.#resume(before, recording);
     return refuse(t('The browser closed or cleared Loom’s storage.'), 'cannot-start');
   }
 
-  /**
-   * Rebuilds a cluster in memory by replaying its recording. If its databases were lost, `recover` later stores the
-   * cluster again.
-   */
+  /** Rebuilds a cluster in memory from its recording. If its databases were lost, `recover` later stores it again. */
   async #resume(entry: ClusterEntry, recording: Recording): Promise<void> {
     const isStored = this.#list !== null;
     this.#show(entry);
@@ -551,7 +542,7 @@ export class ClusterSwitcher {
 
   /** Called if the engine throws while it plays back a recording. Reopens the previous cluster and shows a notice. */
   async leaveFollowed(error: unknown): Promise<void> {
-    await this.#back();
+    await this.#reopenPrevious();
     this.#cluster.notice({
       kind: 'link-refused',
       reason: mismatchWords({ kind: 'engine-failed', error: reasonOf(error) }),
@@ -571,7 +562,7 @@ export class ClusterSwitcher {
     const chosen = await chooseTraffic(request, await this.#entries(), this.#list && claim);
     if ('open' in chosen) return this.#switchTo(chosen.open);
     this.#park();
-    await this.#leave();
+    await this.#close();
     this.#show(chosen.waitFor);
     void this.#waitForLock(chosen.waitFor);
     return DONE;
@@ -596,10 +587,10 @@ export class ClusterSwitcher {
     const parked = this.#parked.get(id);
     if (parked !== undefined) {
       this.#park();
-      return this.#instead(() => this.#resume(...parked));
+      return this.#replaceWith(() => this.#resume(...parked));
     }
     const entry = await this.#list?.get(id);
-    if (entry === null || entry === undefined) return clusterGone();
+    if (!entry) return clusterGone();
     if (this.#isHere(id)) return DONE;
     if (isSwitch) this.#park();
     else this.#cluster.left.delete(id);
@@ -608,7 +599,7 @@ export class ClusterSwitcher {
 
   async rename(id: string, name: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    if (entry === null || entry === undefined) return clusterGone();
+    if (!entry) return clusterGone();
     if (name.trim() === '') return refuse(t('A cluster needs a name.'));
     const renamed = { ...entry, name: name.trim().slice(0, 80) };
     await this.#list?.rename(renamed);
@@ -618,9 +609,9 @@ export class ClusterSwitcher {
 
   async remove(id: string): Promise<Done> {
     const entry = await this.#list?.get(id);
-    if (this.#list === null || entry === null || entry === undefined) return clusterGone();
+    if (this.#list === null || !entry) return clusterGone();
     const isOurs = this.#entry?.id === id;
-    if (isOurs) await this.#leave();
+    if (isOurs) await this.#close();
     const claimed = await this.#locks.claim(entry);
     if (claimed.status !== 'granted') return lockRefusal(entry, claimed.status === 'owned');
     await this.forgetDeleted();
@@ -629,15 +620,14 @@ export class ClusterSwitcher {
     claimed.release();
     const { stores, clients, seed, settings } = entry;
     if (isOurs && entry.isTraffic) await this.#openRecent(this.#ownId);
-    else if (isOurs) await this.#make({ stores, clients, seed, settings });
+    else if (isOurs) await this.#createOrFallBack({ stores, clients, seed, settings });
     return DONE;
   }
 
   /** Restores the most recently deleted cluster, and opens it in place of the current one. */
   async undoRemove(): Promise<Done> {
     const entry = await this.#list?.deleted();
-    if (entry === null || entry === undefined)
-      return refuse(t('There is no deleted cluster to restore.'), 'no-cluster');
+    if (!entry) return refuse(t('There is no deleted cluster to restore.'), 'no-cluster');
     await this.#list?.bringBack(entry);
     await this.#showDeleted();
     return this.open(entry.id);
@@ -660,23 +650,23 @@ export class ClusterSwitcher {
     // Without storage, Undo has no databases to reopen the old run from, so add that run to the saved histories instead.
     await this.histories.saveCurrent(this.#list === null);
     if (this.#list === null) {
-      await this.#leave();
+      await this.#close();
       await this.#beginNew(nextGeneration(entry), filled);
       return DONE;
     }
     const begin = () =>
-      this.#hold(entry, async (home) => {
+      this.#withLock(entry, async (home) => {
         await cancelMove(this.#storeOf(entry.id), next.generation);
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         const plan = freshPlan(entry, this.#cluster.edition);
         await this.#cluster.run((environment) =>
           finishStartup(startNew(empty, plan, environment, openingOf(entry, filled)), () =>
-            this.#flip(home, next),
+            this.#commitGeneration(home, next),
           ),
         );
       });
-    return this.#instead(begin, () => clearGeneration(next));
+    return this.#replaceWith(begin, () => clearGeneration(next));
   }
 
   async undoStartOver(): Promise<Done> {
@@ -686,7 +676,7 @@ export class ClusterSwitcher {
     if (isLockedOut(phase)) return lockRefusal(entry, phase.name === 'elsewhere');
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.histories.saveCurrent();
-    return this.#openInstead(back, () => this.#keep(back));
+    return this.#openInstead(back, () => this.#saveEntry(back));
   }
 
   /** Opens a recording as a new cluster, either at its end, or at its beginning so that the user can watch it play. */
@@ -698,23 +688,19 @@ export class ClusterSwitcher {
     const entry = await entryForRecording(opened.recording, name, this.#list);
     const found: { differs?: Divergence } = {};
     const start = async (home: StoredCluster | null): Promise<void> => {
-      const place = {
-        cluster: this.#cluster,
-        historyStore: this.#storeOf(entry.id),
-        id: entry.id,
-        home,
-      };
+      const { id } = entry;
+      const target = { cluster: this.#cluster, historyStore: this.#storeOf(id), id, home };
       const { startRecording } = await this.#cluster.loadDeferred();
-      const differs = await startRecording(opened, from, place);
+      const differs = await startRecording(opened, from, target);
       if (differs !== null) found.differs = differs;
     };
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
-        // If an imported recording makes the engine throw, refuse it. `#instead` then reopens the previous cluster.
+        // If an imported recording makes the engine throw, refuse it. `#replaceWith` then reopens the previous cluster.
         if (switchRefusalOf(error, this.#cluster.state) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
-    const done = await this.#instead(begin, () => discardCluster(this.#list, entry.id));
+    const done = await this.#replaceWith(begin, () => discardCluster(this.#list, entry.id));
     return done.ok ? { ok: true, ...found } : done;
   }
 

@@ -95,7 +95,7 @@ class ConductorService {
   /** The RPC handlers. The replay handlers are added once their code has loaded. */
   readonly calls: RpcHandlers<ConductorCalls>;
   /** The exports of lazy-code.ts, or null until it has loaded. */
-  #later: typeof laterCode | null = null;
+  #lazyCode: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
@@ -104,11 +104,11 @@ class ConductorService {
   /** Null unless the page's URL names a playground. */
   #follower: PlaygroundFollower | null = null;
   /** Serializes opening, closing and deleting clusters. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #lastTask: Promise<unknown> = Promise.resolve();
   /** Resolves once the latest storage interruption has been handled. */
   #recovered: Promise<void> = Promise.resolve();
   /** The number of calls in progress. Frames do not advance time while it is nonzero. */
-  #waiting = 0;
+  #activeCalls = 0;
   /** The calls that report cluster state. Their responses are held back until that state is stored. */
   readonly #lab = this.#labCalls();
 
@@ -117,9 +117,9 @@ class ConductorService {
     this.#spawn = spawn;
     this.#connect = options.connect ?? ((address) => new WebSocket(address));
     this.#cluster = new RunningCluster({
-      post: (news) =>
+      post: (event) =>
         port.postMessage(
-          news.news === 'records' ? { ...news, batch: packRecords(news.batch) } : news,
+          event.news === 'records' ? { ...event, batch: packRecords(event.batch) } : event,
         ),
       locks,
       loom,
@@ -134,10 +134,13 @@ class ConductorService {
       spawn !== null && locks.exclusive ? workerLocks(spawn, locks) : locks,
     );
     // Ignore the rejection, because the failure is already shown through the page's `phase`.
-    this.#switcher.schedule = (work) => void this.#inTurn(work).catch(() => undefined);
+    this.#switcher.schedule = (work) => void this.#enqueue(work).catch(() => undefined);
     this.#cluster.historyLines = {
       run: (request) =>
-        this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
+        this.#withHistories(
+          (histories) => histories.run(request),
+          refuse(notRunning(), 'no-cluster'),
+        ),
       // Bypass the queue to avoid a deadlock: a queued history change may be waiting for the command that calls this.
       copyOfLab: async () =>
         (this.#cluster.running &&
@@ -145,10 +148,9 @@ class ConductorService {
         null,
     };
     this.#cluster.onInterrupted = (interruption) => {
-      // Queue an empty task, because every queued task runs recovery first. A failure is shown through the page's
-      // `phase`.
+      // Queue an empty task, because every task runs recovery first. A failure is shown through the page's `phase`.
       if (this.#switcher.interrupt(interruption))
-        this.#recovered = this.#inTurn(() => undefined).catch(() => undefined);
+        this.#recovered = this.#enqueue(() => undefined).catch(() => undefined);
     };
     this.calls = this.#table();
   }
@@ -158,7 +160,7 @@ class ConductorService {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
     const isLazy = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
-    if (isLazy && this.#later === null) return this.#loadRest();
+    if (isLazy && this.#lazyCode === null) return this.#loadRest();
     const { running, deferred } = this.#cluster;
     const isDeferred = needsDeferredCode(call, args) || running?.judging.needsJudges === true;
     return isDeferred && deferred === null
@@ -173,14 +175,14 @@ class ConductorService {
 
   async #loadRest(): Promise<void> {
     const [code] = await Promise.all([import('./lazy-code.ts'), this.#cluster.loadDeferred()]);
-    if (this.#later === null) Object.assign(this.calls, code.replayTable());
-    this.#later = code;
+    if (this.#lazyCode === null) Object.assign(this.calls, code.replayTable());
+    this.#lazyCode = code;
   }
 
   /** Delays a response until the state that it reports is stored. Ordinary frames report nothing, so they are not delayed. */
   async finish(call: string, value: unknown): Promise<unknown> {
-    const tells = call === 'pump' ? value !== NOT_ENDED : call in this.#lab;
-    if (!tells || (call === 'export' && this.#stuck !== null)) return value;
+    const reportsState = call === 'pump' ? value !== NOT_ENDED : call in this.#lab;
+    if (!reportsState || (call === 'export' && this.#stuck !== null)) return value;
     if (STORES_NOTHING.has(call) && isStorageRefusing(this.#cluster.state)) return value;
     try {
       await this.#cluster.sent();
@@ -202,7 +204,7 @@ class ConductorService {
     const cluster = this.#cluster;
     return {
       begin: (request) =>
-        this.#inTurn(() => {
+        this.#enqueue(() => {
           cluster.spawn = request.host === 'one' ? null : this.#spawn;
           if (request.host === 'workers') cluster.mayGather = false;
           cluster.set({ host: cluster.spawn === null ? 'one' : 'workers' });
@@ -210,7 +212,8 @@ class ConductorService {
           return this.#open(request);
         }),
       chooseEdition: (text) => this.#chooseEdition(text),
-      'playground.rejoin': () => this.#inPlace(async () => void (await this.#follower?.join())),
+      'playground.rejoin': () =>
+        this.#enqueueSwitch(async () => void (await this.#follower?.join())),
       'playground.pause': async (on) =>
         (await this.#follower?.order({ type: 'pause', on })) ?? noCluster()['playground.pause'],
       'playground.hold': (on) => this.#follower?.hold(on),
@@ -229,27 +232,28 @@ class ConductorService {
       list: () =>
         cluster.state.phase.name === 'rerunning'
           ? switcher.list()
-          : this.#inTurn(() => switcher.list()),
-      create: (plan) => this.#inPlace(() => switcher.create(plan)),
-      open: (id) => this.#inPlace(() => switcher.open(id)),
+          : this.#enqueue(() => switcher.list()),
+      create: (plan) => this.#enqueueSwitch(() => switcher.create(plan)),
+      open: (id) => this.#enqueueSwitch(() => switcher.open(id)),
       switchCluster: (target) =>
-        this.#inPlace(() => {
+        this.#enqueueSwitch(() => {
           if (typeof target === 'string') return switcher.open(target, true);
           return target ? switcher.openTraffic(target) : switcher.leaveTraffic();
         }),
-      rename: (id, name) => this.#inTurn(() => switcher.rename(id, name)),
-      remove: (id) => this.#inTurn(() => switcher.remove(id)),
-      undoRemove: () => this.#inTurn(() => switcher.undoRemove()),
-      forgetDeleted: () => this.#inTurn(() => switcher.forgetDeleted()),
-      startOver: (filled) => this.#inTurn(() => switcher.startOver(filled)),
-      undoStartOver: () => this.#inTurn(() => switcher.undoStartOver()),
-      history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
-      removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
-      dump: () => this.#inTurn(() => switcher.dump()),
-      ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
+      rename: (id, name) => this.#enqueue(() => switcher.rename(id, name)),
+      remove: (id) => this.#enqueue(() => switcher.remove(id)),
+      undoRemove: () => this.#enqueue(() => switcher.undoRemove()),
+      forgetDeleted: () => this.#enqueue(() => switcher.forgetDeleted()),
+      startOver: (filled) => this.#enqueue(() => switcher.startOver(filled)),
+      undoStartOver: () => this.#enqueue(() => switcher.undoStartOver()),
+      history: (id, key) => this.#enqueue(() => switcher.history(id, key)),
+      removeHistory: (id, key) => this.#enqueue(() => switcher.removeHistory(id, key)),
+      dump: () => this.#enqueue(() => switcher.dump()),
+      ...historyCalls(noCluster, (work, fallback) => this.#withHistories(work, fallback)),
       fence: () => switcher.histories.loaded?.fence(),
       inside: (asked, cut) =>
-        cluster.running && must(this.#later, 'the inspector').inside(cluster.running, asked, cut),
+        cluster.running &&
+        must(this.#lazyCode, 'the inspector').inside(cluster.running, asked, cut),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
     };
@@ -258,7 +262,7 @@ class ConductorService {
   #labCalls() {
     return {
       give: (command, mark, allowance) =>
-        this.#onLab(
+        this.#withLab(
           async ({ lab }) =>
             issueResultOf(await advisingWithin(allowance, () => lab.give(command, { mark }))),
           noCluster().give,
@@ -266,7 +270,7 @@ class ConductorService {
       'program.start': (id, call) => this.#startCall(id, call),
       'program.move': () => this.#moveForProgram(),
       run: (line, allowance) =>
-        this.#onLab(
+        this.#withLab(
           (running) =>
             advisingWithin(allowance, () =>
               running.lab.waits.finish(() => this.#beginLine(running, line, allowance)),
@@ -274,12 +278,12 @@ class ConductorService {
           noCluster().run,
         ),
       runSetup: (line, isOpening) =>
-        this.#onLab(async ({ lab }) => {
+        this.#withLab(async ({ lab }) => {
           const { runSetupLine } = await import('./lazy-code.ts');
           return runSetupLine(lab, line, isOpening);
         }, noCluster().run),
       until: (expression, options) =>
-        this.#onLab(({ lab }) => lab.until(expression, options), noCluster().until),
+        this.#withLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),
       hurry: () => this.#hurry(),
       evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
@@ -303,13 +307,10 @@ class ConductorService {
   }
 
   #beginLine(running: ActiveCluster, line: unknown, allowance?: Allowance) {
-    return must(this.#later, 'the console').beginOn(running, line, allowance);
+    return must(this.#lazyCode, 'the console').beginOn(running, line, allowance);
   }
 
-  /**
-   * Tracks pending `window.lab` calls. It outlives a cluster, because their results must be delivered after the cluster
-   * closes.
-   */
+  /** Tracks pending `window.lab` calls. It outlives a cluster, because results must still be delivered after it closes. */
   get #program(): ProgramCalls {
     return (this.#programCalls ??= new this.#deferred.ProgramCalls());
   }
@@ -318,7 +319,7 @@ class ConductorService {
     // Handle `step` separately, because it is the only call that continues a recording's playback instead of ending it.
     if (call.type === 'step' && this.#cluster.running?.playback)
       return { ok: true, ended: [{ id, type: 'step', answer: await this.#step() }] };
-    return this.#onLab(
+    return this.#withLab(
       (running) =>
         this.#program.start(running.lab, id, call, (line) => this.#beginLine(running, line)),
       noCluster()['program.start'],
@@ -326,12 +327,12 @@ class ConductorService {
   }
 
   async #moveForProgram(): Promise<ProgramProgress> {
-    await this.#turn;
+    await this.#lastTask;
     if (this.#program.hasNews) return this.#program.news();
     const lost = noCluster()['program.move'];
     // The script expects a pending wait. If there is none, it must have been lost when the previous thread crashed.
     if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
-    return this.#onLab(({ lab }) => this.#program.move(lab), lost);
+    return this.#withLab(({ lab }) => this.#program.move(lab), lost);
   }
 
   /** The running cluster, if it is waiting for the browser's storage. */
@@ -340,10 +341,7 @@ class ConductorService {
     return isStuck(state) ? running : null;
   }
 
-  /**
-   * Exports the recording without waiting for storage. If storage is stuck, a command may be half done, so the hash is
-   * omitted.
-   */
+  /** Exports the recording without waiting for storage. If that is stuck, a command may be half done, so omit the hash. */
   async #export(): Promise<string> {
     const recording = this.#stuck?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
@@ -351,15 +349,16 @@ class ConductorService {
 
   /** Waits for a cluster that is being opened, unless storage is rejecting writes, in which case the wait might never end. */
   async #opened(): Promise<ActiveCluster> {
-    if (this.#cluster.running === null || !isStorageRefusing(this.#cluster.state)) await this.#turn;
+    if (this.#cluster.running === null || !isStorageRefusing(this.#cluster.state))
+      await this.#lastTask;
     const { running } = this.#cluster;
     assert(running !== null, 'No cluster is running on this page.');
     return running;
   }
 
   /** Runs `work` after all earlier queued work. An unexpected error puts the page into the `failed` phase. */
-  #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
-    return this.#queue(async () => {
+  #enqueue<T>(work: () => Promise<T> | T): Promise<T> {
+    return this.#serialize(async () => {
       const result = await work();
       await this.#showHistories();
       await this.#switcher.refresh();
@@ -367,21 +366,20 @@ class ConductorService {
     });
   }
 
-  #queue<T>(work: () => Promise<T>): Promise<T> {
+  #serialize<T>(work: () => Promise<T>): Promise<T> {
     const switcher = this.#switcher;
-    const turn = this.#turn.then(async () => {
+    const turn = this.#lastTask.then(async () => {
       try {
         await switcher.recover();
         return await work();
       } catch (error) {
-        // Keep the in-memory cluster after a storage loss. It may be the only copy, and the next queued task will save
-        // it.
+        // Keep the in-memory cluster after a storage loss. It may be the only copy, and the next task will save it.
         if (await switcher.isInterrupted()) throw error;
         await switcher.refresh();
-        throw this.#failed(error);
+        throw this.#fail(error);
       }
     });
-    this.#turn = turn.catch(() => undefined);
+    this.#lastTask = turn.catch(() => undefined);
     return turn;
   }
 
@@ -395,21 +393,21 @@ class ConductorService {
    * Queues work on the histories, during which frames do not advance time. The response does not wait for a new history's
    * disks to be written, but the next call does.
    */
-  #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
-    const turn = this.#queue(async () => {
+  #withHistories<T>(work: (histories: ClusterHistories) => Promise<T>, fallback: T): Promise<T> {
+    const turn = this.#serialize(async () => {
       const histories = this.#switcher.histories.loaded;
-      this.#waiting += 1;
+      this.#activeCalls += 1;
       try {
-        return histories === null ? otherwise : await work(histories);
+        return histories === null ? fallback : await work(histories);
       } catch (error) {
-        if (error instanceof LogRefused) return otherwise;
+        if (error instanceof LogRefused) return fallback;
         throw error;
       } finally {
-        this.#waiting -= 1;
+        this.#activeCalls -= 1;
       }
     });
     // Refresh the history list in the background. A failure is shown through the page's `phase`.
-    this.#inTurn(async () => {
+    this.#enqueue(async () => {
       await this.#showHistories();
       await this.#switcher.histories.loaded?.settled();
     }).catch(() => undefined);
@@ -417,12 +415,12 @@ class ConductorService {
   }
 
   /** Queues work that opens another cluster, and abandons any replay in progress. */
-  #inPlace<T>(work: () => Promise<T>): Promise<T> {
+  #enqueueSwitch<T>(work: () => Promise<T>): Promise<T> {
     this.#cluster.endRerun('other');
-    return this.#inTurn(work);
+    return this.#enqueue(work);
   }
 
-  #failed(error: unknown): unknown {
+  #fail(error: unknown): unknown {
     this.#cluster.abandon();
     const why = isQuotaExceeded(error) ? 'storage-full' : 'bug';
     this.#cluster.set({ phase: { name: 'failed', why, reason: reasonOf(error) } });
@@ -430,12 +428,12 @@ class ConductorService {
   }
 
   /** Runs a user's request once the cluster is open. Any playback ends, because the user has taken control. */
-  async #onLab<T>(work: (running: ActiveCluster) => Promise<T>, otherwise: T): Promise<T> {
-    await this.#turn;
+  async #withLab<T>(work: (running: ActiveCluster) => Promise<T>, fallback: T): Promise<T> {
+    await this.#lastTask;
     const { running } = this.#cluster;
-    if (running === null) return otherwise;
+    if (running === null) return fallback;
     goLive(running);
-    this.#waiting += 1;
+    this.#activeCalls += 1;
     setAdvancing(running, true);
     try {
       const answer = await work(running);
@@ -443,11 +441,11 @@ class ConductorService {
       this.#flush(running);
       return answer;
     } catch (error) {
-      if (error instanceof LogRefused) return otherwise;
-      throw (await this.#switcher.isInterrupted()) ? error : this.#failed(error);
+      if (error instanceof LogRefused) return fallback;
+      throw (await this.#switcher.isInterrupted()) ? error : this.#fail(error);
     } finally {
       setAdvancing(running, false);
-      this.#waiting -= 1;
+      this.#activeCalls -= 1;
     }
   }
 
@@ -456,7 +454,7 @@ class ConductorService {
     expression: string,
     { within }: { readonly within?: number | string } = {},
   ): Promise<UntilAnswer> {
-    await this.#turn;
+    await this.#lastTask;
     const { running } = this.#cluster;
     if (running === null) return noCluster().reach;
     const { lab } = running;
@@ -476,7 +474,7 @@ class ConductorService {
     if (running === null || running.shown === null) return;
     const { shown } = running;
     running.shown = null;
-    await this.#onLab(() => shown.hurry(), undefined);
+    await this.#withLab(() => shown.hurry(), undefined);
   }
 
   /** Sends the page all pending records, so that they arrive before the call's response. */
@@ -488,7 +486,7 @@ class ConductorService {
 
   async #pump(stretch: FrameStep | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
-    if (running === null || this.#waiting > 0 || running.lab.waits.ownsTime) return NOT_ENDED;
+    if (running === null || this.#activeCalls > 0 || running.lab.waits.ownsTime) return NOT_ENDED;
     if (this.#follower?.follows === true) return this.#follow(this.#follower);
     const { lab, underWay, judging } = running;
     const { violations } = judging;
@@ -508,11 +506,10 @@ class ConductorService {
       lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
-      // On a new violation, avoid the `NOT_ENDED` fast path, so that the page learns of it before requesting another
-      // frame.
+      // On a new violation, skip the `NOT_ENDED` fast path, so the page learns of it before requesting another frame.
       return ended || judging.violations !== violations ? { ended } : NOT_ENDED;
     } catch (error) {
-      await this.#stumbled(running, error);
+      await this.#handleAdvanceError(running, error);
       return { ended: true };
     } finally {
       setAdvancing(running, false);
@@ -523,7 +520,7 @@ class ConductorService {
     try {
       return { ended: await follower.frame() };
     } catch (error) {
-      throw this.#failed(error);
+      throw this.#fail(error);
     }
   }
 
@@ -540,7 +537,7 @@ class ConductorService {
       this.#flush(running);
       return { moved, at: lab.now() };
     } catch (error) {
-      await this.#stumbled(running, error);
+      await this.#handleAdvanceError(running, error);
       return { moved: false, at: 0 };
     }
   }
@@ -549,10 +546,10 @@ class ConductorService {
    * Handles an error thrown while time was advancing. During playback the recording may be at fault, so this reopens the
    * previous cluster instead of failing.
    */
-  async #stumbled({ playback }: ActiveCluster, error: unknown): Promise<void> {
+  async #handleAdvanceError({ playback }: ActiveCluster, error: unknown): Promise<void> {
     if (error instanceof LogRefused) return;
-    if (playback === null) throw this.#failed(error);
-    await this.#inTurn(() => this.#switcher.leaveFollowed(error));
+    if (playback === null) throw this.#fail(error);
+    await this.#enqueue(() => this.#switcher.leaveFollowed(error));
   }
 
   #chooseEdition(text: string | null): number {
@@ -570,7 +567,7 @@ class ConductorService {
     const read =
       request.link === null ? null : (await this.#cluster.loadDeferred()).readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
-    if (request.feed !== undefined) await this.#meet(request.feed, request);
+    if (request.feed !== undefined) await this.#joinPlayground(request.feed, request);
     if (problem !== null) this.#cluster.notice({ kind: 'link-refused', reason: problem });
     if (read === null) return { linked: false };
     const refused = read.ok ? done : read;
@@ -579,7 +576,7 @@ class ConductorService {
   }
 
   /** Follows the playground, unless the URL has opened something else. If there is no playground, starts a cluster in memory. */
-  async #meet(feed: string, { first }: OpenRequest): Promise<void> {
+  async #joinPlayground(feed: string, { first }: OpenRequest): Promise<void> {
     const switcher = this.#switcher;
     const { PlaygroundFollower } = await import('./playground-follower.ts');
     const follower = new PlaygroundFollower({
@@ -587,7 +584,7 @@ class ConductorService {
       connect: () => this.#connect(feed),
       open: (recording) =>
         switcher.openRecording({ recording, hash: null }, 'beginning', 'Playground'),
-      inTurn: (work) => this.#inTurn(work),
+      inTurn: (work) => this.#enqueue(work),
     });
     this.#follower = follower;
     if (this.#cluster.state.phase.name !== 'starting') follower.leave('private');
@@ -596,7 +593,9 @@ class ConductorService {
 
   async #openLink(link: string): Promise<Done> {
     const read = this.#deferred.readLink(link);
-    const done = read.ok ? await this.#inPlace(() => this.#switcher.openMoment(read.moment)) : read;
+    const done = read.ok
+      ? await this.#enqueueSwitch(() => this.#switcher.openMoment(read.moment))
+      : read;
     if (!done.ok) this.#cluster.notice({ kind: 'link-refused', reason: done.reason });
     return done.ok ? { ok: true } : done;
   }
@@ -604,7 +603,7 @@ class ConductorService {
   async #import(recording: unknown, from: 'end' | 'beginning'): Promise<ImportAnswer> {
     const read = readRecording(recording);
     if (!read.ok) return read;
-    return this.#inPlace(() => this.#switcher.openRecording(read, from));
+    return this.#enqueueSwitch(() => this.#switcher.openRecording(read, from));
   }
 
   /** Terminates a node's worker. If the nodes share this thread, they are first moved to their own workers. */

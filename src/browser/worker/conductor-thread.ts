@@ -66,15 +66,15 @@ function startInThisThread(): ConductorThread {
 }
 
 function endOf(worker: Worker, lock: string): Promise<string> {
-  return new Promise((ended) => {
-    worker.addEventListener('error', ({ message }) => ended(message));
+  return new Promise((resolve) => {
+    worker.addEventListener('error', ({ message }) => resolve(message));
     const watch = async (): Promise<void> => {
       const locks = browserLocks();
       if (!(await locks.held()).has(lock)) return;
       const release = await locks.hold(lock);
       release();
       // Untranslated: it is only used in bug reports.
-      ended('The cluster’s thread ended without an error message.');
+      resolve('The cluster’s thread ended without an error message.');
     };
     // If the browser has no Web Locks, a crash can only be detected through an error event.
     watch().catch(() => undefined);

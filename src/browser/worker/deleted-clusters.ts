@@ -22,7 +22,7 @@ export async function discardUnstarted(list: ClusterList, locks: ClusterLocks): 
 /** Removes the databases of the most recently deleted cluster, which can then no longer be restored. */
 export async function purgeDeleted(list: ClusterList | null): Promise<void> {
   const entry = await list?.deleted();
-  if (entry === null || entry === undefined) return;
+  if (!entry) return;
   await deleteUnder(`loom/${entry.id}/`);
   await list?.forgetDeleted();
 }

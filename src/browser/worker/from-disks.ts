@@ -89,12 +89,12 @@ export async function startFromDisks(
 
 /** Drops invalid settings, because another version of Loom may have accepted some that this one rejects. */
 function validSettings(changes: SettingChanges): SettingChanges {
-  let taken: SettingChanges = {};
+  let valid: SettingChanges = {};
   for (const [name, value] of Object.entries(changes)) {
-    const more = { ...taken, [name]: value };
-    if (settingsProblem(more) === null) taken = more;
+    const candidate = { ...valid, [name]: value };
+    if (settingsProblem(candidate) === null) valid = candidate;
   }
-  return taken;
+  return valid;
 }
 
 /** Collects the rows of all PD members, because any one member may lag. */

@@ -19,8 +19,8 @@ function withInspector({ lab, savepoints }: Live): Live['lab'] {
   return lab;
 }
 
-export const inside = (live: Live, asked: ReplicaQuery, cut: Cut): Promise<ReplicaDisk> =>
-  lookInside(withInspector(live), asked, cut);
+export const inside = (live: Live, query: ReplicaQuery, cut: Cut): Promise<ReplicaDisk> =>
+  lookInside(withInspector(live), query, cut);
 
 /** Starts running a console line. It sets up the disk inspector first, in case the line is the `inside` console command. */
 export const beginOn = (

@@ -31,20 +31,20 @@ export class Judging {
     this.#newMonitor = newMonitor;
   }
 
-  get #bench(): InvariantMonitor | null {
+  get #loadedMonitor(): InvariantMonitor | null {
     return (this.#monitor ??= this.#newMonitor());
   }
 
   /** Returns the current state in a form that survives a structured clone. */
   save() {
     const { violations } = this;
-    const bench = this.#bench?.save() ?? null;
+    const bench = this.#loadedMonitor?.save() ?? null;
     return { bench, unjudged: this.#unjudged, broken: [...this.#broken], violations };
   }
 
   /** Restores a saved state. Call this only before any records have been checked. */
   load({ bench, unjudged, broken, violations }: ReturnType<Judging['save']>): void {
-    if (bench !== null) must(this.#bench, 'the judges').load(bench);
+    if (bench !== null) must(this.#loadedMonitor, 'the judges').load(bench);
     this.#unjudged = [...unjudged];
     for (const rule of broken) this.#broken.add(rule);
     this.#violations = violations;
@@ -62,7 +62,7 @@ export class Judging {
 
   /** Whether the simulation must pause until the invariant checkers' code has loaded. */
   get needsJudges(): boolean {
-    return this.#bench === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
+    return this.#loadedMonitor === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
   }
 
   /**
@@ -87,17 +87,18 @@ export class Judging {
     const found = this.#observe(records);
     if (found.length === 0) return false;
     const known = kept();
-    const objections = found.map((violation) => {
-      return { violation, witnesses: witnessesOf(violation, known) };
-    });
-    this.#violations = [...this.#violations, ...objections];
+    const proven = found.map((violation) => ({
+      violation,
+      witnesses: witnessesOf(violation, known),
+    }));
+    this.#violations = [...this.#violations, ...proven];
     return true;
   }
 
   #observe(records: readonly JournalRecord[]): Violation[] {
-    const bench = this.#bench;
-    if (bench !== null && this.#unjudged.length === 0) return bench.observe(records);
+    const monitor = this.#loadedMonitor;
+    if (monitor !== null && this.#unjudged.length === 0) return monitor.observe(records);
     for (const record of records) this.#unjudged.push(record);
-    return bench?.observe(this.#unjudged.splice(0)) ?? [];
+    return monitor?.observe(this.#unjudged.splice(0)) ?? [];
   }
 }

@@ -85,7 +85,7 @@ export interface LiveCluster {
   /** Moves every node to its own worker, if workers are available. */
   part(): Promise<void>;
   /** Reports that time has started or stopped advancing. If it advances almost constantly, the nodes move into one thread. */
-  moves(does: boolean): void;
+  moves(isAdvancing: boolean): void;
   /** Stops retrying writes that the browser rejects. */
   leave(): void;
   /** Handles a storage interruption. After a loss, the nodes keep running from memory. An upgrade aborts any wait in progress. */
@@ -157,7 +157,7 @@ export function live(
   const mayPart = environment.spawn !== null;
   const placement = new HostPlacement({ hosts, log, mayGather, mayPart, isHeavy, wallMs });
   const checkpoints = checkpointsOf(home, environment, { log, last: records });
-  const ahead = new WriteAhead({
+  const writeAhead = new WriteAhead({
     session,
     generation: entry.generation,
     stored: stored.length,
@@ -169,7 +169,7 @@ export function live(
     onRecords: environment.onRecords,
     beforeCommand: async (timed: TimedCommand, index: number): Promise<void> => {
       commands[index] = timed;
-      if (!isReplaying) await ahead.command(timed, index);
+      if (!isReplaying) await writeAhead.command(timed, index);
     },
     betweenWindows: (conductor: Conductor) => {
       if (opening) return null;
@@ -183,12 +183,12 @@ export function live(
     },
   };
   /** Ends the replay. Commands so far are already stored, and later ones are new. */
-  const goOn = (done: readonly TimedCommand[]): void => {
+  const endReplay = (done: readonly TimedCommand[]): void => {
     commands.length = done.length;
     isReplaying = false;
   };
   /** Caches disk images that were just written or verified, so that they need not be read again. */
-  const knowDisks = (disks: NamedDisks): void => {
+  const cacheDisks = (disks: NamedDisks): void => {
     for (const [name, image] of disks) log.known.set(name, image);
   };
   const stop = async (): Promise<void> => {
@@ -208,16 +208,16 @@ export function live(
       conductor,
       hosts,
       settle,
-      noteClock: (now) => ahead.clock(() => conductor.stand, wallMs(), now),
+      noteClock: (now) => writeAhead.clock(() => conductor.stand, wallMs(), now),
       checkpoint: () => checkpoints.note(conductor),
       part: () => placement.part(conductor),
-      moves: (does) => placement.moves(does),
+      moves: (isAdvancing) => placement.moves(isAdvancing),
       leave: () => log.leave(),
       interrupt,
       stop,
     };
   };
-  return { hosts, options, goOn, knowDisks, start, stop };
+  return { hosts, options, endReplay, cacheDisks, start, stop };
 }
 
 /** Runs a start function. If it fails, stops the nodes that it has already started. */
@@ -394,8 +394,8 @@ export async function resumeStored(
   const commands = [...conductor.commands];
   const saved = await conductor.save();
   const parts = live(home, environment, commands);
-  parts.goOn(commands);
-  parts.knowDisks(disks);
+  parts.endReplay(commands);
+  parts.cacheDisks(disks);
   return starting(parts, () =>
     Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
   );

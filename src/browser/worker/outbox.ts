@@ -6,14 +6,14 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { ConductorEvent } from '../protocol/protocol.ts';
 
-const EVERY_MS = 66;
+const BATCH_MS = 66;
 /** The maximum batch size, which keeps each message quick for the page to process. */
 const MAX_BATCH = 5000;
 /** The simulation pauses when this many records are unacknowledged. Otherwise gigabytes of them could pile up. */
 const UNREAD_MAX = 40_000;
 
 export class RecordOutbox {
-  readonly #post: (news: ConductorEvent) => void;
+  readonly #post: (event: ConductorEvent) => void;
   readonly #wallMs: () => number;
   #batch: JournalRecord[] = [];
   #reached: Micros | null = null;
@@ -29,14 +29,14 @@ export class RecordOutbox {
   readonly #waiting = new Set<ConductorEvent>();
   #unread = 0;
   /** Backpressure applies only after the page has acknowledged records at least once. */
-  #reports = false;
+  #hasAcknowledged = false;
   /** Callbacks that resume the simulation once the page has caught up. */
-  readonly #held: (() => void)[] = [];
+  readonly #onCaughtUp: (() => void)[] = [];
 
-  constructor(post: (news: ConductorEvent) => void, wallMs: () => number) {
-    this.#post = (news) => {
-      if (news.news === 'records') this.#unread += news.batch.length;
-      post(news);
+  constructor(post: (event: ConductorEvent) => void, wallMs: () => number) {
+    this.#post = (event) => {
+      if (event.news === 'records') this.#unread += event.batch.length;
+      post(event);
     };
     this.#wallMs = wallMs;
   }
@@ -58,15 +58,15 @@ export class RecordOutbox {
 
   /** Handles the page's acknowledgment of `count` more records. */
   heard(count: number): void {
-    this.#reports = true;
+    this.#hasAcknowledged = true;
     this.#unread -= count;
-    if (this.#unread <= UNREAD_MAX) for (const goOn of this.#held.splice(0)) goOn();
+    if (this.#unread <= UNREAD_MAX) for (const resume of this.#onCaughtUp.splice(0)) resume();
   }
 
   /** Resolves once the page has caught up enough. Returns null if it already has. */
   room(): Promise<void> | null {
-    if (!this.#reports || this.#unread <= UNREAD_MAX) return null;
-    return new Promise((goOn) => void this.#held.push(goOn));
+    if (!this.#hasAcknowledged || this.#unread <= UNREAD_MAX) return null;
+    return new Promise((resume) => void this.#onCaughtUp.push(resume));
   }
 
   /** Adds records to the batch. With `waitsForEnd`, they are held until the call ends or the batch is full. */
@@ -74,7 +74,7 @@ export class RecordOutbox {
     const now = this.#wallMs();
     if (this.#batch.length === 0) this.#begunMs = now;
     for (const record of records) this.#batch.push(record);
-    const late = !waitsForEnd && now - this.#begunMs >= EVERY_MS;
+    const late = !waitsForEnd && now - this.#begunMs >= BATCH_MS;
     const last = this.#batch.at(-1);
     if (last === undefined || (!late && this.#batch.length < MAX_BATCH)) return;
     this.#send(last.at, true);
@@ -91,19 +91,19 @@ export class RecordOutbox {
     this.#reached = Math.max(reached, this.#reached ?? 0);
     this.#batch = [];
     this.#rushes = rushes;
-    const news: ConductorEvent = { news: 'records', batch, reached: this.#reached, rushes };
+    const event: ConductorEvent = { news: 'records', batch, reached: this.#reached, rushes };
     const settled = this.settle();
-    if (settled === null && this.sent === null) return this.#post(news);
+    if (settled === null && this.sent === null) return this.#post(event);
     const sent = Promise.all([this.sent, settled]).then(
       () => {
         // Skip the batch if there has been a reset, because it belongs to the previous history.
-        if (this.#waiting.delete(news)) this.#post(news);
+        if (this.#waiting.delete(event)) this.#post(event);
         if (this.sent === sent) this.sent = null;
       },
       // Drop the batch if storing it failed, because the page must never see records that were not stored.
       () => undefined,
     );
-    this.#waiting.add(news);
+    this.#waiting.add(event);
     this.sent = sent;
   }
 }

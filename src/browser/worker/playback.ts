@@ -25,8 +25,7 @@ export class Playback {
   readonly #dropped: DroppedCommand[] = [];
   /** False once the replay has failed to arrive at a recorded position exactly. */
   #fits = true;
-  /** The index of the next command to issue. */
-  #given = 0;
+  #nextIndex = 0;
 
   constructor(conductor: Conductor, recording: Played, onEnd?: OnEnd) {
     this.#conductor = conductor;
@@ -46,7 +45,7 @@ export class Playback {
       if (next === null) return true;
       if (next.at > to) break;
       await this.#conductor.advanceBefore(keyAt(next));
-      await this.#take(next);
+      await this.#issue(next);
     }
     await this.#conductor.advance(to);
     return false;
@@ -63,24 +62,25 @@ export class Playback {
     if (next === null) return true;
     const input = this.#conductor.nextKey();
     if (input !== null && isBefore(input, keyAt(next))) await this.#conductor.step();
-    else await this.#take(next);
+    else await this.#issue(next);
     return this.#next() === null;
   }
 
   #next(): HistoryPosition | null {
     const { commands, end } = this.#recording;
-    return this.#given > commands.length ? null : (commands[this.#given] ?? end);
+    return this.#nextIndex > commands.length ? null : (commands[this.#nextIndex] ?? end);
   }
 
   /** Issues the next command, or ends the playback. Every input before it has already run. */
-  async #take(place: HistoryPosition): Promise<void> {
+  async #issue(position: HistoryPosition): Promise<void> {
     const conductor = this.#conductor;
-    if (!arriveAt(conductor, place)) this.#fits = false;
-    const index = this.#given++;
+    if (!arriveAt(conductor, position)) this.#fits = false;
+    const index = this.#nextIndex++;
     const { command, mark } = this.#recording.commands[index] ?? {};
     if (command === undefined)
       return this.#onEnd?.({ hash: conductor.hash(), dropped: this.#dropped, fits: this.#fits });
     const result = await conductor.give(command, { mark });
-    if (!result.ok) this.#dropped.push({ index, at: place.at, command, refusal: result.refusal });
+    if (!result.ok)
+      this.#dropped.push({ index, at: position.at, command, refusal: result.refusal });
   }
 }

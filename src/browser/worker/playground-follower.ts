@@ -35,10 +35,7 @@ export interface FollowerOptions {
   readonly inTurn: (work: () => Promise<void>) => Promise<void>;
 }
 
-/**
- * While the user views the past, the local copy advances by at most this many records, so that the page does not drop the
- * ones on screen.
- */
+/** While the user views the past, the copy advances by at most this many records, so the page keeps those on screen. */
 const HELD_RECORDS = 20_000;
 /** The replay time budget per frame. */
 const BUDGET_MS = 200;
@@ -68,7 +65,7 @@ export class PlaygroundFollower implements Upstream {
   /** The journal's length when the user began to view the past, or null otherwise. */
   #heldAt: number | null = null;
   /** The id of the last request sent to the playground. `#answers` is keyed by these ids. */
-  #orders = 0;
+  #lastRequestId = 0;
   readonly #answers = new Map<number, (answered: Answered | null) => void>();
   /** Callbacks waiting for the next message. */
   readonly #waiting: (() => void)[] = [];
@@ -87,12 +84,12 @@ export class PlaygroundFollower implements Upstream {
     this.#set({ isClosed: false });
     socket.addEventListener('open', () => this.#send({ type: 'next' }));
     socket.addEventListener('message', ({ data }: MessageEvent<string>) => {
-      if (this.#socket === socket) this.#hear(JSON.parse(data) as FromPlayground);
+      if (this.#socket === socket) this.#receive(JSON.parse(data) as FromPlayground);
     });
     // Ignore `error` events, because a `close` event always follows.
     socket.addEventListener('error', () => undefined);
     socket.addEventListener('close', () => this.#socket === socket && this.#disconnect());
-    while (this.#socket === socket && this.#queue.length === 0) await this.#news();
+    while (this.#socket === socket && this.#queue.length === 0) await this.#nextMessage();
     const first = this.#queue.shift();
     if (first?.type === 'history') await this.#begin(first, null);
     else this.leave(wasFollowing ? 'ended' : 'absent');
@@ -115,13 +112,13 @@ export class PlaygroundFollower implements Upstream {
 
   /** Replays received commands for up to one frame. Returns true if the connection has ended or the local copy has diverged. */
   async frame(): Promise<boolean> {
-    await this.#alone(() => this.#replay(this.#heldAt));
+    await this.#serialize(() => this.#replay(this.#heldAt));
     return this.#state.link === 'ended' || this.#state.link === 'differs';
   }
 
   async more(): Promise<void> {
-    if (this.#queue.length === 0 && this.#socket !== null) await this.#news();
-    await this.#alone(() => this.#replay(null));
+    if (this.#queue.length === 0 && this.#socket !== null) await this.#nextMessage();
+    await this.#serialize(() => this.#replay(null));
   }
 
   give(command: Command): Promise<RunAnswer> {
@@ -138,7 +135,7 @@ export class PlaygroundFollower implements Upstream {
     const at = copy?.lab.now() ?? 0;
     const refused = (kind: RefusalKind, reason: string): RunAnswer =>
       lineRefused({ kind, reason }, at);
-    const message = { type: 'order', id: ++this.#orders, order } as const;
+    const message = { type: 'order', id: ++this.#lastRequestId, order } as const;
     if (new Blob([JSON.stringify(message)]).size > TAB_MESSAGE_MAX)
       return refused(
         'value-too-large',
@@ -154,13 +151,14 @@ export class PlaygroundFollower implements Upstream {
         'disconnected',
         t('The connection to the playground ended before it answered.'),
       );
-    const lacks = (): boolean => copy !== null && copy.lab.conductor.records < answered.records;
-    while (answered.answer.ok && this.follows && this.#copy === copy && lacks()) await this.more();
+    const isBehind = (): boolean => copy !== null && copy.lab.conductor.records < answered.records;
+    while (answered.answer.ok && this.follows && this.#copy === copy && isBehind())
+      await this.more();
     return answered.answer;
   }
 
   /** Serializes replay work, which both animation frames and pending commands can trigger. */
-  #alone(work: () => Promise<void>): Promise<void> {
+  #serialize(work: () => Promise<void>): Promise<void> {
     const turn = this.#turn.then(work);
     this.#turn = turn.catch(() => undefined);
     return turn;
@@ -197,9 +195,9 @@ export class PlaygroundFollower implements Upstream {
     if (this.#playback === null) {
       // Request the next part now, so that it arrives while this one is being replayed.
       this.#send({ type: 'next' });
-      this.#playback = new Playback(conductor, stretch, (fitted) => {
-        const isSame = fitted.hash === (stretch.hash ?? fitted.hash);
-        if (!isSame || !fitted.fits || fitted.dropped.length > 0) this.leave('differs');
+      this.#playback = new Playback(conductor, stretch, (check) => {
+        const isSame = check.hash === (stretch.hash ?? check.hash);
+        if (!isSame || !check.fits || check.dropped.length > 0) this.leave('differs');
         return Promise.resolve();
       });
     }
@@ -232,7 +230,7 @@ export class PlaygroundFollower implements Upstream {
     this.#set({ link: 'following', rolledOver });
   }
 
-  #hear(message: FromPlayground): void {
+  #receive(message: FromPlayground): void {
     if (message.type === 'status') this.#set({ ...message.status, mayCommand: message.mayCommand });
     else if (message.type === 'answer') {
       this.#answers.get(message.id)?.(message);
@@ -241,12 +239,12 @@ export class PlaygroundFollower implements Upstream {
     this.wake();
   }
 
-  #news(): Promise<void> {
-    return new Promise((heard) => void this.#waiting.push(heard));
+  #nextMessage(): Promise<void> {
+    return new Promise((resolve) => void this.#waiting.push(resolve));
   }
 
   wake(): void {
-    for (const heard of this.#waiting.splice(0)) heard();
+    for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
   #send(message: FromTab): void {

@@ -92,28 +92,28 @@ export async function restartCluster(
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) environment.onBase(recording.base);
   return starting(parts, async () => {
-    let saving: ReturnType<typeof savepointHook> | null = null;
+    let takeSavepoint: ReturnType<typeof savepointHook> | null = null;
     const betweenWindows = (conductor: Conductor) =>
-      (saving ?? parts.options.betweenWindows)(conductor);
+      (takeSavepoint ?? parts.options.betweenWindows)(conductor);
     const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
     const conductor = await (checkpoint === null
       ? Conductor.start(options)
-      : resume(checkpoint, { recording, options, followers: environment.followers }));
+      : resume(checkpoint, recording, options, environment.followers));
     const from = conductor.now;
     if (checkpoint !== null) environment.savepoints.add(from, checkpoint);
-    saving = savepointHook(memory, environment);
+    takeSavepoint = savepointHook(memory, environment);
     const onProgress = (done: { at: Micros }): Promise<void> =>
       environment.onProgress('own', Math.min(done.at, at) - from, at - from);
     await replayOn(conductor, recording, { until, onProgress });
-    saving = null;
+    takeSavepoint = null;
     conductor.moveTo(at);
-    parts.goOn(conductor.recording().commands);
+    parts.endReplay(conductor.recording().commands);
     const destroyed = lostDisksOf(disks).length > 0 ? expendableStores(disks, memory.images()) : [];
     for (const node of destroyed) await conductor.give({ type: 'destroy', node });
     const swap = async (): Promise<Hosts> => {
       const images = memory.images();
       const restored = await repairDisks(disks, images, checkpoint === null && left === undefined);
-      parts.knowDisks(disksByName(home, conductor, images));
+      parts.cacheDisks(disksByName(home, conductor, images));
       environment.onMended({ destroyed, restored });
       return parts.hosts;
     };
@@ -130,13 +130,11 @@ export async function restartCluster(
 
 /** Restores the conductor and the journal readers from a checkpoint. */
 function resume(
-  { conductor, commands, followers: known }: Checkpoint,
-  of: {
-    readonly recording: Recording;
-    readonly options: ConductorOptions;
-    readonly followers: JournalReaders;
-  },
+  { conductor, commands, followers }: Checkpoint,
+  recording: Recording,
+  options: ConductorOptions,
+  readers: JournalReaders,
 ): Promise<Conductor> {
-  of.followers.load(known);
-  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
+  readers.load(followers);
+  return Conductor.load(options, conductor, recording.commands.slice(0, commands));
 }

@@ -43,17 +43,13 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
 export async function overwriteGeneration(
   home: StoredCluster,
   { kept, writes }: Reuse,
-  {
-    conductor,
-    historyStore,
-  }: { readonly conductor: Conductor; readonly historyStore: WithStorage },
+  { conductor, historyStore }: { conductor: Conductor; historyStore: WithStorage },
   { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
   // Unlink the old history first. Otherwise the next tab could mistake the new recording for a continuation of it.
   await reassignGeneration(historyStore, entry.generation, null);
-  // Write through the log, so that the disks are consistent even if this is interrupted and the user then skips the
-  // replay.
+  // Write through the log, so the disks stay consistent even if this is interrupted and the user skips the replay.
   const log = await replaceLog(entry, conductor.stand, writes);
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);

@@ -6,7 +6,7 @@ import { mismatchWords } from '../../projections/topics/commands/refusal-words.t
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { checkpointBefore } from '../storage/checkpoints.ts';
 import { freshPlan, type ClusterEntry, type StoredCluster } from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
@@ -49,10 +49,7 @@ export interface EngineOptions {
   readonly checkpointEvery: number;
 }
 
-/**
- * The steps that move a cluster to a new generation. The old one stays current until the new one is complete and `flip`
- * is called.
- */
+/** The steps that move a cluster to a new generation. The old one stays current until `flip` is called. */
 export interface NextGeneration {
   readonly prepare: () => Promise<StoredCluster>;
   readonly flip: () => Promise<void>;
@@ -83,8 +80,7 @@ export class RunningCluster {
   /** Where each cluster left off when the page switched away from it, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
-  /** The id of the newest notice. */
-  #notices = 0;
+  #lastNoticeId = 0;
   /** Set when the user cancels a replay, to the error that ends it. */
   #rerunEnds: RerunEnded | null = null;
   /** Resolves when an abandoned cluster's nodes have released their disks. */
@@ -117,15 +113,12 @@ export class RunningCluster {
       notice.kind === facts.kind &&
       ('node' in notice ? notice.node : null) === ('node' in facts ? facts.node : null);
     if (this.#state.notices.some(same)) return;
-    this.#notices += 1;
-    const notice = { ...facts, id: this.#notices } as Notice;
+    this.#lastNoticeId += 1;
+    const notice = { ...facts, id: this.#lastNoticeId } as Notice;
     this.set({ notices: [...this.#state.notices, notice] });
   }
 
-  /**
-   * Resolves once all records so far are stored and sent to the page, or returns null if they already are. Rejects if
-   * storing fails.
-   */
+  /** Resolves once all records so far are stored and sent to the page. Null if they already are. Rejects if storing fails. */
   sent(): Promise<unknown> | null {
     const settled = this.running?.live.settle() ?? null;
     const { sent } = this.outbox;
@@ -153,7 +146,7 @@ export class RunningCluster {
 
   /** Starts a cluster with a fresh journal by calling `start`, and makes it the open one. Errors from `start` propagate. */
   async run(
-    start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
+    start: (environment: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
     await this.loadDeferred();
@@ -162,7 +155,7 @@ export class RunningCluster {
 
   /** Like `run`, but does not wait for the invariant checkers to load. Used for the first screen's cluster. */
   async runAtOnce(
-    start: (surroundings: ClusterEnv) => Promise<LiveCluster>,
+    start: (environment: ClusterEnv) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
     const readers = this.newReaders(new Savepoints());
@@ -170,7 +163,7 @@ export class RunningCluster {
     this.#showHistory(readers);
     const live = await start(this.surroundings(readers));
     readers.lab.attach(live.conductor);
-    this.#goOn(readers, live, follow(live));
+    this.#activate(readers, live, follow(live));
   }
 
   /** Switches to a history that was replayed in the background. The caller must stop the previous one. */
@@ -181,7 +174,7 @@ export class RunningCluster {
     const { begin, records } = handOver(this.surroundings(readers).onRecords);
     this.outbox.reset(begin, shared);
     this.outbox.take(records);
-    const running = this.#goOn(readers, live, null);
+    const running = this.#activate(readers, live, null);
     this.#showHistory(readers);
     return running;
   }
@@ -192,7 +185,7 @@ export class RunningCluster {
     for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
   }
 
-  #goOn(readers: Readers, live: LiveCluster, playback: Playback | null): ActiveCluster {
+  #activate(readers: Readers, live: LiveCluster, playback: Playback | null): ActiveCluster {
     const { lab, underWay, judging, savepoints } = readers;
     const running = {
       lab,
@@ -220,7 +213,7 @@ export class RunningCluster {
   /** Creates a fresh set of journal readers, including the invariant checkers. */
   newReaders(savepoints: Savepoints): Readers {
     const { loom, build } = this.#options;
-    const reportThrottled = this.#seldom();
+    const reportThrottled = this.#throttled();
     const onLinking = async (linking: LinkProgress | null): Promise<void> => {
       if (linking !== null) return reportThrottled(() => this.set({ linking }));
       return this.set({ linking });
@@ -234,7 +227,7 @@ export class RunningCluster {
 
   /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if the user cancels it. */
   progress(quietMs = 0) {
-    const reportThrottled = this.#seldom(quietMs);
+    const reportThrottled = this.#throttled(quietMs);
     return async (done: Micros, of: Micros, whose: RerunKind = 'opened'): Promise<void> => {
       await this.outbox.room();
       await reportThrottled(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
@@ -260,7 +253,7 @@ export class RunningCluster {
       onRecords: (records) => {
         const violates = readers.take(records);
         this.outbox.take(records, readers.lab.isUnseen);
-        if (violates) this.#judged(readers);
+        if (violates) this.#reportViolation(readers);
       },
       room: () => this.outbox.room(),
       rushes: () => this.outbox.rushes,
@@ -280,13 +273,14 @@ export class RunningCluster {
       checkpointEvery,
       onProgress: (whose, done, of) => progress(done, of, whose),
       onFilling: (filling) => this.set({ filling }),
-      onDeath: (node, reason, storageFull) => this.#died(node, reason, storageFull),
+      onDeath: (node, reason, storageFull) =>
+        this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason }),
       onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
       onBehind: (isBehindOnStoring) => {
         if (isBehindOnStoring !== this.#state.isBehindOnStoring) this.set({ isBehindOnStoring });
       },
       onInterrupted: this.onInterrupted,
-      onStuck: (error) => this.#stuck(error),
+      onStuck: (error) => this.#showStuck(error),
       onMended: ({ destroyed, restored }) => {
         if (destroyed.length > 0)
           this.notice({ kind: 'disks-lost', nodes: destroyed, data: 'all' });
@@ -296,19 +290,19 @@ export class RunningCluster {
   }
 
   /** Returns a throttled progress reporter for long-running work. It also yields, so that the page's calls still get answered. */
-  #seldom(quietMs = 0): (report: () => void) => Promise<void> {
+  #throttled(quietMs = 0): (report: () => void) => Promise<void> {
     const { wallMs } = this.#options;
     let reportedMs = wallMs() + quietMs;
     return async (report) => {
       if (wallMs() - reportedMs < PROGRESS_EVERY_MS) return;
       report();
-      await new Promise((later) => setTimeout(later));
+      await new Promise((resolve) => setTimeout(resolve));
       reportedMs = wallMs();
     };
   }
 
   /** Handles an invariant violation: cancels all waits, and reports it to the page after the records that prove it. */
-  #judged({ lab, judging }: Pick<ActiveCluster, 'lab' | 'judging'>): void {
+  #reportViolation({ lab, judging }: Pick<ActiveCluster, 'lab' | 'judging'>): void {
     lab.cancel();
     this.outbox.flush(lab.world.at);
     const { violations } = judging;
@@ -319,18 +313,9 @@ export class RunningCluster {
       .catch(() => undefined);
   }
 
-  #stuck(error: unknown): void {
-    if (error !== null)
-      this.notice({
-        kind: 'nothing-stored',
-        full: isQuotaExceeded(error),
-        reason: reasonOf(error),
-      });
-    else this.dismissAll('nothing-stored');
-  }
-
-  #died(node: NodeId, reason: string, storageFull: boolean): void {
-    this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason });
+  #showStuck(error: unknown): void {
+    if (error === null) return this.dismissAll('nothing-stored');
+    this.notice({ kind: 'nothing-stored', full: isQuotaExceeded(error), reason: reasonOf(error) });
   }
 
   /** Shuts the cluster down immediately after an internal error, and sends nothing more to the page. */
@@ -401,7 +386,7 @@ export class RunningCluster {
     ]);
     const found = { stored, disks: onDisks, checkpoint };
     const ended = read.ok
-      ? await this.#again(home, found)
+      ? await this.#resumeHistory(home, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (ended === null) return;
     // Update the old history's clock to the end of its log, because that history is about to be archived.
@@ -412,7 +397,7 @@ export class RunningCluster {
     const gone = lostDisksOf(found.disks);
     if (data !== 'all' && read.ok && (await this.#fromHistory(stored, nextGeneration)))
       return this.notice({ kind: 'disks-restored', nodes: gone });
-    await this.#anew(nextGeneration, (next, environment) =>
+    await this.#startGeneration(nextGeneration, (next, environment) =>
       data === 'none'
         ? startNew(next, freshPlan(entry, this.edition), environment)
         : startFromDisks(next, { stored, disks }, environment),
@@ -423,7 +408,7 @@ export class RunningCluster {
     if (data === 'all') this.notice({ kind: 'history-begins-anew', ...ended });
   }
 
-  async #anew(
+  async #startGeneration(
     { prepare, flip }: NextGeneration,
     start: (next: StoredCluster, environment: ClusterEnv) => Promise<LiveCluster>,
   ): Promise<void> {
@@ -440,7 +425,7 @@ export class RunningCluster {
         throw new ReplayRefused({ kind: 'history-differs' });
     };
     try {
-      await this.#anew(nextGeneration, (next, environment) =>
+      await this.#startGeneration(nextGeneration, (next, environment) =>
         startFromRecording(next, recording, environment, mustFit),
       );
       return true;
@@ -451,7 +436,7 @@ export class RunningCluster {
   }
 
   /** Resumes the stored history. Returns null on success, or else the reason why it failed. */
-  async #again(
+  async #resumeHistory(
     home: StoredCluster,
     found: ReloadState,
   ): Promise<{ readonly why: NewHistoryReason; readonly reason: string | null } | null> {

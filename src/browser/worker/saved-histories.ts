@@ -28,9 +28,9 @@ export const storedHistories =
   async (mode, work) => {
     const database = await openWithFormat(historyDbName(cluster), STORES, mode === 'write');
     if (database === null) return memoryStorage()(mode, work);
-    const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
-    const rows = change.objectStore('histories');
-    const texts = change.objectStore('texts');
+    const transaction = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
+    const rows = transaction.objectStore('histories');
+    const texts = transaction.objectStore('texts');
     const historyStore: HistoryStorage = {
       rows: () => rows.getAll() as Promise<StoredHistory[]>,
       async text(key) {
@@ -46,10 +46,10 @@ export const storedHistories =
     };
     const working = work(historyStore).catch((error: unknown) => {
       // Abort, so that a partial change is not committed. If the transaction itself failed, it is already aborted.
-      if (change.error === null) change.abort();
+      if (transaction.error === null) transaction.abort();
       throw error;
     });
-    const [result] = await Promise.all([working, change.done]).finally(() => database.close());
+    const [result] = await Promise.all([working, transaction.done]).finally(() => database.close());
     return result;
   };
 
@@ -75,9 +75,9 @@ export const reassignGeneration = (
   from: number,
   to: number | null,
 ): Promise<void> =>
-  historyStore('write', async (open) => {
-    for (const { generation, ...row } of await numberedRows(open))
-      if (generation === from) await open.put(to === null ? row : { ...row, generation: to });
+  historyStore('write', async (store) => {
+    for (const { generation, ...row } of await numberedRows(store))
+      if (generation === from) await store.put(to === null ? row : { ...row, generation: to });
   });
 
 /** Returns a history as file contents: its whole recording, or a database dump if it is unreadable. */
@@ -85,12 +85,12 @@ export const historyText = (
   historyStore: WithStorage,
   key: string,
 ): Promise<Read<{ readonly text: string }>> =>
-  historyStore('read', async (open) => {
-    const row = (await open.rows()).find((each) => each.key === key);
-    const text = await open.text(key);
+  historyStore('read', async (store) => {
+    const row = (await store.rows()).find((each) => each.key === key);
+    const text = await store.text(key);
     if (row === undefined || text === null)
       return refuse(t('This history is gone.'), 'no-such-history');
-    const read = row.kind === 'earlier' ? await recordingOn(open, key) : null;
+    const read = row.kind === 'earlier' ? await recordingOn(store, key) : null;
     return { ok: true, text: read?.ok === true ? writeRecording(read.recording, row.hash) : text };
   });
 
@@ -100,9 +100,9 @@ export const removeSavedHistory = (
   key: string,
   { generation, last }: ClusterEntry,
 ): Promise<Read<unknown>> =>
-  historyStore('write', async (open) => {
-    const its = (await open.rows()).find((row) => row.key === key)?.generation;
-    if (its === generation || its === last + 1) return historyIsLive();
-    await removeFrom(open, key);
+  historyStore('write', async (store) => {
+    const linked = (await store.rows()).find((row) => row.key === key)?.generation;
+    if (linked === generation || linked === last + 1) return historyIsLive();
+    await removeFrom(store, key);
     return { ok: true };
   });

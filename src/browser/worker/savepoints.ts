@@ -15,7 +15,7 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
 /** Savepoints are evicted once either limit is exceeded. The number of disk rows is a proxy for a savepoint's size. */
 const POINTS_MAX = 48;
 const ROWS_MAX = 1_000_000;
-const NEAR = 4;
+const NEAR_POINTS = 4;
 
 export class Savepoints {
   /** The savepoints, oldest first. They are immutable, so histories can share them. */
@@ -40,7 +40,7 @@ export class Savepoints {
 
   /** Keeps the newest savepoints from a background replay of this same history. */
   keepNear(replayed: Savepoints): void {
-    this.#near = replayed.#points.slice(-NEAR);
+    this.#near = replayed.#points.slice(-NEAR_POINTS);
   }
 
   /** Adds a checkpoint. Its conductor state is cloned, because the running cluster may still be using it. */

@@ -44,12 +44,12 @@ interface ImportTarget {
 export async function startRecording(
   opened: ImportedRecording,
   from: 'end' | 'beginning',
-  place: ImportTarget,
+  target: ImportTarget,
 ): Promise<Divergence | null> {
   const { recording } = opened;
-  const { cluster, home } = place;
+  const { cluster, home } = target;
   if (from === 'beginning') {
-    const onEnd = async (check: RebaseCheck) => void (await compare(opened, check, place));
+    const onEnd = async (check: RebaseCheck) => void (await compare(opened, check, target));
     await cluster.run(
       (environment) => startAtBeginning(home, planOf(recording), environment),
       (live) => new Playback(live.conductor, recording, onEnd),
@@ -59,7 +59,7 @@ export async function startRecording(
   let result: RebaseCheck | undefined;
   const onRun = (check: RebaseCheck) => void (result = check);
   await cluster.run((environment) => startFromRecording(home, recording, environment, onRun));
-  return compare(opened, must(result, 'the result of the replay'), place);
+  return compare(opened, must(result, 'the result of the replay'), target);
 }
 
 async function compare(

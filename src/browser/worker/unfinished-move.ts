@@ -26,8 +26,7 @@ export async function finishMove(
   const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
   const complete = async (): Promise<void> => {
-    // Delete the old generation if no history points to it, which means that it was partly overwritten
-    // (reuse-generation.ts).
+    // If no history points to the old generation, it was partly overwritten (reuse-generation.ts), so delete it.
     if (rows.every((each) => each.generation !== from.entry.generation)) await dropGeneration(from);
     await flip();
   };
@@ -49,8 +48,7 @@ export async function finishMove(
 
 /** Unlinks any history from this generation, so that its number can be reused. */
 export async function cancelMove(historyStore: WithStorage, generation: number): Promise<void> {
-  const isMarked = (await savedHistoryRows(historyStore)).some(
-    (row) => row.generation === generation,
-  );
-  if (isMarked) await reassignGeneration(historyStore, generation, null);
+  const rows = await savedHistoryRows(historyStore);
+  if (rows.some((row) => row.generation === generation))
+    await reassignGeneration(historyStore, generation, null);
 }

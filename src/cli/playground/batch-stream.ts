@@ -48,8 +48,7 @@ export class BatchStream {
   readonly #host: Host;
   #responses: Uint8Array[] = [];
   #requestIds: bigint[] = [];
-  /** The number of commands whose responses have not been written yet. */
-  #open = 0;
+  #unanswered = 0;
   #feedbackDue: Micros = 0;
   /** The error from a malformed batch. Sending it ends the stream, so it is held until all pending commands are answered. */
   #unreadable: unknown = null;
@@ -78,7 +77,7 @@ export class BatchStream {
     const { requests, requestIds } = this.#call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
     if (requests.length !== requestIds.length)
       throw new MalformedMessage('A batch needs one id for each command.');
-    this.#open += requests.length;
+    this.#unanswered += requests.length;
     for (
       let first = 0;
       first < requests.length && !this.#stream.cancelled;
@@ -130,7 +129,7 @@ export class BatchStream {
     };
     this.#responses = [];
     this.#requestIds = [];
-    this.#open -= batch.responses.length;
+    this.#unanswered -= batch.responses.length;
     if (stream.writableEnded || stream.cancelled) return;
     // Apply backpressure: stop reading from a program that does not read its responses.
     if (!stream.write(this.#call.codec.encode('tikvpb.BatchCommandsResponse', batch)))
@@ -146,7 +145,7 @@ export class BatchStream {
   }
 
   #endIfDone(): void {
-    if (this.#open > 0) return;
+    if (this.#unanswered > 0) return;
     if (this.#unreadable !== null) fail(this.#stream, this.#unreadable);
     else if (this.#stream.readableEnded) this.#stream.end();
   }

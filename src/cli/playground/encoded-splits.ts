@@ -17,7 +17,7 @@ interface DeferredSplit {
 
 export class EncodedSplits {
   readonly #hasEncodedKeys = { raw: false, txn: false };
-  readonly #debts = new Map<KeySpace, DeferredSplit>();
+  readonly #deferred = new Map<KeySpace, DeferredSplit>();
 
   likelySpace(connection: Connection): KeySpace {
     return this.#hasEncodedKeys.raw && connection.space !== 'txn' ? 'raw' : 'txn';
@@ -26,8 +26,8 @@ export class EncodedSplits {
   /** Splits now if the key space is known to contain encoded keys. Otherwise, defers the split until it is. */
   async owe(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
     if (this.#hasEncodedKeys[space]) return split(keys);
-    const earlier = this.#debts.get(space)?.keys ?? [];
-    this.#debts.set(space, { keys: new Set([...earlier, ...keys]), split });
+    const earlier = this.#deferred.get(space)?.keys ?? [];
+    this.#deferred.set(space, { keys: new Set([...earlier, ...keys]), split });
   }
 
   /** Checks each store request for encoded keys, and runs the deferred splits of its key space when the first one appears. */
@@ -35,8 +35,8 @@ export class EncodedSplits {
     if (this.#hasEncodedKeys[space]) return;
     if (space === 'raw' && keys().every((key) => key === '' || isUnencoded(key))) return;
     this.#hasEncodedKeys[space] = true;
-    const deferred = this.#debts.get(space);
-    this.#debts.delete(space);
+    const deferred = this.#deferred.get(space);
+    this.#deferred.delete(space);
     void deferred?.split([...deferred.keys]);
   }
 }

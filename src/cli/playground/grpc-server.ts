@@ -30,7 +30,7 @@ export interface ServerOptions {
   readonly onRefusal: (text: string) => void;
 }
 
-type Surface = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
+type GrpcCall = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
 
 const UNLISTED = '/unlisted';
 /** The maximum length of a method path that is quoted in an error message. */
@@ -41,19 +41,13 @@ const BUSY = `The playground takes at most ${IN_FLIGHT_MAX} requests, or ${IN_FL
 
 const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).slice(0, PATH_SHOWN);
 
-/**
- * Requests up to this size are decoded immediately. Each larger one waits for its own event loop turn, since a batch may
- * hold hundreds.
- */
+/** Each request larger than this is decoded in its own event loop turn, since a batch may hold hundreds. */
 const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
   readonly #largeRequests = new TurnQueue();
   readonly #options: ServerOptions;
-  /**
-   * Calls other than store reads and writes are counted separately, so that busy stores never block a timestamp or health
-   * check.
-   */
+  /** Counts calls other than store reads and writes, so that busy stores never block a timestamp or health check. */
   readonly #othersInFlight = { requests: 0, bytes: 0 };
   readonly #server = watchedServer(
     {
@@ -103,17 +97,16 @@ export class GrpcServer {
 
   /** Registers a handler on raw bytes, because gRPC's own decoding would hide why a message is malformed. */
   #register(path: string, type: 'unary' | 'bidi', handler: (...args: never[]) => unknown): void {
-    const same = (bytes: Buffer): Buffer => bytes;
-    this.#server.register(path, handler as never, same, same, type);
+    const identity = (bytes: Buffer): Buffer => bytes;
+    this.#server.register(path, handler as never, identity, identity, type);
   }
 
-  #callOf(surface: Surface, rpc: string): ServerCall {
+  #callOf(grpcCall: GrpcCall, rpc: string): ServerCall {
     const { services, node, connectionOf } = this.#options;
-    const connection = connectionOf(surface.getPeer());
-    const host = (): string => surface.getHost().replace(/:\d+$/, '');
-    // Keep the spread last. In Node 20, a literal that starts with a spread gets a new hidden class each time, which is
-    // slow.
-    return { rpc, node, caller: surface, connection, host, ...services };
+    const connection = connectionOf(grpcCall.getPeer());
+    const host = (): string => grpcCall.getHost().replace(/:\d+$/, '');
+    // Keep the spread last. In Node 20, a literal that starts with one gets a new hidden class each time, which is slow.
+    return { rpc, node, caller: grpcCall, connection, host, ...services };
   }
 
   /** Handles one request and encodes its response. Rejects if an error cannot be expressed in the response. */

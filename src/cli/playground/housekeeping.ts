@@ -77,8 +77,7 @@ export class Housekeeping {
     );
     if (sizes.length > 0) this.#measured = Math.max(...sizes);
 
-    // Skip garbage collection if nothing was written since the last round, so that an idle cluster's recording does not
-    // grow.
+    // Skip garbage collection if nothing was written since the last round, so an idle cluster's recording does not grow.
     if (now < this.#nextRound || now <= this.#lifeTime || this.#writtenAt <= this.#collectedTo)
       return;
     const client = [...nodes].find(([id, status]) => id.startsWith('c') && status === 'up')?.[0];

@@ -127,8 +127,8 @@ function storeFields(call: HttpCall, store: StoreInfo): object {
 }
 
 function stores(world: World, call: HttpCall): string {
-  const asked = choices(call, 'state', ['0', '1', '2']).map(Number);
-  const states = asked.length === 0 ? [0, 1] : asked;
+  const requested = choices(call, 'state', ['0', '1', '2']).map(Number);
+  const states = requested.length === 0 ? [0, 1] : requested;
   const ids = Object.values(world.pd.stores)
     .filter((store) => states.includes(stateNumber(store)))
     .map(({ id }) => id);
@@ -142,14 +142,14 @@ function storeById(world: World, call: HttpCall): string {
   return oneStoreJson(world, id, notationOf(call));
 }
 
-const askedSpace = (call: HttpCall): KeySpace | null =>
+const spaceParam = (call: HttpCall): KeySpace | null =>
   choices(call, 'space', ['raw', 'txn'])[0] ?? null;
 
 const noRegion = ({ argument }: HttpCall): NotFound =>
   new NotFound(`[PD:region:ErrRegionNotFound]region ${argument} not found`);
 
 function regions(world: World, call: HttpCall): string {
-  const space = askedSpace(call);
+  const space = spaceParam(call);
   const from = space === null ? '' : startInEngine(space, '');
   const to = space === null ? '' : endInEngine(space, '');
   return regionsJson(world, regionsBetween(from, to, Infinity)(world), notationOf(call, space));
@@ -158,7 +158,7 @@ function regions(world: World, call: HttpCall): string {
 function regionById(world: World, call: HttpCall): string {
   const id = idOf(call.argument);
   if (id === 0) throw new HttpRefusal(400, '[PD:region:ErrRegionInvalidID]invalid region id');
-  const space = askedSpace(call);
+  const space = spaceParam(call);
   const region = world.pd.regions[id]?.region;
   if (region === undefined || (space !== null && !reachesInto(space, region))) throw noRegion(call);
   return oneRegionJson(world, id, notationOf(call, space));
@@ -166,7 +166,7 @@ function regionById(world: World, call: HttpCall): string {
 
 function regionByKey(world: World, call: HttpCall): string {
   const key = keyOf(call);
-  const space = askedSpace(call) ?? (decodeBytes(key) === null ? 'raw' : 'txn');
+  const space = spaceParam(call) ?? (decodeBytes(key) === null ? 'raw' : 'txn');
   const bound = startInEngine(space, key);
   const [id] = regionsBetween(bound, `${bound}\0`, 1)(world);
   if (id === undefined) throw noRegion(call);

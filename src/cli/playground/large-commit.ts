@@ -1,6 +1,5 @@
-// Detects whether a large transaction is committing, so that the playground can postpone restarting its cluster for a new
-// recording. The invariant checkers cannot follow a transaction across recordings, and the restart would delay the
-// client.
+// Detects whether a large transaction is committing, so that the playground can postpone restarting its cluster for a
+// new recording. A restart would delay the client, and the invariant checkers cannot follow a transaction across it.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { isLarge, type QueuedRequest } from './request-queue.ts';
@@ -12,10 +11,7 @@ export class LargeCommit {
   #startTs: number | null = null;
   #until: Micros = 0;
 
-  /**
-   * Tracks a large commit through its requests. Its small ones count too, since clients break up large ones after a
-   * Region split.
-   */
+  /** Tracks a large commit by its requests. Small ones count too, since clients break up large ones after a Region split. */
   note(queued: QueuedRequest, now: Micros): void {
     const { message } = queued.request;
     if (message.type !== 'txn-request') return;

@@ -30,10 +30,7 @@ export const DRIFT_MS_MAX = 60_000;
 export const LAG_MS_REPORTED = 2000;
 export const LAG_MS_MAX = 60_000;
 
-/**
- * The playground starts a new recording (a segment) when the commands reach this many bytes, or the journal this many
- * records.
- */
+/** A new recording (a segment) starts when the commands reach this many bytes, or the journal this many records. */
 export const SEGMENT_BYTES_MAX = 8 * MIB;
 export const SEGMENT_RECORDS_MAX = 1_000_000;
 /** While a large transaction is committing, a recording segment may grow to this multiple of the usual limits. */

@@ -7,14 +7,14 @@ import type { Decoded, Encodable } from './wire/codec.ts';
 type LockRequest = Decoded<'PessimisticLockRequest'>;
 
 export class LockTags {
-  readonly #underWay = new Set<LockRequest>();
+  readonly #inFlight = new Set<LockRequest>();
 
   add(request: LockRequest): void {
-    if (request.context.resourceGroupTag !== '') this.#underWay.add(request);
+    if (request.context.resourceGroupTag !== '') this.#inFlight.add(request);
   }
 
   delete(request: LockRequest): void {
-    this.#underWay.delete(request);
+    this.#inFlight.delete(request);
   }
 
   /** Returns the error with each wait's tag added, if it is a deadlock. */
@@ -27,7 +27,7 @@ export class LockTags {
   }
 
   #tagOf({ txn, key }: Encodable<'deadlock.WaitForEntry'>): Bytes | null {
-    for (const { startVersion, mutations, context } of this.#underWay)
+    for (const { startVersion, mutations, context } of this.#inFlight)
       if (startVersion === txn && mutations.some((each) => each.key === key))
         return context.resourceGroupTag;
     return null;

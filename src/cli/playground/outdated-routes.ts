@@ -1,5 +1,5 @@
-// Caches a store's EpochNotMatch or NotLeader error, and returns it for large requests that would fail the same way.
-// During a bulk load, each split or leader change invalidates most queued requests, and sending them all would bloat the
+// Caches a store's EpochNotMatch or NotLeader error, and returns it for large requests that would fail the same way. In
+// a bulk load, each split or leader change invalidates most queued requests, and sending them would bloat the
 // recording.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';

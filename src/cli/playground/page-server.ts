@@ -30,10 +30,9 @@ export interface PageServer {
   close(): Promise<void>;
 }
 
-/** The interval between updates to the tabs, in milliseconds. */
-const FEED_EVERY = 50;
+const FEED_INTERVAL_MS = 50;
 /** How long to wait for a tab to complete the WebSocket closing handshake. */
-const GOODBYE_MS = 300;
+const CLOSE_TIMEOUT_MS = 300;
 
 const FOREIGN_ORIGIN = 'Only the playground’s own page may open this connection.';
 
@@ -106,7 +105,7 @@ class Tabs {
     this.#isFeeding = true;
     while (this.#feeds.size > 0) {
       await this.#feedAll(false);
-      await new Promise((later) => setTimeout(later, FEED_EVERY));
+      await new Promise((resolve) => setTimeout(resolve, FEED_INTERVAL_MS));
     }
     this.#isFeeding = false;
   }
@@ -118,14 +117,14 @@ class Tabs {
 
   async close(): Promise<void> {
     await this.#feedAll(true);
-    const goodbyes = [...this.#feeds.keys()].map(
+    const closing = [...this.#feeds.keys()].map(
       (socket) =>
         new Promise<void>((closed) => {
-          const timer = setTimeout(() => socket.terminate(), GOODBYE_MS);
+          const timer = setTimeout(() => socket.terminate(), CLOSE_TIMEOUT_MS);
           socket.on('close', () => closed(clearTimeout(timer)));
           socket.close(1001);
         }),
     );
-    await Promise.all(goodbyes);
+    await Promise.all(closing);
   }
 }

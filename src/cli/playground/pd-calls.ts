@@ -80,9 +80,9 @@ export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
   }),
   GetAllStores: leaderMethod(
     ['GetAllStoresRequest', 'GetAllStoresResponse'],
-    async (asked, call) => ({
+    async (req, call) => ({
       stores: Object.values((await leaderPdState(call)).stores)
-        .filter(({ state }) => state !== 'Tombstone' || !asked.excludeTombstoneStores)
+        .filter(({ state }) => state !== 'Tombstone' || !req.excludeTombstoneStores)
         .map((store) => storeOnWire(call, store)),
     }),
   ),
@@ -99,9 +99,9 @@ async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, ca
   await awaitReachable(call);
   const txnSafePoint = safePointOf(call, 'txnSafePoint');
   const isBelowEnd = rangeEnd === '\0' || SAFE_POINT_KEY < rangeEnd;
-  const isAsked = rangeEnd === '' ? key === SAFE_POINT_KEY : key <= SAFE_POINT_KEY && isBelowEnd;
+  const isInRange = rangeEnd === '' ? key === SAFE_POINT_KEY : key <= SAFE_POINT_KEY && isBelowEnd;
   const value = `${txnSafePoint}`;
-  const kvs = isAsked && txnSafePoint > 0n ? [{ key: SAFE_POINT_KEY, value }] : [];
+  const kvs = isInRange && txnSafePoint > 0n ? [{ key: SAFE_POINT_KEY, value }] : [];
   return { header: etcdHeader(call), kvs, count: kvs.length };
 }
 

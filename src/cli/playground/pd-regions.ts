@@ -29,20 +29,20 @@ function onWire(guess: KeySpaceGuess, { region, leader }: RegionLookup): WireReg
   };
 }
 
-const holderOf = (call: ServerCall, key: Bytes): Promise<RegionLookup> =>
+const regionContaining = (call: ServerCall, key: Bytes): Promise<RegionLookup> =>
   askPd(call, { type: 'get-region', key });
 
 async function byKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   const guess = call.spaces.forKey(call.connection, key);
-  return onWire(guess, await holderOf(call, startInEngine(guess.space, key)));
+  return onWire(guess, await regionContaining(call, startInEngine(guess.space, key)));
 }
 
 /** Finds the Region before the one that contains the key. */
 async function beforeKey(call: ServerCall, key: Bytes): Promise<WireRegion> {
   const guess = call.spaces.forKey(call.connection, key);
-  const { region } = await holderOf(call, startInEngine(guess.space, key));
+  const { region } = await regionContaining(call, startInEngine(guess.space, key));
   if (region === null || boundOnWire(guess.space, region.startKey) === '') return {};
-  return onWire(guess, await holderOf(call, justBefore(region.startKey)));
+  return onWire(guess, await regionContaining(call, justBefore(region.startKey)));
 }
 
 async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
@@ -51,20 +51,17 @@ async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
-/**
- * Scans the Regions in a range, with no limit if `limit` is below 1. `isWhole` is false if the Regions that PD knows
- * leave a gap.
- */
+/** Scans a range's Regions, with no limit if `limit` is below 1. `isWhole` is false if PD's Regions leave a gap. */
 async function scan(call: ServerCall, range: Decoded<'KeyRange'>, limit: number) {
   const sampleKey = isUnencoded(range.endKey) ? range.endKey : range.startKey;
   const guess = call.spaces.forKey(call.connection, sampleKey);
   const endKey = endInEngine(guess.space, range.endKey);
-  const most = limit < 1 ? LOOKUPS_MAX : Math.min(limit, LOOKUPS_MAX);
+  const max = limit < 1 ? LOOKUPS_MAX : Math.min(limit, LOOKUPS_MAX);
   const found: WireRegion[] = [];
   let isWhole = true;
   let startKey = startInEngine(guess.space, range.startKey);
-  while (found.length < most && startKey !== '' && startKey < endKey) {
-    const page = { type: 'scan-regions', startKey, endKey, limit: most - found.length } as const;
+  while (found.length < max && startKey !== '' && startKey < endKey) {
+    const page = { type: 'scan-regions', startKey, endKey, limit: max - found.length } as const;
     const { regions } = await askPd(call, page);
     if (regions.length === 0) return { found, isWhole: false };
     for (const each of regions) {
@@ -104,21 +101,21 @@ async function query(
 }
 
 export const REGION_CALLS: Readonly<Record<string, RpcMethod>> = {
-  GetRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
-    byKey(call, asked.regionKey),
+  GetRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (req, call) =>
+    byKey(call, req.regionKey),
   ),
-  GetPrevRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (asked, call) =>
-    beforeKey(call, asked.regionKey),
+  GetPrevRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (req, call) =>
+    beforeKey(call, req.regionKey),
   ),
-  GetRegionByID: leaderMethod(['GetRegionByIDRequest', 'GetRegionResponse'], (asked, call) =>
-    byId(call, asked.regionId),
+  GetRegionByID: leaderMethod(['GetRegionByIDRequest', 'GetRegionResponse'], (req, call) =>
+    byId(call, req.regionId),
   ),
   QueryRegion: {
     ...leaderMethod(['QueryRegionRequest', 'QueryRegionResponse'], query),
     isStream: true,
   },
-  ScanRegions: leaderMethod(['ScanRegionsRequest', 'ScanRegionsResponse'], async (asked, call) => {
-    const { found } = await scan(call, asked, asked.limit);
+  ScanRegions: leaderMethod(['ScanRegionsRequest', 'ScanRegionsResponse'], async (req, call) => {
+    const { found } = await scan(call, req, req.limit);
     const regionMetas = found.map(({ region }) => region ?? {});
     return { regions: found, regionMetas, leaders: found.map(({ leader }) => leader ?? {}) };
   }),

@@ -28,9 +28,9 @@ const notLeader = (): Unavailable => new Unavailable('not leader');
 
 export async function askPd<PdCall extends OutsidePdCall>(
   call: ServerCall,
-  asked: PdCall,
+  message: PdCall,
 ): Promise<AnswerTo<PdCall>> {
-  const response = await send(call, { type: 'pd-request', call: asked });
+  const response = await send(call, { type: 'pd-request', call: message });
   assert(response.type === 'pd-response', 'PD answers its calls');
   const { answer } = response;
   if (answer.type === 'not-leader') throw notLeader();
@@ -50,10 +50,10 @@ export function leaderMethod<Request extends MessageName, Response extends Messa
   [request, response]: readonly [Request, Response],
   handle: (request: Decoded<Request>, call: ServerCall) => Promise<Encodable<Response>>,
 ): RpcMethod {
-  const withHeader = async (asked: Decoded<Request>, call: ServerCall): Promise<object> => {
-    const { clusterId } = (asked as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
+  const withHeader = async (message: Decoded<Request>, call: ServerCall): Promise<object> => {
+    const { clusterId } = (message as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
     checkClusterId(call, clusterId);
-    return { header: { clusterId: call.origin }, ...(await handle(asked, call)) };
+    return { header: { clusterId: call.origin }, ...(await handle(message, call)) };
   };
   return { request, response, handle: withHeader };
 }

@@ -96,9 +96,9 @@ export class PlaygroundCluster {
   /** Requests that are waiting to enter the simulation. */
   readonly #queue = new RequestQueue<PendingRequest>();
   /** The requests in flight, by operation number. */
-  readonly #open = new Map<number, PendingRequest>();
+  readonly #inFlight = new Map<number, PendingRequest>();
   /** The request that is being issued. Its operation number is not known until its journal record arrives. */
-  #giving: PendingRequest | null = null;
+  #issuing: PendingRequest | null = null;
   /** The total size of the requests in the current recording segment. */
   #size = NO_SIZE;
   /** The virtual time at which the current catch-up round ends, or null between rounds. */
@@ -154,7 +154,6 @@ export class PlaygroundCluster {
     return turn;
   }
 
-  /** Stops the cluster permanently. */
   async close(): Promise<void> {
     this.#state = 'closed';
     clearTimeout(this.#timer);
@@ -164,8 +163,8 @@ export class PlaygroundCluster {
   // ---- requests --------------------------------------------------------------------------------------------
 
   /**
-   * Sends a request across the simulated network. Like TCP, it silently resends what could not be delivered. @throws
-   * Unavailable if no answer comes.
+   * Sends a request across the simulated network. Like TCP, it silently resends what could not be delivered.
+   * @throws Unavailable if no answer comes.
    */
   async ask(request: OutsideRequest, caller: CallerStatus): Promise<OutsideAnswer> {
     const since = this.now;
@@ -177,7 +176,7 @@ export class PlaygroundCluster {
         this.wake();
       });
       if (typeof outcome !== 'string') return outcome;
-      if (outcome === 'timed-out') throw silent(request.to);
+      if (outcome === 'timed-out') throw noAnswerError(request.to);
       await sleep(RETRY_MS, null, { ref: false });
       await this.reach(request.to, caller, since);
     }
@@ -189,7 +188,7 @@ export class PlaygroundCluster {
    */
   async reach(node: NodeId, caller: CallerStatus, since = this.now): Promise<void> {
     while (!this.isReachable(node)) {
-      if (caller.cancelled || this.now - since >= OUTSIDE_TIMEOUT) throw silent(node);
+      if (caller.cancelled || this.now - since >= OUTSIDE_TIMEOUT) throw noAnswerError(node);
       await sleep(RETRY_MS, null, { ref: false });
     }
   }
@@ -204,20 +203,20 @@ export class PlaygroundCluster {
 
   readonly #take = (records: readonly JournalRecord[]): void => {
     for (const { event } of records) {
-      if (event.type === 'client/outside-sent' && this.#giving !== null)
-        this.#open.set(event.op, this.#giving);
+      if (event.type === 'client/outside-sent' && this.#issuing !== null)
+        this.#inFlight.set(event.op, this.#issuing);
       else if (event.type === 'client/outside-answered') this.#end(event.op, event.answer);
       else if (event.type === 'client/outside-unanswered') this.#end(event.op, event.why);
       else if (event.type === 'node/killed' && event.node === PROGRAM)
-        for (const op of this.#open.keys()) this.#end(op, 'timed-out');
+        for (const op of this.#inFlight.keys()) this.#end(op, 'timed-out');
     }
     this.#options.onRecords(records);
   };
 
   #end(op: number, outcome: Outcome): void {
-    const pending = this.#open.get(op);
+    const pending = this.#inFlight.get(op);
     if (pending === undefined) return;
-    this.#open.delete(op);
+    this.#inFlight.delete(op);
     pending.end(outcome);
     if (typeof outcome === 'string' || !this.#outdated.note(pending.request, outcome)) return;
     const route = routeOf(pending.request);
@@ -237,16 +236,16 @@ export class PlaygroundCluster {
     return this.isReachable(request.to) ? this.#outdated.answer(request) : null;
   }
 
-  async #give(requests: readonly PendingRequest[]): Promise<void> {
+  async #issue(requests: readonly PendingRequest[]): Promise<void> {
     for (const pending of requests) {
       if (pending.caller.cancelled) {
         pending.end('timed-out');
         continue;
       }
       this.#largeCommit.note(pending, this.now);
-      this.#giving = pending;
+      this.#issuing = pending;
       const result = await this.lab.conductor.give(outsideCommand(pending.request));
-      this.#giving = null;
+      this.#issuing = null;
       if (result.ok) this.#size = sumOfSizes(this.#size, pending.size);
       else pending.end('unreachable');
     }
@@ -272,13 +271,13 @@ export class PlaygroundCluster {
     });
     if (this.#state !== 'ticking') return;
     this.#state = 'idle';
-    this.#timer = setTimeout(() => void this.#tick(), isBehind ? BREAK_MS : this.#restMs());
+    this.#timer = setTimeout(() => void this.#tick(), isBehind ? BREAK_MS : this.#idleMs());
   }
 
-  #restMs(): number {
+  #idleMs(): number {
     if (this.#isPaused) return IDLE_TICK_MS;
     if (!this.#queue.isEmpty) return BREAK_MS;
-    const next = this.#open.size === 0 ? null : this.lab.conductor.nextAt();
+    const next = this.#inFlight.size === 0 ? null : this.lab.conductor.nextAt();
     return next === null
       ? IDLE_TICK_MS
       : Math.min(IDLE_TICK_MS, Math.ceil((next - this.now) / 1000));
@@ -293,14 +292,14 @@ export class PlaygroundCluster {
       await this.#rollOver(isTooLate ? due : 0);
       return true;
     }
-    if (this.#roundEnd !== null) await this.#give(this.#queue.takeForPd());
+    if (this.#roundEnd !== null) await this.#issue(this.#queue.takeForPd());
     this.#roundEnd ??= Math.min(due, this.now + ROUND_MAX);
     const hasEnded = await advanceOneTurn(this.lab.conductor, this.#roundEnd);
-    await this.#give(this.#queue.takeForPd());
+    await this.#issue(this.#queue.takeForPd());
     if (!hasEnded) return true;
     this.#roundEnd = null;
     const nextEnd = Math.min(this.#clock.read(), this.now + ROUND_MAX);
-    await this.#give(this.#queue.takeForStores(this.now, nextEnd));
+    await this.#issue(this.#queue.takeForStores(this.now, nextEnd));
     return this.now < due;
   }
 
@@ -328,31 +327,28 @@ export class PlaygroundCluster {
     // Retry once, because a resolved-ts round may have taken a later timestamp and invalidated the reservation.
     this.#reserve ??= await this.#reserveTimestamps();
     for (const pending of this.#queue.takeForPd()) this.#enqueue(pending);
-    const left = [...this.#open.values()];
-    this.#open.clear();
+    const unfinished = [...this.#inFlight.values()];
+    this.#inFlight.clear();
     await this.#options.onSegmentEnd(this.lab);
     const handover = { begins: Math.max(this.now, notBefore), firstReserved: this.#reserve?.first };
     this.#segment = await nextSegment(this.#segment, this.#take, handover);
     this.#reserve = null;
     this.#roundEnd = null;
     this.#size = NO_SIZE;
-    for (const pending of left) {
+    for (const pending of unfinished) {
       if (waitsForLock(pending)) this.#queue.add(pending);
-      // Only a fault keeps a request this long, and it might have been lost to that fault anyway.
+      // Only a fault delays a request this long, and the fault might have lost it anyway.
       else pending.end('timed-out');
     }
   }
 
-  /**
-   * Lets in-flight requests finish. Those waiting for a lock are skipped, because they may depend on a request that is
-   * still queued.
-   */
+  /** Lets in-flight requests finish, except those waiting for a lock, which may depend on a request that is still queued. */
   async #drain(): Promise<void> {
-    const isDrained = (): boolean => [...this.#open.values()].every(waitsForLock);
+    const isDrained = (): boolean => [...this.#inFlight.values()].every(waitsForLock);
     const end = this.now + DRAIN;
     while (!isDrained() && !(await advanceOneTurn(this.lab.conductor, end, isDrained))) {
       await nextTurn();
-      if (this.now < end - DRAIN / 2) await this.#give(this.#queue.takeForPd());
+      if (this.now < end - DRAIN / 2) await this.#issue(this.#queue.takeForPd());
     }
   }
 
@@ -366,7 +362,7 @@ export class PlaygroundCluster {
     if (pd === null || !this.#hasAskedTimestamps) return null;
     const outcomes: Outcome[] = [];
     const end = (outcome: Outcome): void => void outcomes.push(outcome);
-    await this.#give([
+    await this.#issue([
       { request: reserveRequest(pd), size: NO_SIZE, caller: { cancelled: false }, end },
     ]);
     await conductor.advance(this.now + DRAIN, () => outcomes.length > 0, 'window');
@@ -381,5 +377,5 @@ export class PlaygroundCluster {
 const waitsForLock = ({ request: { message } }: PendingRequest): boolean =>
   message.type === 'txn-request' && message.request.type === 'acquire-pessimistic-lock';
 
-const silent = (node: NodeId): Unavailable =>
+const noAnswerError = (node: NodeId): Unavailable =>
   new Unavailable(`${node.toUpperCase()} did not answer.`);

@@ -11,10 +11,7 @@ export interface PlaygroundStatus extends TabStatus {
 }
 
 export interface PlaygroundControl {
-  /**
-   * The simulation of the current recording segment, which is replaced when a new segment starts. Read its conductor only
-   * inside `serve`.
-   */
+  /** The current segment's simulation, which is replaced when a new segment starts. Read its conductor only inside `serve`. */
   readonly lab: ClusterLab;
   give(command: Command): Promise<RunAnswer>;
   run(line: string): Promise<RunAnswer>;

@@ -72,8 +72,8 @@ export class Playground implements PlaygroundControl {
   }
 
   /**
-   * Starts a playground, or returns null if its cluster never elects a leader. @throws the socket's error if PD's port
-   * cannot be opened.
+   * Starts a playground, or returns null if its cluster never elects a leader.
+   * @throws the socket's error if PD's port cannot be opened.
    */
   static async start(options: PlaygroundOptions): Promise<Playground | null> {
     const { edition = NEWEST_EDITION, seed, cluster } = options;

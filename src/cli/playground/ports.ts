@@ -25,10 +25,7 @@ export interface PortsOptions {
   readonly port: number;
   readonly say: (text: string) => void;
   readonly onRefusal: (text: string) => void;
-  /**
-   * Called when a program closes the connection that it used for timestamps. Closing other connections does not imply
-   * that it has quit.
-   */
+  /** Called when a program closes its timestamp connection. Closing any other connection does not mean that it has quit. */
   readonly onHangUp: () => void;
 }
 
@@ -103,7 +100,7 @@ export class Ports {
     const port: Port = {
       node,
       kind,
-      number: this.#wanted(node, kind),
+      number: this.#preferredPort(node, kind),
       grpc: kind === 'main' ? this.#grpcServer(node, connections) : null,
       http: httpServer(this.#apiOf(node, kind), {
         node,
@@ -134,11 +131,8 @@ export class Ports {
     return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
-  /**
-   * Picks a node's preferred port: the standard one if PD is on its standard port, or else any. Clients get the ports
-   * from PD.
-   */
-  #wanted(node: NodeId, kind: PortKind): number {
+  /** Prefers a node's standard port if PD is on its standard port, or else any port. Clients learn the ports from PD. */
+  #preferredPort(node: NodeId, kind: PortKind): number {
     const { port } = this.#options;
     if (node === PD_NODE) return port;
     const { number = 1 } = parseNodeId(node) ?? {};

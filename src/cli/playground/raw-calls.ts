@@ -63,16 +63,16 @@ const pairsOnWire = (pairs: readonly RawPair[]) => pairs.map(([key, value]) => (
 
 async function scan(
   call: ServerCall,
-  asked: RawCall & { readonly keyOnly: boolean; readonly reverse: boolean },
+  req: RawCall & { readonly keyOnly: boolean; readonly reverse: boolean },
   range: { readonly startKey: Bytes; readonly endKey: Bytes; readonly limit: number },
 ) {
-  const { pairs } = await ask(call, asked, {
+  const { pairs } = await ask(call, req, {
     type: 'raw-scan',
     startKey: checkedBound(range.startKey),
     endKey: checkedBound(range.endKey),
     limit: capped(range.limit),
-    ...(asked.reverse && { reverse: true }),
-    ...(asked.keyOnly && { keyOnly: true }),
+    ...(req.reverse && { reverse: true }),
+    ...(req.keyOnly && { keyOnly: true }),
   });
   // Reject a truncated scan, because the client would mistake the short response for the end of the Region and skip keys.
   if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
@@ -81,80 +81,80 @@ async function scan(
 }
 
 export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
-  RawGet: batchable('RawGet', 13, async (asked, call) => {
-    const { value } = await ask(call, asked, { type: 'raw-get', key: checkedKey(asked.key) });
+  RawGet: batchable('RawGet', 13, async (req, call) => {
+    const { value } = await ask(call, req, { type: 'raw-get', key: checkedKey(req.key) });
     return { value, notFound: value === null };
   }),
-  RawBatchGet: batchable('RawBatchGet', 14, async (asked, call) => {
-    const { pairs } = await ask(call, asked, {
+  RawBatchGet: batchable('RawBatchGet', 14, async (req, call) => {
+    const { pairs } = await ask(call, req, {
       type: 'raw-batch-get',
-      keys: checkedKeys(asked.keys),
+      keys: checkedKeys(req.keys),
     });
     return { pairs: pairsOnWire(pairs) };
   }),
-  RawPut: batchable('RawPut', 15, async (asked, call) => {
-    await reserveSpace(call, [asked]);
-    await ask(call, asked, { type: 'raw-put', key: checkedKey(asked.key), value: asked.value });
+  RawPut: batchable('RawPut', 15, async (req, call) => {
+    await reserveSpace(call, [req]);
+    await ask(call, req, { type: 'raw-put', key: checkedKey(req.key), value: req.value });
     return {};
   }),
-  RawBatchPut: batchable('RawBatchPut', 16, async (asked, call) => {
-    if (asked.ttls.some((ttl) => ttl !== 0))
+  RawBatchPut: batchable('RawBatchPut', 16, async (req, call) => {
+    if (req.ttls.some((ttl) => ttl !== 0))
       throw unsupported('the option ttls of RawBatchPutRequest');
-    await reserveSpace(call, asked.pairs);
-    const pairs = [...new Map(asked.pairs.map(({ key, value }) => [checkedKey(key), value]))];
-    await ask(call, asked, { type: 'raw-batch-put', pairs });
+    await reserveSpace(call, req.pairs);
+    const pairs = [...new Map(req.pairs.map(({ key, value }) => [checkedKey(key), value]))];
+    await ask(call, req, { type: 'raw-batch-put', pairs });
     return {};
   }),
-  RawDelete: batchable('RawDelete', 17, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete', key: checkedKey(asked.key) });
+  RawDelete: batchable('RawDelete', 17, async (req, call) => {
+    await ask(call, req, { type: 'raw-delete', key: checkedKey(req.key) });
     return {};
   }),
-  RawBatchDelete: batchable('RawBatchDelete', 18, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-batch-delete', keys: checkedKeys(asked.keys) });
+  RawBatchDelete: batchable('RawBatchDelete', 18, async (req, call) => {
+    await ask(call, req, { type: 'raw-batch-delete', keys: checkedKeys(req.keys) });
     return {};
   }),
-  RawScan: batchable('RawScan', 19, async (asked, call) => ({
-    kvs: await scan(call, asked, asked),
+  RawScan: batchable('RawScan', 19, async (req, call) => ({
+    kvs: await scan(call, req, req),
   })),
-  RawDeleteRange: batchable('RawDeleteRange', 20, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete-range', ...checkedRange(asked) });
+  RawDeleteRange: batchable('RawDeleteRange', 20, async (req, call) => {
+    await ask(call, req, { type: 'raw-delete-range', ...checkedRange(req) });
     return {};
   }),
-  RawBatchScan: batchable('RawBatchScan', 21, async (asked, call) => {
-    const { ranges, eachLimit: limit } = asked;
+  RawBatchScan: batchable('RawBatchScan', 21, async (req, call) => {
+    const { ranges, eachLimit: limit } = req;
     checkRanges(call, ranges);
     const found = [];
     // As in TiKV, a range without an end stops where the next one starts.
     for (const [i, { startKey, endKey }] of ranges.entries()) {
       const range = { startKey, endKey: endKey || (ranges[i + 1]?.startKey ?? ''), limit };
-      found.push(await scan(call, asked, range));
+      found.push(await scan(call, req, range));
     }
     return { kvs: found.flat() };
   }),
-  RawChecksum: method('RawChecksum', async (asked, call) => {
-    checkRanges(call, asked.ranges);
+  RawChecksum: method('RawChecksum', async (req, call) => {
+    checkRanges(call, req.ranges);
     const sum = { checksum: 0n, totalKvs: 0, totalBytes: 0 };
-    for (const range of asked.ranges) {
-      const part = await ask(call, asked, { type: 'raw-checksum', ...checkedRange(range) });
+    for (const range of req.ranges) {
+      const part = await ask(call, req, { type: 'raw-checksum', ...checkedRange(range) });
       sum.checksum ^= BigInt(`0x${part.checksum}`);
       sum.totalKvs += part.totalKvs;
       sum.totalBytes += part.totalBytes;
     }
     return sum;
   }),
-  RawCompareAndSwap: method('RawCAS', async (asked, call) => {
-    await reserveSpace(call, [asked]);
-    const { succeeded, previous } = await ask(call, asked, {
+  RawCompareAndSwap: method('RawCAS', async (req, call) => {
+    await reserveSpace(call, [req]);
+    const { succeeded, previous } = await ask(call, req, {
       type: 'raw-cas',
-      key: checkedKey(asked.key),
-      previous: asked.previousNotExist ? null : asked.previousValue,
-      value: asked.value,
+      key: checkedKey(req.key),
+      previous: req.previousNotExist ? null : req.previousValue,
+      value: req.value,
     });
     return { succeed: succeeded, previousNotExist: previous === null, previousValue: previous };
   }),
   // This deletes transactional keys, but like a raw write it bypasses locks and versions.
-  KvDeleteRange: batchable('DeleteRange', 12, async (asked, call) => {
-    await ask(call, asked, { type: 'raw-delete-range', ...checkedRange(asked), space: 'txn' });
+  KvDeleteRange: batchable('DeleteRange', 12, async (req, call) => {
+    await ask(call, req, { type: 'raw-delete-range', ...checkedRange(req), space: 'txn' });
     return {};
   }),
 };

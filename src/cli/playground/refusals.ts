@@ -33,17 +33,17 @@ export function answerFor(error: unknown, refused: RefusedCall): object | null {
   if (error instanceof RegionRefusal) return hasRegionError(refused.response) ? error : null;
   if (error instanceof HeaderRefusal) return { header: error.header };
   if (error instanceof RequestRefusal || (error instanceof MalformedMessage && refused.isBatched))
-    return inWords(error.message, refused);
+    return messageResponse(error.message, refused);
   if (!(error instanceof KeyRefusal)) return null;
   if (kindOf(refused.response, 'error') === 'string') return { error: error.message };
   try {
-    return inKeyErrors(error.errors.map(keyErrorOnWire));
-  } catch (instead) {
-    return answerFor(instead, refused);
+    return keyErrorResponse(error.errors.map(keyErrorOnWire));
+  } catch (thrown) {
+    return answerFor(thrown, refused);
   }
 }
 
-function inWords(
+function messageResponse(
   message: string,
   { response, requestBytes, isBatched }: RefusedCall,
 ): object | null {
@@ -51,21 +51,21 @@ function inWords(
   // and Rust clients never batch, and neither one retries this call.
   if (response === 'RawScanResponse' && !isBatched) return null;
   // Use RaftEntryTooLarge, the only Region error that the Go, Rust and Python clients all report instead of retrying.
-  const final = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
-  const own = inOwnField(message, response);
-  if (own === null) return hasRegionError(response) ? final : null;
-  return ERROR_UNREAD.has(response) ? { ...own, ...final } : own;
+  const permanent = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
+  const own = errorFieldResponse(message, response);
+  if (own === null) return hasRegionError(response) ? permanent : null;
+  return ERROR_UNREAD.has(response) ? { ...own, ...permanent } : own;
 }
 
-function inOwnField(message: string, response: MessageName): object | null {
+function errorFieldResponse(message: string, response: MessageName): object | null {
   if (kindOf(response, 'otherError') !== undefined) return { otherError: message };
   const kind = kindOf(response, 'error') ?? kindOf(response, 'errors');
   if (kind === undefined) return null;
-  return kind === 'string' ? { error: message } : inKeyErrors([{ abort: message }]);
+  return kind === 'string' ? { error: message } : keyErrorResponse([{ abort: message }]);
 }
 
 /** As in TiKV, also put the error in `pairs`, or the Rust and Python clients would see an empty scan or batch get. */
-const inKeyErrors = (errors: readonly object[]): object => ({
+const keyErrorResponse = (errors: readonly object[]): object => ({
   errors,
   error: errors[0],
   pairs: [{ error: errors[0] }],

@@ -20,7 +20,7 @@ const WORK_PER_ROUND = 256;
 /** Roughly how long a write takes to be applied. Only then does its CPU cost show up as lag. */
 const WRITE_TIME: Micros = 5000;
 /** The pause after a full batch, so that calls that piled up behind it are served before the next batch starts. */
-const REST: Micros = 6000;
+const PAUSE: Micros = 6000;
 
 function workOf({ request: { message }, size }: QueuedRequest): number {
   const scanned = 'request' in message && 'limit' in message.request ? message.request.limit : 0;
@@ -34,25 +34,22 @@ export const isLarge = (queued: QueuedRequest): boolean => workOf(queued) > SMAL
 class Lane<Item> {
   readonly waiting: { readonly item: Item; readonly work: number }[] = [];
   #opensAt: Micros = 0;
-  #needsRest = false;
+  #needsPause = false;
 
-  /**
-   * Takes a batch of the oldest requests. After a full batch, it takes none until that batch is done and a short pause
-   * has passed.
-   */
+  /** Takes a batch of the oldest requests. After a full batch, it takes none until that one is done, plus a short pause. */
   takeShare(now: Micros, due: Micros): Item[] {
     if (now < this.#opensAt) return [];
-    if (this.#needsRest) {
-      this.#needsRest = false;
-      this.#opensAt = due + REST;
+    if (this.#needsPause) {
+      this.#needsPause = false;
+      this.#opensAt = due + PAUSE;
       return [];
     }
     let count = 0;
     let work = 0;
     while (count < this.waiting.length && work < WORK_PER_ROUND)
       work += this.waiting[count++]!.work;
-    this.#needsRest = work >= WORK_PER_ROUND;
-    if (this.#needsRest) this.#opensAt = now + WRITE_TIME;
+    this.#needsPause = work >= WORK_PER_ROUND;
+    if (this.#needsPause) this.#opensAt = now + WRITE_TIME;
     return this.waiting.splice(0, count).map(({ item }) => item);
   }
 }
@@ -73,10 +70,10 @@ export class RequestQueue<Item extends QueuedRequest> {
     (work <= SMALL_WORK_MAX ? this.#small : this.#large).waiting.push({ item, work });
   }
 
-  takeLarge(isMeant: (item: Item) => boolean): Item[] {
+  takeLarge(matches: (item: Item) => boolean): Item[] {
     const taken: Item[] = [];
     for (const each of this.#large.waiting.splice(0))
-      if (isMeant(each.item)) taken.push(each.item);
+      if (matches(each.item)) taken.push(each.item);
       else this.#large.waiting.push(each);
     return taken;
   }

@@ -11,14 +11,14 @@ const pointOf = ({ codec }: ServerCall, ts: bigint): RelativeSafePoint => ts - c
 const onWire = ({ codec }: ServerCall, point: RelativeSafePoint): bigint =>
   maxPoint(0n, point + codec.shift);
 
-const current = ({ housekeeping }: ServerCall, which: SafePointKind): RelativeSafePoint =>
-  housekeeping[which] > BEFORE_START
-    ? BigInt(housekeeping[which])
-    : housekeeping.services.reached[which];
+const current = ({ housekeeping }: ServerCall, kind: SafePointKind): RelativeSafePoint =>
+  housekeeping[kind] > BEFORE_START
+    ? BigInt(housekeeping[kind])
+    : housekeeping.services.reached[kind];
 
 /** Returns one of PD's safe points, converted to the clients' timestamps. */
-export const safePointOf = (call: ServerCall, which: SafePointKind): bigint =>
-  onWire(call, current(call, which));
+export const safePointOf = (call: ServerCall, kind: SafePointKind): bigint =>
+  onWire(call, current(call, kind));
 
 async function advanceTxnSafePoint(call: ServerCall, ts: bigint): Promise<bigint> {
   const { services } = call.housekeeping;
@@ -47,8 +47,8 @@ export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
       return { safePoint: safePointOf(call, 'gcSafePoint') };
     },
   ),
-  GetGCState: leaderMethod(['GetGCStateRequest', 'GetGCStateResponse'], async (asked, call) => {
-    checkKeyspace(asked.keyspaceScope);
+  GetGCState: leaderMethod(['GetGCStateRequest', 'GetGCStateResponse'], async (req, call) => {
+    checkKeyspace(req.keyspaceScope);
     await leaderPdState(call);
     const txnSafePoint = safePointOf(call, 'txnSafePoint');
     const gcSafePoint = safePointOf(call, 'gcSafePoint');

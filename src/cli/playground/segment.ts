@@ -48,11 +48,11 @@ export async function startSegment(
   };
   // Yield before each node boots, because booting reads the node's whole disk.
   let beforeBoot = (): Promise<void> => breaks.take();
-  const inTurns: Hosts = {
+  const yieldingHosts: Hosts = {
     ...hosts,
     start: (...args) => beforeBoot().then(() => hosts.start(...args)),
   };
-  lab.attach(await Conductor.start({ ...plan, hosts: inTurns, onRecords: take }));
+  lab.attach(await Conductor.start({ ...plan, hosts: yieldingHosts, onRecords: take }));
   await breaks.take();
   // A node that restarts later is not preceded by heavy work, so a short yield is enough.
   beforeBoot = nextTurn;
@@ -136,12 +136,12 @@ export async function nextSegment(
   });
   const next = await startSegment(await nextPlan(segment, handover), onRecords, hosts);
   const { conductor } = next.lab;
-  const having = (status: string, type: 'destroy' | 'pause'): Command[] =>
+  const commandsFor = (status: string, type: 'destroy' | 'pause'): Command[] =>
     [...lab.conductor.nodes].flatMap(([node, each]) => (each === status ? [{ type, node }] : []));
   const faults = [
-    ...having('destroyed', 'destroy'),
+    ...commandsFor('destroyed', 'destroy'),
     ...(await activeFaultCommands(recording)),
-    ...having('paused', 'pause'),
+    ...commandsFor('paused', 'pause'),
   ];
   for (const fault of faults) await conductor.give(fault);
 

@@ -100,8 +100,7 @@ export class SpaceGuesses {
     if (region === undefined) return false;
     if (!reachesInto(space, region)) return true;
     if (space === 'txn' || !this.#isUsed.txn || !hasTwoViews(region)) return false;
-    // Until a raw client appears, PD assumes that encoded keys are transactional. A raw key looked up back then was
-    // misrouted.
+    // Until a raw client appears, PD assumes encoded keys are transactional, so a raw key looked up then was misrouted.
     return keys().some((key) => key !== '' && this.#lookups.get(key)?.isTrusted === true);
   }
 

@@ -46,10 +46,10 @@ async function waitUntil({ live, caller }: ServerCall, holds: () => boolean): Pr
 
 const replicasOn = ({ live, node }: ServerCall) => live.lab.world.replicas[node] ?? {};
 
-const regionOn = (call: ServerCall, isIt: (region: Region) => boolean): Region | undefined =>
+const regionOn = (call: ServerCall, matches: (region: Region) => boolean): Region | undefined =>
   Object.values(replicasOn(call))
     .flatMap(({ described }) => described ?? [])
-    .find(isIt);
+    .find(matches);
 
 /** Returns the Region error that prevents this store from splitting this version of the Region, or null. */
 function splitError(call: ServerCall, regionId: number, version: number): RegionError | null {
@@ -81,17 +81,17 @@ async function splitAt(call: ServerCall, bounds: readonly Bytes[]): Promise<bool
 }
 
 async function split(
-  asked: Decoded<'SplitRegionRequest'>,
+  req: Decoded<'SplitRegionRequest'>,
   call: ServerCall,
 ): Promise<Encodable<'SplitRegionResponse'>> {
-  const space = asked.isRawKv ? 'raw' : 'txn';
-  const { regionId, regionEpoch } = contextOf(call, asked.context, 'other');
-  const keys = checkedKeys(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
+  const space = req.isRawKv ? 'raw' : 'txn';
+  const { regionId, regionEpoch } = contextOf(call, req.context, 'other');
+  const keys = checkedKeys(req.splitKey === '' ? req.splitKeys : [req.splitKey]);
   checkCount(keys.length);
   await call.live.reach(call.node, call.caller);
-  checkSpace(call, asked.context, space, () => keys);
+  checkSpace(call, req.context, space, () => keys);
   const error = splitError(call, regionId, regionEpoch.version);
-  if (error !== null) throw regionRefusal(error, space, asked.context);
+  if (error !== null) throw regionRefusal(error, space, req.context);
   const whole = replicasOn(call)[regionId]!.described!;
   const bounds = keys
     .flatMap((key) => (key === '' ? [] : boundOf(space, key)))
@@ -105,7 +105,7 @@ async function split(
     ...[regionOn(call, ({ startKey }) => startKey === bounds.at(-1)) ?? []].flat(),
   ].map((region) => regionOnWire(space, region));
   if (!isDone || regions.length <= bounds.length)
-    throw regionRefusal({ type: 'StaleCommand' }, space, asked.context);
+    throw regionRefusal({ type: 'StaleCommand' }, space, req.context);
   return { regions, ...(regions.length === 2 && { left: regions[0], right: regions[1] }) };
 }
 
@@ -152,8 +152,8 @@ async function splitOtherSpace(
   space: KeySpace,
   keys: readonly Bytes[],
 ): Promise<void> {
-  const unhurried = { ...call, caller: { cancelled: false } };
-  const outcome = await splitSpace(unhurried, space, keys).then(
+  const detached = { ...call, caller: { cancelled: false } };
+  const outcome = await splitSpace(detached, space, keys).then(
     (ids) => (ids.length === keys.length ? 'has split those too.' : 'could not split them all.'),
     (error: unknown) => `could not split them. ${grpcStatusOf(error).details}`,
   );
@@ -173,7 +173,7 @@ async function splitRegions(
   if (!isRaw && regionsId.length > 0) {
     const other = OTHER[space];
     const done = keys.toSorted().slice(-regionsId.length);
-    await call.encodedSplits.owe(other, done, (owed) => splitOtherSpace(call, other, owed));
+    await call.encodedSplits.owe(other, done, (deferred) => splitOtherSpace(call, other, deferred));
   }
   const share = keys.length === 0 ? 1 : regionsId.length / keys.length;
   return { finishedPercentage: Math.floor(100 * share), regionsId };

@@ -28,7 +28,7 @@ export class RegionRefusal extends Error {
 export function regionRefusal(
   error: RegionError,
   space: KeySpace,
-  asked: Decoded<'Context'>,
+  context: Decoded<'Context'>,
 ): Error {
   // Older clients would treat this error as a definite failure. Every client treats a broken connection as undetermined.
   if (error.type === 'UndeterminedResult')
@@ -37,7 +37,7 @@ export function regionRefusal(
     error.type === 'RaftEntryTooLarge'
       ? `A write may have at most ${error.limit} bytes (raftstore.raft-entry-max-size). Write less at a time.`
       : null;
-  return new RegionRefusal({ message: error.type, ...detailOf(error, space, asked) }, notice);
+  return new RegionRefusal({ message: error.type, ...detailOf(error, space, context) }, notice);
 }
 
 function detailOf(

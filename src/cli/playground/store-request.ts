@@ -51,7 +51,7 @@ function readPathOf({ live }: ServerCall, wire: Decoded<'Context'>, kind: Reques
   return settings['client.lease-reads'] ? 'lease' : 'read-index';
 }
 
-const MISTAKEN = {
+const WRONG_GUESS = {
   raw: 'PD took a raw client for a transactional one. The client will ask PD again, except in Python’s raw scan, which leaves keys out.',
   txn: 'PD took a transactional client for a raw one. The client will ask PD again.',
 } as const;
@@ -74,7 +74,7 @@ export function checkSpace(
   call.encodedSplits.check(routed);
   if (call.spaces.check(routed, regionNamed(call, wire))) return;
   const keyNotInRegion = { key: keys()[0] ?? '', regionId: wire.regionId };
-  throw new RegionRefusal({ message: 'KeyNotInRegion', keyNotInRegion }, MISTAKEN[space]);
+  throw new RegionRefusal({ message: 'KeyNotInRegion', keyNotInRegion }, WRONG_GUESS[space]);
 }
 
 /** Returns the keys that the client may have used for routing, including a range's end key. */

@@ -31,18 +31,18 @@ export class TabFeed {
   #segment: WeakRef<Conductor> | null = null;
   /** How many of the segment's commands have been sent to the tab, and how many it had in total when last checked. */
   #sent = 0;
-  #known = 0;
-  #place = '';
+  #total = 0;
+  #lastPosition = '';
   #status = '';
-  #asks = false;
-  #orders = 0;
+  #wantsBatch = false;
+  #pending = 0;
   #turn: Promise<void> = Promise.resolve();
 
   constructor(socket: WebSocket, playground: PlaygroundControl, mayCommand: boolean) {
     this.#socket = socket;
     this.#playground = playground;
     this.#mayCommand = mayCommand;
-    socket.on('message', (data: Buffer) => this.#hear(data.toString()));
+    socket.on('message', (data: Buffer) => this.#receive(data.toString()));
     // Ignore errors, because `ws` closes the connection itself with a suitable close code.
     socket.on('error', () => undefined);
   }
@@ -50,21 +50,21 @@ export class TabFeed {
   /** Sends the next batch if the tab has requested one. With `last`, sends it even without a request. */
   async feed(last = false): Promise<void> {
     if (this.#socket.bufferedAmount > UNSENT_MAX) return;
-    if (this.#orders === 0) this.#socket.resume();
+    if (this.#pending === 0) this.#socket.resume();
     this.#sendStatus();
     const { lab } = this.#playground;
     await lab.serve(() => {
       const { conductor } = lab;
       const isKnown = this.#segment?.deref() === conductor;
-      if (isKnown) this.#known = conductor.commands.length;
-      if (!this.#asks && !(last && isKnown)) return;
+      if (isKnown) this.#total = conductor.commands.length;
+      if (!this.#wantsBatch && !(last && isKnown)) return;
       if (!isKnown) this.#begin(conductor);
-      const place = `${conductor.records} ${conductor.now}`;
-      if (place === this.#place) return;
+      const position = `${conductor.records} ${conductor.now}`;
+      if (position === this.#lastPosition) return;
       const chunk = chunkOf(conductor, this.#sent);
       this.#sent += chunk.commands.length;
-      this.#place = chunk.hash === null ? '' : place;
-      this.#asks = false;
+      this.#lastPosition = chunk.hash === null ? '' : position;
+      this.#wantsBatch = false;
       this.#send(chunk);
     });
   }
@@ -78,27 +78,27 @@ export class TabFeed {
   }
 
   #begin(conductor: Conductor): void {
-    const skipped = this.#known - this.#sent;
+    const skipped = this.#total - this.#sent;
     this.#send({ type: 'history', plan: planOf(conductor.recording()), skipped });
     this.#segment = new WeakRef(conductor);
     this.#sent = 0;
-    this.#known = conductor.commands.length;
-    this.#place = '';
+    this.#total = conductor.commands.length;
+    this.#lastPosition = '';
   }
 
   #send(message: FromPlayground): void {
     this.#socket.send(JSON.stringify(message));
   }
 
-  #hear(text: string): void {
+  #receive(text: string): void {
     const message = readFromTab(text);
     if (message === null) return this.#socket.close(1008, 'This is not a message of Loom’s page.');
-    if (message.type === 'next') return void (this.#asks = true);
+    if (message.type === 'next') return void (this.#wantsBatch = true);
     // Pause the socket, so that requests run one at a time and later ones queue up in the tab.
-    this.#orders += 1;
+    this.#pending += 1;
     this.#socket.pause();
     this.#turn = this.#turn.then(async () => {
-      const answer = await this.#carryOut(message.order).catch((error: unknown) =>
+      const answer = await this.#execute(message.order).catch((error: unknown) =>
         this.#refuse(
           'bug',
           `The playground could not do this, which is a bug in Loom: ${String(error)}`,
@@ -107,12 +107,12 @@ export class TabFeed {
       const { records } = this.#playground.lab.conductor;
       this.#sendStatus();
       this.#send({ type: 'answer', id: message.id, answer, records });
-      this.#orders -= 1;
-      if (this.#orders === 0 && this.#socket.bufferedAmount <= UNSENT_MAX) this.#socket.resume();
+      this.#pending -= 1;
+      if (this.#pending === 0 && this.#socket.bufferedAmount <= UNSENT_MAX) this.#socket.resume();
     });
   }
 
-  async #carryOut(order: FeedOrder): Promise<RunAnswer> {
+  async #execute(order: FeedOrder): Promise<RunAnswer> {
     const playground = this.#playground;
     if (!this.#mayCommand) return this.#refuse('watch-only', WATCH_ONLY);
     if (order.type === 'give') return playground.give(order.command);

@@ -16,10 +16,7 @@ export const timestampsAsked = ({ message }: OutsideRequest): number =>
   message.type === 'pd-request' && message.call.type === 'tso' ? message.call.count : 0;
 
 export class TimestampReserve {
-  /**
-   * The first usable timestamp. The batch's very first is skipped, because an async commit may have picked it as its
-   * commit timestamp.
-   */
+  /** The first usable timestamp. The batch's very first is skipped, because an async commit may have committed at it. */
   readonly first: number;
   readonly #from: NodeId;
   readonly #last: number;

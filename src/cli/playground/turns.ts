@@ -54,11 +54,8 @@ export async function advanceOneTurn(
   to: Micros,
   isDone = (): boolean => false,
 ): Promise<boolean> {
-  const most = conductor.records + WORK_PER_TURN;
-  const isStopped = await conductor.advance(
-    to,
-    () => conductor.records >= most || isDone(),
-    'window',
-  );
+  const limit = conductor.records + WORK_PER_TURN;
+  const shouldStop = (): boolean => conductor.records >= limit || isDone();
+  const isStopped = await conductor.advance(to, shouldStop, 'window');
   return !isStopped || isDone();
 }

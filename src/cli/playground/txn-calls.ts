@@ -35,10 +35,10 @@ const pairsOnWire = ({ pairs }: Answer<'scan' | 'batch-get'>) => ({
   })),
 });
 
-const rangeOf = (asked: Decoded<'KeyRange'> & { readonly limit: number }) => ({
-  startKey: checkedBound(asked.startKey),
-  endKey: checkedBound(asked.endKey) || null,
-  limit: capped(asked.limit),
+const rangeOf = (req: Decoded<'KeyRange'> & { readonly limit: number }) => ({
+  startKey: checkedBound(req.startKey),
+  endKey: checkedBound(req.endKey) || null,
+  limit: capped(req.limit),
 });
 
 const OPS = {
@@ -65,30 +65,30 @@ const infoOnWire = ({
 });
 
 async function lock(
-  asked: Decoded<'PessimisticLockRequest'>,
+  req: Decoded<'PessimisticLockRequest'>,
   call: ServerCall,
 ): Promise<Encodable<'PessimisticLockResponse'>> {
-  const { mutations, returnValues, checkExistence, waitTimeout } = asked;
-  const isForced = asked.wakeUpMode === 'WakeUpModeForceLock';
+  const { mutations, returnValues, checkExistence, waitTimeout } = req;
+  const isForced = req.wakeUpMode === 'WakeUpModeForceLock';
   if (isForced && mutations.length > 1)
     throw new RequestRefusal('WakeUpModeForceLock takes one key.');
   const other = mutations.find(({ op }) => op !== 'PessimisticLock');
   if (other !== undefined) throw unsupported(`the operation ${other.op} in a lock request`);
   checkDistinct(mutations);
-  const { results } = await sendTxn(call, asked, {
+  const { results } = await sendTxn(call, req, {
     type: 'acquire-pessimistic-lock',
     keys: mutations.map(({ key, assertion }) => ({
       key: checkedKey(key),
       shouldNotExist: assertion === 'NotExist',
     })),
-    primary: checkedKey(asked.primaryLock),
-    startTs: afterSafePoint(call, checkedStartTs(call, asked.startVersion)),
-    forUpdateTs: checkedTs(call, asked.forUpdateTs),
-    lockTtl: capped(asked.lockTtl),
-    minCommitTs: checkedTs(call, asked.minCommitTs),
+    primary: checkedKey(req.primaryLock),
+    startTs: afterSafePoint(call, checkedStartTs(call, req.startVersion)),
+    forUpdateTs: checkedTs(call, req.forUpdateTs),
+    lockTtl: capped(req.lockTtl),
+    minCommitTs: checkedTs(call, req.minCommitTs),
     returnValues,
     checkExistence,
-    lockOnlyIfExists: asked.lockOnlyIfExists,
+    lockOnlyIfExists: req.lockOnlyIfExists,
     wakeUpMode: isForced ? 'ForceLock' : 'Normal',
     waitTimeoutMs: waitTimeout < 0 ? null : capped(waitTimeout),
   });
@@ -102,25 +102,25 @@ async function lock(
 
 /** Acquires the locks. A failed ForceLock request still gets a result, or client-go would report a corrupted response. */
 async function lockOrFail(
-  asked: Decoded<'PessimisticLockRequest'>,
+  req: Decoded<'PessimisticLockRequest'>,
   call: ServerCall,
 ): Promise<Encodable<'PessimisticLockResponse'>> {
-  call.lockTags.add(asked);
+  call.lockTags.add(req);
   try {
-    return await lock(asked, call);
+    return await lock(req, call);
   } catch (error) {
     if (!(error instanceof KeyRefusal)) throw error;
     const errors = error.errors.map((each) => call.lockTags.addedTo(keyErrorOnWire(each)));
-    const isForced = asked.wakeUpMode === 'WakeUpModeForceLock';
+    const isForced = req.wakeUpMode === 'WakeUpModeForceLock';
     return { errors, results: isForced ? [{ type: 'LockResultFailed' }] : [] };
   } finally {
-    call.lockTags.delete(asked);
+    call.lockTags.delete(req);
   }
 }
 
-async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: ServerCall) {
-  const startTs = checkedStartTs(call, asked.startVersion);
-  let keys = checkedKeys(asked.keys);
+async function rollBackPessimistic(req: Decoded<'PessimisticRollbackRequest'>, call: ServerCall) {
+  const startTs = checkedStartTs(call, req.startVersion);
+  let keys = checkedKeys(req.keys);
   // A request without keys applies to all of the transaction's locks in the Region.
   if (keys.length === 0) {
     const all = {
@@ -130,85 +130,85 @@ async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>,
       endKey: null,
       limit: 0,
     } as const;
-    const { locks } = await sendTxn(call, asked, all);
+    const { locks } = await sendTxn(call, req, all);
     keys = locks.flatMap(({ key, lockVersion }) => (lockVersion === startTs ? [key] : []));
   }
-  const forUpdateTs = Math.min(asked.forUpdateTs, OUTSIDE_TS_MAX);
+  const forUpdateTs = Math.min(req.forUpdateTs, OUTSIDE_TS_MAX);
   if (keys.length > 0)
-    await sendTxn(call, asked, { type: 'pessimistic-rollback', keys, startTs, forUpdateTs });
+    await sendTxn(call, req, { type: 'pessimistic-rollback', keys, startTs, forUpdateTs });
   return {};
 }
 
-async function resolveLock(asked: Decoded<'ResolveLockRequest'>, call: ServerCall) {
-  const one = { txn: asked.startVersion, status: asked.commitVersion };
-  const txns = (asked.startVersion === 0 ? asked.txnInfos : [one]).map(({ txn, status }) => ({
+async function resolveLock(req: Decoded<'ResolveLockRequest'>, call: ServerCall) {
+  const one = { txn: req.startVersion, status: req.commitVersion };
+  const txns = (req.startVersion === 0 ? req.txnInfos : [one]).map(({ txn, status }) => ({
     startTs: checkedStartTs(call, txn),
     commitTs: checkedTs(call, status),
   }));
   const [first] = txns;
-  if (asked.keys.length === 0)
-    await sendTxn(call, asked, { type: 'resolve-lock', txns, scanKey: null, keys: null });
-  else if (asked.startVersion === 0 || first === undefined)
+  if (req.keys.length === 0)
+    await sendTxn(call, req, { type: 'resolve-lock', txns, scanKey: null, keys: null });
+  else if (req.startVersion === 0 || first === undefined)
     throw new RequestRefusal('KvResolveLock with keys needs a start_version.');
   else
-    await sendTxn(call, asked, {
+    await sendTxn(call, req, {
       type: 'resolve-lock-lite',
       ...first,
-      keys: checkedKeys(asked.keys),
+      keys: checkedKeys(req.keys),
     });
   return {};
 }
 
 export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
-  KvGet: batchable('Get', 1, async (asked, call) => {
-    const get = { type: 'get', key: checkedKey(asked.key), ...readAt(call, asked) } as const;
-    const { value } = await sendTxn(call, asked, get);
+  KvGet: batchable('Get', 1, async (req, call) => {
+    const get = { type: 'get', key: checkedKey(req.key), ...readAt(call, req) } as const;
+    const { value } = await sendTxn(call, req, get);
     return { value, notFound: value === null };
   }),
-  KvScan: batchable('Scan', 2, async (asked, call) => {
-    const { reverse, keyOnly } = asked;
-    const scan = { ...rangeOf(asked), reverse, keyOnly, ...readAt(call, asked) };
-    return pairsOnWire(await sendTxn(call, asked, { type: 'scan', ...scan }));
+  KvScan: batchable('Scan', 2, async (req, call) => {
+    const { reverse, keyOnly } = req;
+    const scan = { ...rangeOf(req), reverse, keyOnly, ...readAt(call, req) };
+    return pairsOnWire(await sendTxn(call, req, { type: 'scan', ...scan }));
   }),
-  KvPrewrite: batchable('Prewrite', 3, async (asked, call) => {
-    const mutations = mutationsOf(call, asked);
+  KvPrewrite: batchable('Prewrite', 3, async (req, call) => {
+    const mutations = mutationsOf(call, req);
     await reserveSpace(
       call,
       mutations.filter(({ value }) => value !== ''),
     );
-    return sendTxn(call, asked, {
+    return sendTxn(call, req, {
       type: 'prewrite',
       mutations,
-      primary: checkedKey(asked.primaryLock),
-      startTs: afterSafePoint(call, checkedStartTs(call, asked.startVersion)),
-      lockTtl: capped(asked.lockTtl),
-      forUpdateTs: checkedTs(call, asked.forUpdateTs),
-      minCommitTs: checkedTs(call, asked.minCommitTs),
-      maxCommitTs: Math.min(asked.maxCommitTs, OUTSIDE_TS_MAX),
-      txnSize: capped(asked.txnSize),
-      useAsyncCommit: asked.useAsyncCommit,
-      secondaries: asked.secondaries.map(checkedKey),
-      tryOnePc: asked.tryOnePc,
-      isRetryRequest: asked.context.isRetryRequest,
-      assertionLevel: asked.assertionLevel,
+      primary: checkedKey(req.primaryLock),
+      startTs: afterSafePoint(call, checkedStartTs(call, req.startVersion)),
+      lockTtl: capped(req.lockTtl),
+      forUpdateTs: checkedTs(call, req.forUpdateTs),
+      minCommitTs: checkedTs(call, req.minCommitTs),
+      maxCommitTs: Math.min(req.maxCommitTs, OUTSIDE_TS_MAX),
+      txnSize: capped(req.txnSize),
+      useAsyncCommit: req.useAsyncCommit,
+      secondaries: req.secondaries.map(checkedKey),
+      tryOnePc: req.tryOnePc,
+      isRetryRequest: req.context.isRetryRequest,
+      assertionLevel: req.assertionLevel,
     });
   }),
-  KvCommit: batchable('Commit', 4, async (asked, call) => {
-    const { commitTs } = await sendTxn(call, asked, {
+  KvCommit: batchable('Commit', 4, async (req, call) => {
+    const { commitTs } = await sendTxn(call, req, {
       type: 'commit',
-      keys: checkedKeys(asked.keys),
-      startTs: checkedStartTs(call, asked.startVersion),
-      commitTs: checkedTs(call, asked.commitVersion),
+      keys: checkedKeys(req.keys),
+      startTs: checkedStartTs(call, req.startVersion),
+      commitTs: checkedTs(call, req.commitVersion),
     });
     return { commitVersion: commitTs };
   }),
-  KvCleanup: batchable('Cleanup', 6, async (asked, call) => {
+  KvCleanup: batchable('Cleanup', 6, async (req, call) => {
     try {
-      await sendTxn(call, asked, {
+      await sendTxn(call, req, {
         type: 'cleanup',
-        key: checkedKey(asked.key),
-        startTs: checkedStartTs(call, asked.startVersion),
-        currentTs: plainTsOf(asked.currentTs),
+        key: checkedKey(req.key),
+        startTs: checkedStartTs(call, req.startVersion),
+        currentTs: plainTsOf(req.currentTs),
       });
       return {};
     } catch (error) {
@@ -217,78 +217,78 @@ export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
       return { commitVersion: first.commitTs };
     }
   }),
-  KvBatchGet: batchable('BatchGet', 7, async (asked, call) => {
+  KvBatchGet: batchable('BatchGet', 7, async (req, call) => {
     const get = {
       type: 'batch-get',
-      keys: checkedKeys(asked.keys),
-      ...readAt(call, asked),
+      keys: checkedKeys(req.keys),
+      ...readAt(call, req),
     } as const;
-    return pairsOnWire(await sendTxn(call, asked, get));
+    return pairsOnWire(await sendTxn(call, req, get));
   }),
-  KvBatchRollback: batchable('BatchRollback', 8, async (asked, call) => {
-    const startTs = checkedStartTs(call, asked.startVersion);
-    await sendTxn(call, asked, { type: 'rollback', keys: checkedKeys(asked.keys), startTs });
+  KvBatchRollback: batchable('BatchRollback', 8, async (req, call) => {
+    const startTs = checkedStartTs(call, req.startVersion);
+    await sendTxn(call, req, { type: 'rollback', keys: checkedKeys(req.keys), startTs });
     return {};
   }),
-  KvScanLock: batchable('ScanLock', 9, async (asked, call) => {
-    const maxTs = versionOf(call, asked.maxVersion);
-    const { locks } = await sendTxn(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
+  KvScanLock: batchable('ScanLock', 9, async (req, call) => {
+    const maxTs = versionOf(call, req.maxVersion);
+    const { locks } = await sendTxn(call, req, { type: 'scan-lock', maxTs, ...rangeOf(req) });
     return { locks: locks.map(lockOnWire) };
   }),
   KvResolveLock: batchable('ResolveLock', 10, resolveLock),
-  KvGC: batchable('GC', 11, async (asked, call) => {
-    const { safePoint } = asked;
+  KvGC: batchable('GC', 11, async (req, call) => {
+    const { safePoint } = req;
     if (safePoint > call.housekeeping.gcSafePoint)
       throw new RequestRefusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
-    await sendTxn(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
+    await sendTxn(call, req, { type: 'gc', safePoint, keys: null, scanKey: null });
     return {};
   }),
-  UnsafeDestroyRange: method('UnsafeDestroyRange', async (asked, call) => {
-    await sendTxn(call, asked, { type: 'unsafe-destroy-range', ...checkedRange(asked) });
+  UnsafeDestroyRange: method('UnsafeDestroyRange', async (req, call) => {
+    await sendTxn(call, req, { type: 'unsafe-destroy-range', ...checkedRange(req) });
     return {};
   }),
   KvPessimisticLock: batchable('PessimisticLock', 23, lockOrFail),
   KVPessimisticRollback: batchable('PessimisticRollback', 24, rollBackPessimistic),
-  KvCheckTxnStatus: batchable('CheckTxnStatus', 25, async (asked, call) => {
-    const { action, lockTtl, commitTs, lock } = await sendTxn(call, asked, {
+  KvCheckTxnStatus: batchable('CheckTxnStatus', 25, async (req, call) => {
+    const { action, lockTtl, commitTs, lock } = await sendTxn(call, req, {
       type: 'check-txn-status',
-      primary: checkedKey(asked.primaryKey),
-      lockTs: checkedStartTs(call, asked.lockTs),
-      callerStartTs: versionOf(call, asked.callerStartTs),
-      currentTs: versionOf(call, asked.currentTs),
-      rollbackIfNotExist: asked.rollbackIfNotExist,
-      forceSyncCommit: asked.forceSyncCommit,
-      resolvingPessimisticLock: asked.resolvingPessimisticLock,
-      verifyIsPrimary: asked.verifyIsPrimary,
+      primary: checkedKey(req.primaryKey),
+      lockTs: checkedStartTs(call, req.lockTs),
+      callerStartTs: versionOf(call, req.callerStartTs),
+      currentTs: versionOf(call, req.currentTs),
+      rollbackIfNotExist: req.rollbackIfNotExist,
+      forceSyncCommit: req.forceSyncCommit,
+      resolvingPessimisticLock: req.resolvingPessimisticLock,
+      verifyIsPrimary: req.verifyIsPrimary,
     });
     const lockInfo = lock && lockOnWire(lock);
     return { action, lockTtl: plainCount(lockTtl), commitVersion: commitTs, lockInfo };
   }),
-  KvTxnHeartBeat: batchable('TxnHeartBeat', 26, async (asked, call) => {
-    const { lockTtl } = await sendTxn(call, asked, {
+  KvTxnHeartBeat: batchable('TxnHeartBeat', 26, async (req, call) => {
+    const { lockTtl } = await sendTxn(call, req, {
       type: 'txn-heart-beat',
-      primary: checkedKey(asked.primaryLock),
-      startTs: checkedStartTs(call, asked.startVersion),
-      adviseTtl: capped(asked.adviseLockTtl),
+      primary: checkedKey(req.primaryLock),
+      startTs: checkedStartTs(call, req.startVersion),
+      adviseTtl: capped(req.adviseLockTtl),
     });
     return { lockTtl: plainCount(lockTtl) };
   }),
-  KvCheckSecondaryLocks: batchable('CheckSecondaryLocks', 33, async (asked, call) => {
-    const { locks, commitTs } = await sendTxn(call, asked, {
+  KvCheckSecondaryLocks: batchable('CheckSecondaryLocks', 33, async (req, call) => {
+    const { locks, commitTs } = await sendTxn(call, req, {
       type: 'check-secondary-locks',
-      keys: checkedKeys(asked.keys),
-      startTs: checkedStartTs(call, asked.startVersion),
+      keys: checkedKeys(req.keys),
+      startTs: checkedStartTs(call, req.startVersion),
     });
     return { locks: locks.map(lockOnWire), commitTs };
   }),
-  MvccGetByKey: method('MvccGetByKey', async (asked, call) => ({
+  MvccGetByKey: method('MvccGetByKey', async (req, call) => ({
     info: infoOnWire(
-      await sendTxn(call, asked, { type: 'mvcc-get-by-key', key: checkedKey(asked.key) }),
+      await sendTxn(call, req, { type: 'mvcc-get-by-key', key: checkedKey(req.key) }),
     ),
   })),
-  MvccGetByStartTs: method('MvccGetByStartTs', async (asked, call) => {
-    const startTs = checkedStartTs(call, asked.startTs);
-    const found = await sendTxn(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
+  MvccGetByStartTs: method('MvccGetByStartTs', async (req, call) => {
+    const startTs = checkedStartTs(call, req.startTs);
+    const found = await sendTxn(call, req, { type: 'mvcc-get-by-start-ts', startTs });
     return { key: found.key, info: infoOnWire(found) };
   }),
 };

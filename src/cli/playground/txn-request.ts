@@ -60,16 +60,16 @@ export function afterSafePoint({ housekeeping }: ServerCall, ts: number): number
   );
 }
 
-export function readAt(call: ServerCall, asked: { context: Decoded<'Context'>; version: number }) {
-  const { isolationLevel: isolation, replicaRead, resolvedLocks, committedLocks } = asked.context;
+export function readAt(call: ServerCall, req: { context: Decoded<'Context'>; version: number }) {
+  const { isolationLevel: isolation, replicaRead, resolvedLocks, committedLocks } = req.context;
   if (isolation === 'RCCheckTS') throw unsupported('the isolation level RCCheckTS');
   const possible = (ts: number): boolean => ts <= OUTSIDE_TS_MAX;
   return {
-    version: versionOf(call, afterSafePoint(call, asked.version)),
+    version: versionOf(call, afterSafePoint(call, req.version)),
     isolation,
     resolvedLocks: resolvedLocks.filter(possible),
     committedLocks: committedLocks.filter(possible),
-    isReplicaRead: replicaRead && !asked.context.staleRead,
+    isReplicaRead: replicaRead && !req.context.staleRead,
   };
 }
 
@@ -78,16 +78,16 @@ export function checkDistinct(mutations: readonly { readonly key: string }[]): v
     throw new RequestRefusal('A request must not change one key twice.');
 }
 
-export function mutationsOf(call: ServerCall, asked: Decoded<'PrewriteRequest'>): Mutation[] {
-  checkDistinct(asked.mutations);
+export function mutationsOf(call: ServerCall, req: Decoded<'PrewriteRequest'>): Mutation[] {
+  checkDistinct(req.mutations);
   const constraints = new Map(
-    asked.forUpdateTsConstraints.map((each) => [each.index, each.expectedForUpdateTs]),
+    req.forUpdateTsConstraints.map((each) => [each.index, each.expectedForUpdateTs]),
   );
-  if ([...constraints.keys()].some((index) => index >= asked.mutations.length))
+  if ([...constraints.keys()].some((index) => index >= req.mutations.length))
     throw new RequestRefusal('An entry of for_update_ts_constraints has no mutation.');
   // Do not check the number of actions, because the Rust client sends the whole transaction's actions to every Region.
-  const actions = asked.forUpdateTs === 0 ? [] : asked.pessimisticActions;
-  return asked.mutations.map(({ op, key, value, assertion }, i) => {
+  const actions = req.forUpdateTs === 0 ? [] : req.pessimisticActions;
+  return req.mutations.map(({ op, key, value, assertion }, i) => {
     if (op !== 'Put' && op !== 'Del' && op !== 'Lock' && op !== 'Insert' && op !== 'CheckNotExists')
       throw unsupported(`the operation ${op} in a prewrite`);
     const expected = constraints.get(i);

@@ -24,11 +24,11 @@ export class WallClock {
   /** Returns the current wall-clock time, converted to virtual time. */
   read(): Micros {
     const passed = performance.now() - this.#monotonicMs;
-    const shown = Date.now() - this.#timeOfDayMs;
+    const passedByDate = Date.now() - this.#timeOfDayMs;
     this.#monotonicMs += passed;
-    this.#timeOfDayMs += shown;
-    const hasSlept = shown > passed + SLEEP_MS_MIN && shown < SLEEP_MS_MAX;
-    this.#time += 1000 * (hasSlept ? shown : passed);
+    this.#timeOfDayMs += passedByDate;
+    const hasSlept = passedByDate > passed + SLEEP_MS_MIN && passedByDate < SLEEP_MS_MAX;
+    this.#time += 1000 * (hasSlept ? passedByDate : passed);
     return Math.floor(this.#time);
   }
 

@@ -1,4 +1,4 @@
-// Reads and writes Protocol Buffers by the two tables of messages, which also give the messages their types.
+// Reads and writes Protocol Buffers. Two tables describe the messages, and also give them their TypeScript types.
 //
 // A field is written as its number and its kind: a message, an enum, or one of these, with `[]` for a list.
 //   bytes    a string with one code unit per byte, as in the engine
@@ -55,10 +55,7 @@ type Written<Kind> = Kind extends `${infer Item}[]`
       ? PlainTs
       : Simple<Kind>;
 
-/**
- * A decoded message, with defaults for missing fields. Timestamps are converted to the simulation's clock: see
- * `BEFORE_START` and `TS_MAX`.
- */
+/** A decoded message, with defaults for missing fields. Timestamps use the simulation's clock (see `BEFORE_START`). */
 export type Decoded<Name extends MessageName> = {
   readonly [Field in keyof Messages[Name]]: Read<KindOf<Messages[Name][Field]>>;
 };
@@ -74,10 +71,7 @@ export class MalformedMessage extends Error {}
 /** Every timestamp from before the playground started is mapped to this value, which is older than any MVCC version. */
 export const BEFORE_START = 1;
 
-/**
- * Unknown fields are ignored in these messages. Such fields are for tracing, accounting and priorities, and each client
- * release adds more.
- */
+/** These messages may have unknown fields, because each client release adds some for tracing, accounting or priorities. */
 const ENVELOPES: ReadonlySet<string> = new Set([
   'Context',
   'RequestHeader',
