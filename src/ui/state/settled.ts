@@ -1,9 +1,8 @@
-// Reports when the page has finished its pending work. Page tests, sweeps and demos all wait for this.
+// Reports when the page has finished its pending work, for page tests, sweeps and demos.
 // (architecture.md#the-clock-and-pending-work) It waits for imports, worker calls, `asWork` and `inNextTask`. Work
-// delayed by `postpone` or `throttled`, such as a check while an author types, runs immediately. A `poll`, such as one
-// that tracks an element's position, runs until nothing changes. It does not wait for `wallClock.after` or `every`
-// (deliberate delays, as before a tooltip), CSS transitions, library timers or the prefetch. It needs frames, so a hidden
-// page never settles. Under `npm run dev`, plain imports are not counted.
+// delayed by `postpone` or `throttled` runs immediately, and a `poll` runs until nothing changes. It does not wait for
+// deliberate delays (`wallClock.after`, `every`), CSS transitions, library timers or the prefetch. It needs frames, so
+// a hidden page never settles. Under `npm run dev`, plain imports are not counted.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { isStalled } from '../../browser/protocol/downloads.ts';
@@ -53,10 +52,7 @@ const EVERY_CHANGE: MutationObserverInit = {
 const isChange = ({ target, attributeName, oldValue }: MutationRecord): boolean =>
   attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
 
-/**
- * Checks for a transition in progress. It counts only if the clock has advanced, because recording a demo freezes both
- * between frames.
- */
+/** Checks for a transition in progress. It counts only if the clock advanced, as a demo freezes both between frames. */
 const hasGlidedSince = (moment: number): boolean =>
   wallClock.now() > moment && document.querySelector('[data-gliding]') !== null;
 
@@ -64,8 +60,7 @@ function unfinishedWork(): string[] {
   // After a failed download, the page waits for the user to press “Try again”.
   if (isStalled()) return [];
   const fonts = document.fonts.status === 'loading' ? ['fonts'] : [];
-  // Ignore the worker calls that depend on virtual time: `reach` waits for it to pass, and `pump` is always pending
-  // during playback.
+  // Ignore calls that depend on virtual time: `reach` waits for it to pass, and `pump` is always pending in playback.
   const needsTime = isAnythingPlaying() ? ['reach', 'pump'] : ['reach'];
   return [...pendingWork(), ...fonts].filter((name) => !needsTime.includes(name));
 }

@@ -32,7 +32,7 @@ interface Props {
 }
 
 /** How far each key moves a slider up, as a fraction of the axis. */
-const RISES: Readonly<Record<string, number>> = {
+const VERTICAL: Readonly<Record<string, number>> = {
   ArrowUp: 0.02,
   ArrowDown: -0.02,
   PageUp: 0.1,
@@ -40,7 +40,7 @@ const RISES: Readonly<Record<string, number>> = {
   Home: -1,
   End: 1,
 };
-const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+const HORIZONTAL: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** Converts a y coordinate to a guessed value, snapping to the roundest number nearby. */
 function guessAt({ value, top, bottom }: Axes, y: number): number {
@@ -76,12 +76,12 @@ function marksOf({ plotted, guess }: Props, axes: Axes): ChartMark[] {
 }
 
 /** The first arrow key focuses the chart, so that the user does not have to find it with Tab. */
-const listenForArrows = (enter: () => void): (() => void) =>
+const listenForArrows = (focusChart: () => void): (() => void) =>
   listenToKeys('picture', (event) => {
     // Untranslated: This is a selector.
     const isFree = event.target === document.body || isInside(event, '.plot-words > h1');
     // Untranslated: This is a key name prefix.
-    return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? enter : null;
+    return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? focusChart : null;
   });
 
 interface Stroke {
@@ -113,9 +113,9 @@ export function GuessChart(props: Props): ReactNode {
   // Sets each column to the height at which the drag crossed it, so that the guess follows the drawn curve.
   const draw = (pointer: ChartPoint, stroke: Stroke): void => {
     const { last, crossed } = stroke;
-    const along = scaleLinear([last.x, pointer.x], [last.y, pointer.y]);
+    const yAt = scaleLinear([last.x, pointer.x], [last.y, pointer.y]);
     const passed = columns.filter(({ x }) => (x - last.x) * (x - pointer.x) <= 0);
-    const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, along(x))]));
+    const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, yAt(x))]));
     for (const { index } of passed) crossed.add(index);
     const nearest = least(columns, ({ x }) => Math.abs(x - pointer.x));
     if (
@@ -136,10 +136,10 @@ export function GuessChart(props: Props): ReactNode {
     },
     onMove: (pointer, stroke) => draw(pointerPosition(pointer), stroke),
   });
-  const press = (event: KeyboardEvent, column: ChartColumn): void => {
+  const onKeyDown = (event: KeyboardEvent, column: ChartColumn): void => {
     const place = columns.indexOf(column);
-    const rise = RISES[event.key];
-    const step = SIDEWAYS[event.key];
+    const rise = VERTICAL[event.key];
+    const step = HORIZONTAL[event.key];
     if (hasModifier(event.nativeEvent) || (rise ?? step) === undefined) return;
     event.preventDefault();
     const from = heightOf(column) ?? heightOf(columns[place - 1]) ?? (top + bottom) / 2;
@@ -148,8 +148,8 @@ export function GuessChart(props: Props): ReactNode {
       onGuess(new Map([[column.index, guessAt(axes, from - rise * (bottom - top))]]));
   };
 
-  const held = columns.find(({ index }) => index === active);
-  const heldY = heightOf(held);
+  const focused = columns.find(({ index }) => index === active);
+  const focusedY = heightOf(focused);
   return (
     <ChartSvg
       drawing={{ ...size, marks: marksOf(props, axes) }}
@@ -180,7 +180,7 @@ export function GuessChart(props: Props): ReactNode {
             aria-valuetext={wordsAt(index)}
             onFocus={() => setActive(index)}
             onBlur={() => setActive(null)}
-            onKeyDown={(event) => press(event, column)}
+            onKeyDown={(event) => onKeyDown(event, column)}
           >
             <rect x={x - width / 2} y={top} width={width} height={bottom - top} />
             <circle
@@ -192,9 +192,9 @@ export function GuessChart(props: Props): ReactNode {
           </g>
         );
       })}
-      {held !== undefined && heldY !== null && (
+      {focused !== undefined && focusedY !== null && (
         <g aria-hidden="true" pointerEvents="none">
-          <Marks marks={bubbleMarks(wordsAt(held.index), { x: held.x, y: heldY }, axes)} />
+          <Marks marks={bubbleMarks(wordsAt(focused.index), { x: focused.x, y: focusedY }, axes)} />
         </g>
       )}
     </ChartSvg>

@@ -75,7 +75,7 @@ export function SameInEveryRun({ experiment }: { readonly experiment: Experiment
   );
 }
 
-/** The children are extra tools for the footer. */
+/** The children are extra buttons for the footer. */
 export function GuessArea({
   trial,
   children,
@@ -89,8 +89,8 @@ export function GuessArea({
   const guess = guessOf(state);
   const open = guess.filter((value) => value === null).length;
   const change = (changes: ReadonlyMap<number, number>): void =>
-    trial.setState((now) => ({
-      guess: guessOf(now).map((value, column) => changes.get(column) ?? value),
+    trial.setState((current) => ({
+      guess: guessOf(current).map((value, column) => changes.get(column) ?? value),
     }));
   return (
     <ChartArea

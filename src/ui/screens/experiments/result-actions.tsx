@@ -30,41 +30,35 @@ function reveal(button: HTMLElement | null): void {
   button?.scrollIntoView({ block: 'nearest' });
 }
 
-/** The button that leads to the next item. When it first appears it scrolls into view, as it may be below the fold. */
-const NextLink = ({
-  way,
-  isNew,
-}: {
-  readonly way: NavLink;
-  readonly isNew?: boolean;
-}): ReactNode => (
-  <BigButton isPrimary ref={isNew ? reveal : null} onClick={way.go}>
-    {way.words}
+/** The button to the next item. It scrolls into view when it first appears, because it may be below the fold. */
+const NextLink = ({ to, isNew }: { readonly to: NavLink; readonly isNew?: boolean }): ReactNode => (
+  <BigButton isPrimary ref={isNew ? reveal : null} onClick={to.go}>
+    {to.words}
   </BigButton>
 );
 
 export function ResultActions({ trial, task, children }: Props): ReactNode {
   const { experiment, answer } = useStore(trial);
   const { id, ask } = experiment;
-  const isOnRoad = task === undefined && isBuiltIn(experiment);
+  const isInCourse = task === undefined && isBuiltIn(experiment);
   const isRight = answer === null ? null : answer === ask?.answer;
   const [wasUnanswered] = useState(ask !== null && task?.answer === null);
   useEffect(() => {
-    if (isOnRoad) noteExperiment(experimentProgressId(id), isRight);
-  }, [id, isOnRoad, isRight]);
+    if (isInCourse) noteExperiment(experimentProgressId(id), isRight);
+  }, [id, isInCourse, isRight]);
   if (task !== undefined)
     return (
       <>
         {ask !== null && <ResultQuestion ask={ask} answer={task.answer} onAnswer={task.onAnswer} />}
         {(ask === null || task.answer !== null) && (
-          <NextLink way={task.onward} isNew={wasUnanswered} />
+          <NextLink to={task.onward} isNew={wasUnanswered} />
         )}
         {children}
       </>
     );
   return (
     <>
-      {isOnRoad && <NextLink way={linkAfter(id)} />}
+      {isInCourse && <NextLink to={linkAfter(id)} />}
       {children}
       {ask !== null && ask.answer !== null && (
         <details className="trial-check">

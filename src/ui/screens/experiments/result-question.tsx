@@ -11,7 +11,7 @@ interface Props {
   readonly onAnswer: (option: string) => void;
 }
 
-function verdictOf(ask: ExperimentQuestion, answer: string): string {
+function feedbackOf(ask: ExperimentQuestion, answer: string): string {
   const right = ask.options.find(({ id }) => id === ask.answer);
   if (right === undefined) return t('Thanks for your answer.');
   return right.id === answer
@@ -35,7 +35,7 @@ export function ResultQuestion({ ask, answer, onAnswer }: Props): ReactNode {
           {answer !== null && id === ask.answer && <Icon name="check" />}
         </button>
       ))}
-      <p role="status">{answer !== null && verdictOf(ask, answer)}</p>
+      <p role="status">{answer !== null && feedbackOf(ask, answer)}</p>
     </div>
   );
 }

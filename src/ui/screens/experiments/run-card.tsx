@@ -1,5 +1,4 @@
-// Renders the details card for the selected run in an experiment's chart. It appears beside the run's dot, or above or
-// below it on a narrow chart.
+// The details card for the selected run in a chart. It appears beside the run's dot, or above or below if space is tight.
 
 import type { ReactNode } from 'react';
 import type { Dot } from '../../../experiments/chart/dots.ts';
@@ -33,9 +32,9 @@ const clamp = (value: number, low: number, high: number): number =>
   Math.max(low, Math.min(value, high));
 
 function cornerOf({ x, y }: ChartPoint, card: ChartSize, chart: ChartSize): ChartPoint {
-  const level = clamp(y - 48, 0, chart.height - card.height);
-  if (x + GAP_X + card.width <= chart.width) return { x: x + GAP_X, y: level };
-  if (x - GAP_X - card.width >= 0) return { x: x - GAP_X - card.width, y: level };
+  const top = clamp(y - 48, 0, chart.height - card.height);
+  if (x + GAP_X + card.width <= chart.width) return { x: x + GAP_X, y: top };
+  if (x - GAP_X - card.width >= 0) return { x: x - GAP_X - card.width, y: top };
   return {
     x: clamp(x - card.width / 2, 0, chart.width - card.width),
     y: y > chart.height / 2 ? y - GAP_Y - card.height : y + GAP_Y,

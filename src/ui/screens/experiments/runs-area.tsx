@@ -24,7 +24,7 @@ import type { TrialStore } from './trial.ts';
 interface Props {
   readonly trial: TrialStore;
   readonly plotted: PlotData;
-  /** Extra tools for the footer. */
+  /** Extra buttons for the footer. */
   readonly children?: ReactNode;
 }
 

@@ -1,5 +1,4 @@
-// Renders an experiment's runs as dots in a chart. The pointer selects the nearest dot, and the arrow keys move between
-// dots.
+// Renders an experiment's runs as dots. The pointer selects the nearest dot, and the arrow keys move between dots.
 
 import { group } from 'd3';
 import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
@@ -25,7 +24,7 @@ interface Props {
 const REACH = 24;
 
 /** How many dots each key moves the selection up. */
-const RISES: Readonly<Record<string, number>> = {
+const VERTICAL: Readonly<Record<string, number>> = {
   ArrowUp: 1,
   ArrowDown: -1,
   PageUp: 10,
@@ -33,7 +32,7 @@ const RISES: Readonly<Record<string, number>> = {
   Home: -Infinity,
   End: Infinity,
 };
-const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+const HORIZONTAL: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** Returns the dot that a key press moves to. Left and Right go to the median run of the neighboring data point. */
 function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): Dot | undefined {
@@ -48,9 +47,9 @@ function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): 
     stack[Math.floor((stack.length - 1) / 2)];
   if (from === undefined) return middleOf(stacks[0]);
   const stack = byPoint.get(from.run.point) ?? [];
-  const step = SIDEWAYS[key];
+  const step = HORIZONTAL[key];
   if (step !== undefined) return middleOf(stacks[stacks.indexOf(stack) + step]) ?? from;
-  return stack[Math.max(0, Math.min(stack.indexOf(from) + (RISES[key] ?? 0), stack.length - 1))];
+  return stack[Math.max(0, Math.min(stack.indexOf(from) + (VERTICAL[key] ?? 0), stack.length - 1))];
 }
 
 export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode {
@@ -59,13 +58,13 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
     () => experimentChart(plotted, { width, height }),
     [plotted, width, height],
   );
-  const [pointedRun, setPointedRun] = useState<ExperimentRun>();
-  const pointed = chart.dots.find(({ run }) => run === pointedRun);
+  const [hoveredRun, setHoveredRun] = useState<ExperimentRun>();
+  const hovered = chart.dots.find(({ run }) => run === hoveredRun);
   const dot = chart.dots.find(({ run }) => run === chosen);
-  const press = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const { key } = event;
     if (hasModifier(event.nativeEvent)) return;
-    if (key in RISES || key in SIDEWAYS) onChoose(dotAfter(chart, dot, key)?.run ?? null);
+    if (key in VERTICAL || key in HORIZONTAL) onChoose(dotAfter(chart, dot, key)?.run ?? null);
     else if (key === 'Enter' && dot !== undefined) void openRun(plotted, dot.run);
     else return;
     event.preventDefault();
@@ -79,18 +78,17 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
         aria-label={t('The runs. The arrow keys choose one, and Enter opens it.')}
         tabIndex={0}
         data-dots={chart.dots.length}
-        cursor={pointed && 'pointer'}
-        onKeyDown={press}
-        // Use pointerup, because click coordinates are rounded to whole pixels and could select a neighbor of the
-        // highlighted dot.
+        cursor={hovered && 'pointer'}
+        onKeyDown={onKeyDown}
+        // Not onClick, whose coordinates are rounded to whole pixels and could select the highlighted dot's neighbor.
         onPointerUp={(event) =>
           onChoose(dotNear(chart, pointerPosition(event), REACH)?.run ?? null)
         }
-        onPointerMove={(event) => setPointedRun(dotNear(chart, pointerPosition(event), REACH)?.run)}
-        onPointerLeave={() => setPointedRun(undefined)}
+        onPointerMove={(event) => setHoveredRun(dotNear(chart, pointerPosition(event), REACH)?.run)}
+        onPointerLeave={() => setHoveredRun(undefined)}
       >
-        {pointed !== undefined && (
-          <circle className="run-pointed" cx={pointed.x} cy={pointed.y} r={6} />
+        {hovered !== undefined && (
+          <circle className="run-pointed" cx={hovered.x} cy={hovered.y} r={6} />
         )}
       </ChartSvg>
       <div aria-live="polite" aria-atomic="true">

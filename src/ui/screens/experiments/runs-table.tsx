@@ -19,7 +19,7 @@ interface Field {
   readonly cell: (point: PlottedPoint) => string;
 }
 
-const counted = (count: number): string => (count === 0 ? '' : t('{count, number}', { count }));
+const countText = (count: number): string => (count === 0 ? '' : t('{count, number}', { count }));
 
 function fieldsOf({ experiment, measure, theories, guess, points }: PlotData): Field[] {
   const { series } = experiment;
@@ -31,10 +31,10 @@ function fieldsOf({ experiment, measure, theories, guess, points }: PlotData): F
       head: series?.label ?? '',
       cell: (point) => (series === null ? '' : variedWords(series, point.series)),
     },
-    { head: t('Runs'), cell: ({ runs }) => counted(runs.length) },
-    { head: STRIP_NAMES.late(), cell: ({ summary }) => counted(summary.late) },
-    { head: STRIP_NAMES.empty(), cell: ({ summary }) => counted(summary.empty) },
-    { head: STRIP_NAMES.failed(), cell: ({ summary }) => counted(summary.failed) },
+    { head: t('Runs'), cell: ({ runs }) => countText(runs.length) },
+    { head: STRIP_NAMES.late(), cell: ({ summary }) => countText(summary.late) },
+    { head: STRIP_NAMES.empty(), cell: ({ summary }) => countText(summary.empty) },
+    { head: STRIP_NAMES.failed(), cell: ({ summary }) => countText(summary.failed) },
     {
       head: isShare ? t('Measured') : t('Median'),
       cell: ({ summary }) => words(summary.estimate?.value),

@@ -8,7 +8,7 @@ import type { Experiment, CurveGuess, ExperimentRun } from '../../../experiments
 import { reworded } from '../../../experiments/experiment-file.ts';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';
 
-/** When an experiment is homework, a guess is required, and neither it nor the answer can be changed once submitted. */
+/** An experiment as homework. A guess is required, and neither the guess nor the answer can change once submitted. */
 export interface ExperimentHomework {
   readonly guess: CurveGuess | null;
   readonly answer: string | null;
@@ -25,10 +25,7 @@ export interface TrialState extends ChartView {
   readonly seeds: number;
   /** The runs, in order of completion. */
   readonly runs: readonly ExperimentRun[];
-  /**
-   * Whether the pilot run has finished. It runs seed 1 in the background while the student guesses, to scale the axis and
-   * warm up the threads.
-   */
+  /** Whether the pilot run (seed 1) is done. It runs while the student guesses, to scale the axis and warm up the threads. */
   readonly hasPilot: boolean;
   /** Why the runs stopped, unless the user stopped them. */
   readonly problem: string | null;
@@ -62,15 +59,12 @@ const newTrial = (experiment: Experiment, guess: CurveGuess | null): TrialStore 
   }));
 
 /** Checks that a cached trial still matches the homework's saved guess, which changes if another student uses this browser. */
-function agrees({ stage, guess }: TrialState, task: ExperimentHomework | undefined): boolean {
+function matchesTask({ stage, guess }: TrialState, task: ExperimentHomework | undefined): boolean {
   if (task === undefined) return true;
   return stage === 'guess' ? task.guess === null : task.guess?.join() === guess?.join();
 }
 
-/**
- * Returns the trial for this history entry, creating it if needed. Homework that already has a guess skips the guessing
- * stage.
- */
+/** Returns or creates the trial for this history entry. Homework that already has a guess skips the guessing stage. */
 export function trialOf(
   visit: string,
   experiment: Experiment,
@@ -78,7 +72,7 @@ export function trialOf(
 ): TrialStore {
   const saved = trials.get(visit);
   const trial =
-    saved !== undefined && agrees(saved.getState(), task)
+    saved !== undefined && matchesTask(saved.getState(), task)
       ? saved
       : newTrial(experiment, task?.guess ?? null);
   // Refresh the experiment's text, because the language may have changed since the trial was cached.

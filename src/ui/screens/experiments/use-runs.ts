@@ -1,5 +1,4 @@
-// Computes an experiment's runs while its screen is shown. Leaving the screen frees the CPU, and returning resumes the
-// runs.
+// Computes an experiment's runs while its screen is shown. Leaving the screen pauses them, and returning resumes them.
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -46,10 +45,7 @@ function afterPilot({ experiment, runs, ends }: TrialState): Partial<TrialState>
   return { hasPilot: true, ends: ends ?? paddedEnds(experiment.measures[0], sample) };
 }
 
-/**
- * Computes the pending runs and returns the resulting state update. The student may finish guessing while the pilot (seed
- * 1) is still running.
- */
+/** Computes the pending runs and returns the state update. The student may finish guessing during the pilot run (seed 1). */
 async function runPending(trial: TrialStore, signal: AbortSignal): Promise<Partial<TrialState>> {
   const isGuessing = (): boolean => trial.getState().stage === 'guess';
   if (isGuessing()) await addRuns(trial, 1, signal);
@@ -58,11 +54,8 @@ async function runPending(trial: TrialStore, signal: AbortSignal): Promise<Parti
   return { stage: 'result' };
 }
 
-/**
- * Returns the state update after an error. Errors in the pilot run are ignored so that the student can keep guessing; the
- * real runs will report them.
- */
-function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
+/** Ignores errors in the pilot run, so that the student can keep guessing. The real runs will report them. */
+function afterError(state: TrialState, error: unknown): Partial<TrialState> {
   if (state.stage === 'guess') return afterPilot(state);
   return { stage: 'stopped', problem: errorText(error) };
 }
@@ -74,10 +67,10 @@ export function useRuns(trial: TrialStore): void {
   const isNeeded = useStore(trial, needsRuns);
   useEffect(() => {
     if (!isNeeded) return undefined;
-    const left = new AbortController();
-    void runPending(trial, left.signal)
-      .catch((error: unknown) => stoppedBy(trial.getState(), error))
-      .then((change) => left.signal.aborted || trial.setState(change));
-    return () => left.abort();
+    const controller = new AbortController();
+    void runPending(trial, controller.signal)
+      .catch((error: unknown) => afterError(trial.getState(), error))
+      .then((change) => controller.signal.aborted || trial.setState(change));
+    return () => controller.abort();
   }, [trial, isNeeded]);
 }

@@ -39,13 +39,12 @@ export function FirstVisit(): ReactNode {
   const isPast = useIsPast();
   const playing = useSessionState().playing && !isPast;
   const broken = useBrokenInvariants();
-  // Use a built-in first step until the tour's code loads. The button element stays the same, so no click or focus is
-  // lost.
-  const visit = useStageModel(
+  // Use a built-in first step until the tour's code loads. The button stays mounted, so no click or focus is lost.
+  const tour = useStageModel(
     (world, now) => code?.tourViewOf(world, now, broken, playing) ?? openingTour(world),
     [code, broken, playing],
   );
-  const { what, then, step, next } = visit;
+  const { what, then, step, next } = tour;
   const press = (): void => {
     if (step !== null && code !== null) void code.takeStep(live, step);
     else if (step?.type === 'command') void act(live.session, step.command);
@@ -66,10 +65,10 @@ export function FirstVisit(): ReactNode {
       </FirstColumn>
     );
   return (
-    <FirstColumn head={what} text={then} isTouring={visit.act !== null}>
+    <FirstColumn head={what} text={then} isTouring={tour.act !== null}>
       {/* Ignore the second click of a double click, which would trigger the next step. */}
       {next !== null && <NextButton words={next} onClick={({ detail }) => detail < 2 && press()} />}
-      {code !== null && <code.TourLinks visit={visit} />}
+      {code !== null && <code.TourLinks visit={tour} />}
     </FirstColumn>
   );
 }

@@ -1,5 +1,4 @@
-// The components of the first screen that need no cluster. Both the live page and the static screen in index.html use
-// them.
+// The first screen's components that need no cluster, shared by the live page and the static screen in index.html.
 
 import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,4 @@
-// Provides the first screen's guided tour: its button, its links and its four parts (acts). It is loaded just after the
-// first render.
+// The first screen's guided tour: its button, links and four parts (acts). It loads just after the first render.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -64,7 +63,7 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
 }
 
 /** The name of each part of the tour, and the course lesson that explains it. */
-const ABOUT: Readonly<Record<TourAct, { readonly name: () => string; readonly stop: string }>> = {
+const ACTS: Readonly<Record<TourAct, { readonly name: () => string; readonly stop: string }>> = {
   elect: { name: () => t('Elect'), stop: 'lose-the-leader' },
   copy: { name: () => t('Copy'), stop: 'write-done' },
   split: { name: () => t('Split'), stop: 'first-split' },
@@ -84,14 +83,14 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: TourView }
     step?.type === 'end' && { words: t('Send your own transactions'), go: openTransactions },
     step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
     step?.type === 'end' && { words: t('See it under traffic'), go: goToTraffic },
-    act !== null && { words: t('Find out why'), go: () => openFromTour(ABOUT[act].stop) },
+    act !== null && { words: t('Find out why'), go: () => openFromTour(ACTS[act].stop) },
     canReplay && { words: t('Replay'), go: () => replayRun(live) },
     step?.type !== 'stuck' && {
       words: t('Start over'),
       go: () => void startTourOver(live.session),
     },
   ].filter((link) => link !== false);
-  const acts = TOUR_ACTS.map((each) => ABOUT[each].name());
+  const acts = TOUR_ACTS.map((each) => ACTS[each].name());
   const current = act === null || isShared ? -1 : TOUR_ACTS.indexOf(act);
   return <TourFooter links={links} acts={acts} current={current} />;
 }

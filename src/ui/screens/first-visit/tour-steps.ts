@@ -1,5 +1,4 @@
-// Runs the steps of the first screen's guided tour. It pauses the simulation while the tour's money transfer holds both
-// of its locks.
+// Runs the steps of the first screen's guided tour, and pauses while the tour's money transfer holds both of its locks.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
@@ -39,10 +38,7 @@ export async function startTourOver(session: Session): Promise<void> {
   session.play();
 }
 
-/**
- * Pauses the simulation when the tour's transfer holds its locks, and resumes when the user breaks something or leaves
- * the screen.
- */
+/** Pauses when the tour's transfer holds its locks, and resumes when the user breaks something or leaves the screen. */
 export function followTour(live: Live): () => void {
   const { session, source } = live;
   const resume = (): void => {

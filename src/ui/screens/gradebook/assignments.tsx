@@ -51,7 +51,7 @@ import { NewerPlan } from './newer-plan.tsx';
 import { TaskOrder } from './task-order.tsx';
 import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
-/** Creates an empty assignment. Its id is random and independent of the title, because the tasks' seeds are derived from it. */
+/** The id is random and independent of the title, because the tasks' seeds are derived from it. */
 const blank = (): Assignment => ({
   id: `homework-${crypto.getRandomValues(new Uint32Array(1))[0]?.toString(36)}`,
   title: '',
@@ -60,7 +60,7 @@ const blank = (): Assignment => ({
   tasks: [],
 });
 
-const titled = (draft: Assignment): Assignment => ({
+const normalized = (draft: Assignment): Assignment => ({
   ...draft,
   title: trimmed(draft.title) ?? t('Homework'),
   about: trimmed(draft.about ?? ''),
@@ -72,7 +72,7 @@ export function Assignments() {
   const [message, setMessage] = useState('');
   const replace = (next: Assignment): void => {
     setDraft(next);
-    if (next.tasks.length > 0) storeAssignment(titled(next));
+    if (next.tasks.length > 0) storeAssignment(normalized(next));
   };
   const change = (changes: Partial<Assignment>): void => replace({ ...draft, ...changes });
   const open = async (files: File[]) => {
@@ -100,7 +100,7 @@ export function Assignments() {
           {draft.tasks.length === 0 ? (
             <p className="lesson-say">{t('Pick at least one task.')}</p>
           ) : (
-            <CheckedHandOut assignment={titled(draft)} findings={findings} />
+            <CheckedHandOut assignment={normalized(draft)} findings={findings} />
           )}
         </>
       }
@@ -125,7 +125,7 @@ export function Assignments() {
         <p className="desk-note" role="status">
           {[message, ...unreadable].join(' ').trim()}
         </p>
-        <NewerPlan assignment={titled(draft)} onChoose={setDraft} />
+        <NewerPlan assignment={normalized(draft)} onChoose={setDraft} />
         <Fragment key={storageNameOf(draft)}>
           <TaskOrder tasks={draft.tasks} change={(tasks) => change({ tasks })} />
           <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
@@ -234,18 +234,15 @@ function Predictions({
 /** Looks up the results of checking a task, or undefined if it has not been checked yet. */
 type Findings = (task: Task) => readonly SceneFinding[] | undefined;
 
-/**
- * Compares two tasks while ignoring `points` and `block`, so that editing those does not repeat a check that can take a
- * minute.
- */
-const checksAlike = (one: Task, other: Task): boolean =>
+/** Ignores `points` and `block`, so that editing them does not repeat a check that can take a minute. */
+const needsSameCheck = (one: Task, other: Task): boolean =>
   shallow({ ...one, points: 1, block: 1 }, { ...other, points: 1, block: 1 });
 
 /** Checks the tasks one at a time in a worker, and rechecks a task when it changes. */
 function useFindings(draft: Assignment): Findings {
   const [checked, setChecked] = useState<readonly (readonly [Task, readonly SceneFinding[]])[]>([]);
   const findings: Findings = (task) =>
-    hasTestedSeeds(draft, task) ? [] : checked.find(([known]) => checksAlike(known, task))?.[1];
+    hasTestedSeeds(draft, task) ? [] : checked.find(([known]) => needsSameCheck(known, task))?.[1];
   const next = draft.tasks.find((task) => needsCheck(task) && findings(task) === undefined);
   const { id } = draft;
   useEffect(() => {
@@ -269,14 +266,14 @@ const needsCheck = (task: Task): boolean =>
 
 function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
   const checked = assignment.tasks.filter(needsCheck);
-  const wrong = checked.find((task) => findings(task)?.some(({ ok }) => !ok));
-  const open = checked.find((task) => findings(task) === undefined);
-  if (wrong === undefined && open === undefined) return <HandOut assignment={assignment} />;
+  const failed = checked.find((task) => findings(task)?.some(({ ok }) => !ok));
+  const pending = checked.find((task) => findings(task) === undefined);
+  if (failed === undefined && pending === undefined) return <HandOut assignment={assignment} />;
   return (
     <p className="lesson-say" role="status">
-      {wrong
-        ? t('“{task}” is not ready for a class.', { task: taskTitle(wrong) })
-        : t('Checking “{task}”.', { task: open ? taskTitle(open) : '' })}
+      {failed
+        ? t('“{task}” is not ready for a class.', { task: taskTitle(failed) })
+        : t('Checking “{task}”.', { task: pending ? taskTitle(pending) : '' })}
     </p>
   );
 }
@@ -310,15 +307,14 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
   );
 }
 
-/** Whether the task is reloaded from the teacher's library when unchecked. The library may have a newer version. */
+/** Whether deselecting the task reloads it from the teacher's library, which may have a newer version. */
 function comesFromLibrary(task: Task): boolean {
   if (task.kind === 'experiment' || !isCustomTask(task)) return false;
   return task.kind !== 'puzzle' || customPuzzleNamed(task.id) !== undefined;
 }
 
 function Picker({ tasks, findings, change }: PickerProps) {
-  // Remembers unchecked tasks, so that they keep their block and points and so that an experiment or puzzle from a file
-  // stays in the list.
+  // Deselected tasks are remembered, so that they keep their block and points, and those from a file stay in the list.
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);
@@ -388,7 +384,7 @@ interface ChoicesProps {
 }
 
 function Choices({ task, found, put }: ChoicesProps) {
-  const says = found?.map((each) => withPeriod(capital(each.says)));
+  const sentences = found?.map((each) => withPeriod(capital(each.says)));
   return (
     <div className="picker-choices">
       <Points task={task} put={put} />
@@ -410,7 +406,7 @@ function Choices({ task, found, put }: ChoicesProps) {
       )}
       {needsCheck(task) && (
         <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>
-          {says ? paragraph(says) : t('Checking.')}
+          {sentences ? paragraph(sentences) : t('Checking.')}
         </p>
       )}
     </div>

@@ -34,10 +34,7 @@ export const sourcesOfFiles = (files: Iterable<File>): DroppedSource[] =>
       .filter(({ path }) => !path.split('/').some(isHidden)),
   );
 
-/**
- * Collects the dropped files and folders, and ignores dropped text. Call this during the event, because the browser
- * clears the `DataTransfer` afterward.
- */
+/** Collects dropped files and folders, but not text. Call it during the event, before the browser clears the data. */
 export async function sourcesOfDrop({ items }: DataTransfer): Promise<DroppedSource[]> {
   const found = [...items].map(async (item) => {
     const entry = item.webkitGetAsEntry();
@@ -57,11 +54,11 @@ async function sourcesUnder(entry: FileSystemEntry): Promise<DroppedSource[]> {
       );
       return [sourceOf(file, path)];
     }
-    const inside = (await entriesOf(entry as FileSystemDirectoryEntry)).filter(
+    const children = (await entriesOf(entry as FileSystemDirectoryEntry)).filter(
       ({ name }) => !isHidden(name),
     );
-    if (inside.length === 0) return [{ path: `${path}/`, text: '' }];
-    return (await Promise.all(inside.map(sourcesUnder))).flat();
+    if (children.length === 0) return [{ path: `${path}/`, text: '' }];
+    return (await Promise.all(children.map(sourcesUnder))).flat();
   } catch (error) {
     return [{ path, size: 0, read: () => Promise.reject(error) }];
   }
@@ -72,10 +69,10 @@ async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEn
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
   for (;;) {
-    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
     );
-    if (some.length === 0) return all;
-    all.push(...some);
+    if (batch.length === 0) return all;
+    all.push(...batch);
   }
 }

@@ -64,7 +64,7 @@ export function GradebookDialog({ book }: { book: Gradebook }) {
 function Content({ book, opened }: { book: Gradebook; opened: GradeDialog }) {
   const isBusy = useBusy();
   if (opened.kind === 'roster') return <RosterForm />;
-  if (opened.kind === 'cell') return <OneCell book={book} cell={opened.cell} />;
+  if (opened.kind === 'cell') return <CellDetails book={book} cell={opened.cell} />;
   if (isBusy) return <p>{t('Loom is checking the hand-ins.')}</p>;
   if (opened.kind === 'platform') return <PlatformForm book={book} />;
   if (opened.kind === 'class') return <ClassAnswers book={book} task={opened.task} />;
@@ -72,10 +72,10 @@ function Content({ book, opened }: { book: Gradebook; opened: GradeDialog }) {
   const row = [...book.rows, ...book.waiting].find(
     ({ name, unknown }) => name === opened.row.name && unknown?.key === opened.row.unknown?.key,
   );
-  return <Student book={book} row={row ?? opened.row} />;
+  return <StudentDetails book={book} row={row ?? opened.row} />;
 }
 
-function Student({ book, row }: { book: Gradebook; row: GradeRow }) {
+function StudentDetails({ book, row }: { book: Gradebook; row: GradeRow }) {
   return (
     <div className="marks-list">
       <p>{t('Score: {score}%', { score: scoreIn(row) })}</p>
@@ -113,7 +113,7 @@ function UndoPick({ decision }: { decision: string | undefined }) {
   );
 }
 
-function OneCell({ book: { short }, cell }: { book: Gradebook; cell: GradeCell }) {
+function CellDetails({ book: { short }, cell }: { book: Gradebook; cell: GradeCell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, look } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];

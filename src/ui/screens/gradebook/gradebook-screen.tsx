@@ -310,18 +310,12 @@ function UnmatchedItem({ book, row, number }: { book: Book; row: GradeRow; numbe
   const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
   const assign = (student: string) => {
     decide(key, book.roster.handleOf(student));
-    const actions = [{ label: t('Undo'), run: () => decide(key, null) }];
+    const label = book.roster.labelOf(student);
     showNotice({
       text: isStray
-        ? t('You gave “{name}” to {student}.', {
-            name: files,
-            student: book.roster.labelOf(student),
-          })
-        : t('“{name}” is now {student}.', {
-            name: row.name,
-            student: book.roster.labelOf(student),
-          }),
-      buttons: actions,
+        ? t('You gave “{name}” to {student}.', { name: files, student: label })
+        : t('“{name}” is now {student}.', { name: row.name, student: label }),
+      buttons: [{ label: t('Undo'), run: () => decide(key, null) }],
     });
   };
   return (

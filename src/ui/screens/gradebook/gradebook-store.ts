@@ -1,5 +1,4 @@
-// Holds the gradebook's state. The roster and the teacher's decisions are saved in the browser, but students' submissions
-// are kept only in memory.
+// Holds the gradebook's state. The roster and the teacher's decisions are saved, but submissions stay only in memory.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -56,7 +55,7 @@ function mapOf(saved: unknown): Map<string, string> {
   return new Map(pairs.map(([key, value]) => [String(key), String(value)]));
 }
 
-function stored(): Pick<
+function loadSaved(): Pick<
   GradebookState,
   'assignment' | 'roster' | 'layout' | 'gradeHeadings' | 'decisions'
 > {
@@ -75,7 +74,7 @@ function stored(): Pick<
 }
 
 export const useGradebook = create<GradebookState>()(() => ({
-  ...stored(),
+  ...loadSaved(),
   ...UNCHECKED,
   submissions: [],
   check: null,
@@ -87,7 +86,7 @@ export const useGradebook = create<GradebookState>()(() => ({
 export const useBusy = (): boolean =>
   useGradebook(({ progress, reading }) => progress !== null || reading > 0);
 
-function store(change: Partial<GradebookState>): void {
+function save(change: Partial<GradebookState>): void {
   useGradebook.setState(change);
   const { assignment, roster, layout, gradeHeadings, decisions } = useGradebook.getState();
   const data = {
@@ -104,22 +103,22 @@ function store(change: Partial<GradebookState>): void {
     });
 }
 
-export const setRoster = (roster: string, layout: RosterLayout): void => store({ roster, layout });
+export const setRoster = (roster: string, layout: RosterLayout): void => save({ roster, layout });
 
 export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
-  store({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
+  save({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
 
 /** Assigns an unmatched submission to a student. Pass null to undo the decision. */
 export function decide(key: string, student: string | null): void {
   const decisions = new Map(useGradebook.getState().decisions);
   if (student === null) decisions.delete(key);
   else decisions.set(key, student);
-  store({ decisions });
+  save({ decisions });
 }
 
 export function chooseAssignment(id: string): void {
   const assignment = assignmentNamed(id) ?? null;
-  if (assignment !== useGradebook.getState().assignment) store({ assignment });
+  if (assignment !== useGradebook.getState().assignment) save({ assignment });
 }
 
 /** Switches the gradebook to this assignment, and stores it unless the teacher has a copy of that revision. */
@@ -143,10 +142,10 @@ useAssignments.subscribe(({ all, earlier }, before) => {
 });
 
 /** Caches one assignment per list of custom scenes, because a new assignment object causes all runs to be rechecked. */
-const ofChallenges = new WeakMap<readonly Scene[], Assignment>();
+const challengeAssignments = new WeakMap<readonly Scene[], Assignment>();
 
 export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
-  const known = ofChallenges.get(ownScenes);
+  const known = challengeAssignments.get(ownScenes);
   if (known !== undefined) return known;
   const own = ownScenes.filter(({ challenge }) => challenge !== null);
   const builtIn = builtInChallenges().filter(({ id }) => !own.some((scene) => scene.id === id));
@@ -154,7 +153,7 @@ export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
     ...own.map((scene) => ({ scene, isOwn: true })),
     ...builtIn.map((scene) => ({ scene, isOwn: false })),
   ]);
-  ofChallenges.set(ownScenes, assignment);
+  challengeAssignments.set(ownScenes, assignment);
   return assignment;
 }
 
@@ -226,8 +225,8 @@ export function addPaste(text: string): Promise<void> {
 /** Adds a submission that was opened from a link, and switches to its assignment. */
 export function addLink(search: string, hash: string): Promise<void> {
   const read = readWorkBody(hash.slice(WORK_MARK.length));
-  const meant = read.ok ? assignmentNamed(read.work.assignment ?? '') : undefined;
-  if (meant !== undefined) chooseAssignment(meant.id);
+  const target = read.ok ? assignmentNamed(read.work.assignment ?? '') : undefined;
+  if (target !== undefined) chooseAssignment(target.id);
   return addSources([{ path: 'link', text: search + hash }]);
 }
 

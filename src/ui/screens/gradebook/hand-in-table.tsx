@@ -37,7 +37,7 @@ export const HandInList = memo(function HandInList({ book: { outcomes } }: { boo
         <TableHead names={headings()} />
         <tbody>
           {outcomes.map((outcome, i) => (
-            <Line key={i} outcome={outcome} equal={sameRunAs[i] ?? ''} />
+            <Line key={i} outcome={outcome} sameRunAs={sameRunAs[i] ?? ''} />
           ))}
         </tbody>
       </table>
@@ -45,7 +45,7 @@ export const HandInList = memo(function HandInList({ book: { outcomes } }: { boo
   );
 });
 
-function Line({ outcome, equal: sameRunAs }: { outcome: SubmissionResult; equal: string }) {
+function Line({ outcome, sameRunAs }: { outcome: SubmissionResult; sameRunAs: string }) {
   const { entry, task, diagnosis } = outcome;
   const run = isRun(diagnosis) ? diagnosis : null;
   const name = listedName(outcome);

@@ -1,5 +1,4 @@
-// Renders the options for distributing an assignment to a class: a file that includes all of Loom, a link, or a SCORM
-// package.
+// The options for distributing an assignment to a class: a file that includes all of Loom, a link, or a SCORM package.
 
 import { useState, type ReactNode } from 'react';
 import { writeAssignmentLink } from '../../../grading/assignment-link.ts';
@@ -84,12 +83,12 @@ export function HandOut({ assignment }: Props): ReactNode {
 function LinkAndScormOptions({ assignment }: Props): ReactNode {
   usePublicAddress();
   const [message, setMessage] = useState('');
-  const [wasAsked, setAsked] = useState(false);
-  const made = writeAssignmentLink(assignment);
-  const address = made.ok ? addressOf(made.fragment) : '';
+  const [wasTried, setTried] = useState(false);
+  const encoded = writeAssignmentLink(assignment);
+  const address = encoded.ok ? addressOf(encoded.fragment) : '';
   const copyLink = async (): Promise<void> => {
-    setAsked(true);
-    if (!made.ok || linksLeadNowhere()) return setMessage(made.ok ? '' : made.reason);
+    setTried(true);
+    if (!encoded.ok || linksLeadNowhere()) return setMessage(encoded.ok ? '' : encoded.reason);
     const link = { text: address, title: t('Link for the class'), link: {} };
     return setMessage((await copy({ ...link, feedback: 'caller-warns' })) ? t('Copied.') : '');
   };
@@ -116,10 +115,12 @@ function LinkAndScormOptions({ assignment }: Props): ReactNode {
       <p className="desk-note" role="status">
         {message}
       </p>
-      {made.ok && !linksLeadNowhere() && (
+      {encoded.ok && !linksLeadNowhere() && (
         <CopyField label={t('Link for the class')} text={address} />
       )}
-      {made.ok && (wasAsked || !linksLeadNowhere()) && <LinkAdvice link={address} hasClassFile />}
+      {encoded.ok && (wasTried || !linksLeadNowhere()) && (
+        <LinkAdvice link={address} hasClassFile />
+      )}
     </>
   );
 }

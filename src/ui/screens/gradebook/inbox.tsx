@@ -23,8 +23,8 @@ function textIn(data: DataTransfer): string {
 export function useDrops(): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    const listening = new AbortController();
-    const take = (event: Event, data: DataTransfer | null, hasFiles: boolean) => {
+    const controller = new AbortController();
+    const receive = (event: Event, data: DataTransfer | null, hasFiles: boolean) => {
       setOver(false);
       if (data === null || (event.target instanceof Element && event.target.closest('.dialog')))
         return;
@@ -38,24 +38,20 @@ export function useDrops(): boolean {
     };
     const onDrop = (event: DragEvent) => {
       const hasFiles = (event.dataTransfer?.files.length ?? 0) > 0;
-      take(event, event.dataTransfer, hasFiles);
+      receive(event, event.dataTransfer, hasFiles);
     };
     const onPaste = (event: ClipboardEvent) => {
       const data = event.clipboardData;
-      // Treat a paste that includes HTML as text, because spreadsheets also put an image of the copied cells on the
-      // clipboard.
-      take(
-        event,
-        data,
-        data !== null && data.files.length > 0 && !data.types.includes('text/html'),
-      );
+      // Treat a paste with HTML as text, because spreadsheets also put an image of the copied cells on the clipboard.
+      const hasFiles = data !== null && data.files.length > 0 && !data.types.includes('text/html');
+      receive(event, data, hasFiles);
     };
-    const { signal } = listening;
+    const { signal } = controller;
     document.addEventListener('dragover', onDragOver, { signal });
     document.addEventListener('dragleave', () => setOver(false), { signal });
     document.addEventListener('drop', onDrop, { signal });
     document.addEventListener('paste', onPaste, { signal });
-    return () => listening.abort();
+    return () => controller.abort();
   }, []);
   return isOver;
 }

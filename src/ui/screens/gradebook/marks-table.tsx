@@ -127,9 +127,9 @@ function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   event.stopPropagation();
   const { rows } = event.currentTarget;
   const { sectionRowIndex, cells } = from.parentElement as HTMLTableRowElement;
-  const within = (at: number, length: number) => Math.min(Math.max(at, 0), length - 1);
-  const row = rows[within(sectionRowIndex + down, rows.length)];
-  row?.cells[within(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
+  const clamp = (at: number, length: number) => Math.min(Math.max(at, 0), length - 1);
+  const row = rows[clamp(sectionRowIndex + down, rows.length)];
+  row?.cells[clamp(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
 }
 
 interface TableProps {
@@ -163,22 +163,23 @@ export const MarksTable = memo(function MarksTable({ book, phone }: TableProps):
 
 function RevisionTable({ book, phone }: TableProps): ReactNode {
   const isBusy = useBusy();
-  const [most, setMost] = useState(ROWS_AT_ONCE);
+  const [rowLimit, setRowLimit] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
   const groups = Object.entries(GROUPS)
     .map(([kind, title]) => ({ title: title(), own: tasks.filter((task) => task.kind === kind) }))
     .filter(({ own }) => own.length > 0);
-  const order = groups.flatMap(({ own }) => own.map((task) => tasks.indexOf(task)));
+  const ordered = groups.flatMap(({ own }) => own);
+  const order = ordered.map((task) => tasks.indexOf(task));
   const cellsOf = (row: GradeRow) => order.flatMap((i) => row.cells[i] ?? []);
-  const rows = book.rows.slice(0, most);
-  const more = book.rows.length > most && (
-    <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
+  const rows = book.rows.slice(0, rowLimit);
+  const more = book.rows.length > rowLimit && (
+    <Button onClick={() => setRowLimit(rowLimit + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
   );
   if (phone)
     return (
       <div className="marks-list">
         {rows.map((row) => (
-          <FoldedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
+          <CollapsedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
         ))}
         {more}
         {tasks.map(
@@ -197,7 +198,6 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
     );
   const startsGroup = (task: Task) =>
     groups.slice(1).some(({ own }) => own[0] === task) || undefined;
-  const ordered = groups.flatMap(({ own }) => own);
   return (
     <div className="marks">
       <table>
@@ -263,7 +263,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
   );
 }
 
-function FoldedRow({
+function CollapsedRow({
   book,
   row,
   cells,

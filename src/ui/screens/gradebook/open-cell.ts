@@ -1,5 +1,4 @@
-// Opens a gradebook cell: replays its run, or shows a dialog with its rule, answers, puzzle solution, or the reason it is
-// flagged.
+// Opens a gradebook cell. It either replays the run or shows a dialog with the work and any reason it is flagged.
 
 import { create } from 'zustand';
 import { keyOf, type Task } from '../../../grading/assignment.ts';

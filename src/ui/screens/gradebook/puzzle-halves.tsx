@@ -1,5 +1,4 @@
-// Shows both halves of a student's puzzle solution: the step order that causes the failure, and the fix. The teacher can
-// open each as a schedule.
+// Shows a student's puzzle solution: the step order that causes the failure, and the fix. Each opens as a schedule.
 
 import type { ReactNode } from 'react';
 import type { PuzzleDiagnosis } from '../../../grading/diagnosis.ts';

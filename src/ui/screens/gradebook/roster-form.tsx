@@ -35,10 +35,7 @@ export function useRosterTable(): RosterTable | null {
   return useMemo(() => rosterTable(roster ?? '', layout), [roster, layout]);
 }
 
-/**
- * Says which columns Loom guessed hold the names, if the teacher never confirmed them (as in a roster saved by an earlier
- * release).
- */
+/** Reports the name columns that Loom guessed if the teacher never confirmed them, as in a roster from an older release. */
 export function GuessedNames() {
   const table = useRosterTable();
   return table?.isGuess === true && <p className="desk-note">{columnWords(table)}</p>;
@@ -71,7 +68,7 @@ export function RosterForm() {
     change(decoded.text);
     return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
   };
-  const keep = () => {
+  const save = () => {
     setRoster(text, table?.isGuess === true ? { ...chosen, nameColumns: table.names } : chosen);
     showDialog(null);
   };
@@ -122,7 +119,7 @@ export function RosterForm() {
       ))}
       <div className="dialog-actions">
         <FileButton onFiles={(files) => void read(files)}>{t('Open a table')}</FileButton>
-        <Button look="primary" onClick={keep}>
+        <Button look="primary" onClick={save}>
           {t('Keep the roster')}
         </Button>
       </div>

@@ -1,5 +1,4 @@
-// Lists an assignment's tasks as students will see them, numbered and grouped into blocks, with controls to rearrange
-// them.
+// Lists an assignment's tasks as students will see them, numbered and in blocks, with controls to rearrange them.
 
 import { useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
@@ -21,12 +20,10 @@ const blockName = ({ number }: TaskBlock): string => t('Block {number}', { numbe
 
 export function TaskOrder({ tasks, change }: Props): ReactNode {
   const blocks = blocksOf({ tasks });
-  // Start collapsed unless there are several blocks, because the open list pushes the checkboxes below it down as tasks
-  // are added.
+  // Start collapsed unless there are several blocks, because an open list pushes the checkboxes down as it grows.
   const [isOpen, setOpen] = useState(blocks.length > 1);
   const root = useRef<HTMLDetailsElement>(null);
-  // Applies the new order and restores keyboard focus, because a task's controls are remounted when it moves to another
-  // block.
+  // Restores keyboard focus, because a task's controls are remounted when it moves to another block.
   const rearrange = (next: readonly Task[]): void => {
     const name = document.activeElement?.getAttribute('name');
     flushSync(() => change(next));

@@ -10,10 +10,7 @@ import { placeOfTask, taskMinutes, totalMinutes } from '../../../lessons/tasks.t
 
 const kindName = ({ kind }: Task): string => placeLabel({ kind, stop: null });
 
-/**
- * Returns a task's label and duration. Pass null as `place` to omit its lesson number in the course, which could be
- * mistaken for the task number.
- */
+/** A task's label and duration. A null `place` omits the lesson number, which could be mistaken for the task number. */
 export function taskNote(
   task: Task,
   place = placeOfTask(task),
@@ -26,10 +23,7 @@ export function taskNote(
 export const totalWords = (tasks: readonly Task[]): string =>
   t(
     '{count, plural, =0 {No tasks yet} one {# task, about {minutes} min} other {# tasks, about {minutes} min}}',
-    {
-      count: tasks.length,
-      minutes: totalMinutes(tasks),
-    },
+    { count: tasks.length, minutes: totalMinutes(tasks) },
   );
 
 export function chapterOf(task: Task): string {

@@ -1,5 +1,4 @@
-// Picks out the teacher's own assignment and challenge files from among students' submissions, and stores them for
-// grading the rest.
+// Finds the teacher's own assignment and challenge files among the submissions, and stores them to grade the rest.
 
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { isSceneText } from '../../../grading/entry.ts';
@@ -30,8 +29,7 @@ export async function withoutAssignment(
   for (const file of topLevelFiles) {
     const read = await readAssignmentFile(file).catch(() => null);
     const text = read?.ok ? read.text : '';
-    // Skip a class file (Loom bundled with the assignment) that arrives among other files, since a student probably
-    // submitted it by mistake.
+    // Skip a class file (Loom bundled with the assignment) among other files: a student probably submitted it by mistake.
     if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
     const assignmentFiles = topLevelFiles.filter(
       (each) => each === file || text.includes(each.name),

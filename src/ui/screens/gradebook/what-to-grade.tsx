@@ -1,5 +1,4 @@
-// Lets the teacher choose what to grade (an assignment or individual challenges), and points out submissions that belong
-// to another option.
+// Lets the teacher choose what to grade (an assignment or single challenges), and links to submissions for the others.
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';

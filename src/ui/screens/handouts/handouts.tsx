@@ -43,8 +43,8 @@ export function Handouts() {
       groups.flatMap((group) => group.scenes).filter(({ id }) => id === chosen),
     [groups, chosen],
   );
-  const made = useHandouts(scenes);
-  const ready = scenes.every(({ id }) => made[id] !== undefined);
+  const results = useHandouts(scenes);
+  const isReady = scenes.every(({ id }) => results[id] !== undefined);
   return (
     <SplitPage
       bar={<TeachBar page="handouts" />}
@@ -82,7 +82,7 @@ export function Handouts() {
             />{' '}
             {t('One question per page')}
           </label>
-          <Button look="primary" icon="print" disabled={!ready} onClick={printPage}>
+          <Button look="primary" icon="print" disabled={!isReady} onClick={printPage}>
             {t('Print')}
           </Button>
           <LinkAdvice link={addressOf('')} />
@@ -99,9 +99,9 @@ export function Handouts() {
           <PrintedHandout
             key={scene.id}
             scene={scene}
-            made={made[scene.id]}
+            result={results[scene.id]}
             answers={answers}
-            apart={onePerPage}
+            onePerPage={onePerPage}
           />
         ))}
       </div>
@@ -111,29 +111,28 @@ export function Handouts() {
 
 interface PrintedHandoutProps {
   readonly scene: Scene;
-  readonly made: HandoutResult | undefined;
+  readonly result: HandoutResult | undefined;
   readonly answers: boolean;
-  /** Whether each question is printed on its own page. */
-  readonly apart: boolean;
+  readonly onePerPage: boolean;
 }
 
-function PrintedHandout({ scene, made, answers, apart: onePerPage }: PrintedHandoutProps) {
+function PrintedHandout({ scene, result, answers, onePerPage }: PrintedHandoutProps) {
   return (
     <article className="paper" aria-label={sceneTitle(scene)} data-apart={onePerPage}>
       <header>
         <h1>{sceneTitle(scene)}</h1>
         <p>{answers ? t('Answers (context: to questions)') : t('Name:')}</p>
       </header>
-      {made === undefined && <p role="status">{t('Playing the lesson.')}</p>}
-      {made?.ok === false && <p role="alert">{made.reason}</p>}
-      {made?.ok === true && (
+      {result === undefined && <p role="status">{t('Playing the lesson.')}</p>}
+      {result?.ok === false && <p role="alert">{result.reason}</p>}
+      {result?.ok === true && (
         <>
-          {!answers && made.handout.questions.length > 1 && (
+          {!answers && result.handout.questions.length > 1 && (
             <p>
               <i>{t('Answer each question before you read on.')}</i>
             </p>
           )}
-          {made.handout.questions.map((question, i) => (
+          {result.handout.questions.map((question, i) => (
             <Question
               key={question.text}
               number={i + 1}
@@ -142,7 +141,9 @@ function PrintedHandout({ scene, made, answers, apart: onePerPage }: PrintedHand
               answers={answers}
             />
           ))}
-          {(answers || made.handout.questions.length === 0) && <p>{paragraph(made.handout.end)}</p>}
+          {(answers || result.handout.questions.length === 0) && (
+            <p>{paragraph(result.handout.end)}</p>
+          )}
         </>
       )}
       <footer>

@@ -1,5 +1,4 @@
-// Builds handouts by running lessons in a worker, because the names and numbers in a lesson's text are known only after
-// it runs.
+// Builds handouts by running lessons in a worker, because a lesson's names and numbers are known only after it runs.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';

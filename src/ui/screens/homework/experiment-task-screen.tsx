@@ -1,5 +1,4 @@
-// Shows an experiment as a task of the open assignment. The guess and the answer are saved to the student's worksheet
-// immediately.
+// Shows an experiment as a task of the open assignment, and saves the guess and the answer to the student's worksheet.
 
 import type { ReactNode } from 'react';
 import {

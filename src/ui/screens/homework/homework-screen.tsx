@@ -1,5 +1,4 @@
-// The student's homework screen. It shows their name and their progress on each task, and lets them submit all of their
-// work at once.
+// The student's homework screen. It shows their name and progress, and lets them submit all of their work at once.
 
 import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';
@@ -16,7 +15,7 @@ import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
 import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { SplitPage } from '../bars/split-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { notStoredWords, reportToLms, useHomework } from './homework-store.ts';
+import { notStoredWords, reportToLms, useHomework, type LmsStatus } from './homework-store.ts';
 import { AskName, ChangeName } from './name-forms.tsx';
 import { TaskList } from './task-list.tsx';
 import { isDone } from './task-progress.ts';
@@ -97,9 +96,7 @@ function HomeworkSummary({ assignment, sheet }: Props) {
   );
 }
 
-const platformWords = (): Readonly<
-  Record<'heard' | 'refused' | 'missing' | 'finished', string>
-> => ({
+const platformWords = (): Readonly<Record<LmsStatus, string>> => ({
   heard: t('Your course has your score. You can leave and continue later.'),
   refused: t('Your course did not accept your score. Try Finish, or save a file and hand that in.'),
   missing: t(
@@ -120,9 +117,9 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
     setMessage(saveHandIn(writeWork(work), file));
   };
   const copyLink = async () => {
-    const made = writeWorkLink(work);
-    if (!made.ok) return setMessage(made.reason);
-    const text = addressOf(made.rest);
+    const link = writeWorkLink(work);
+    if (!link.ok) return setMessage(link.reason);
+    const text = addressOf(link.rest);
     const copied = await copy({
       text,
       title: t('Link to hand in'),

@@ -45,6 +45,9 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
 import { exercisesIn, noteAssignment } from '../../state/library/unsolved-rules.ts';
 
+/** The result of a report to the learning platform (LMS). `heard` means that it was accepted. */
+export type LmsStatus = 'heard' | 'refused' | 'missing' | 'finished';
+
 interface Homework {
   readonly assignment: Assignment | null;
   /** The encoded assignment, exactly as it appears in the link. */
@@ -55,8 +58,8 @@ interface Homework {
   readonly lastOpened: Task | null;
   /** Whether the worksheet is saved in the browser, and so survives closing this tab. */
   readonly isStored: boolean;
-  /** The result of the last report to the learning platform, or null if this page is not a SCORM package. */
-  readonly platform: 'heard' | 'refused' | 'missing' | 'finished' | null;
+  /** The result of the last report, or null if this page is not a SCORM package. */
+  readonly platform: LmsStatus | null;
 }
 
 export const useHomework = create<Homework>()(() => ({
@@ -84,7 +87,7 @@ const unstored = new Map<string, ScoreSheet>();
 const sheetKey = (assignment: Assignment, by: string): string =>
   `sheet.${storageNameOf(assignment)}.${nameKey(by)}`;
 
-function knownSheet(assignment: Assignment, by: string): ScoreSheet | null {
+function savedSheet(assignment: Assignment, by: string): ScoreSheet | null {
   const key = sheetKey(assignment, by);
   const sheet = unstored.get(key) ?? readSheet(readLocal('localStorage', key));
   return sheet && fittedSheet(assignment, sheet);
@@ -96,14 +99,14 @@ function knownSheet(assignment: Assignment, by: string): ScoreSheet | null {
  */
 function latestSheet(assignment: Assignment, by: string): ScoreSheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {
-    const sheet = knownSheet({ ...assignment, revision }, by);
+    const sheet = savedSheet({ ...assignment, revision }, by);
     if (sheet !== null) return sheet;
   }
   return null;
 }
 
 function sheetOf(assignment: Assignment, by: string): ScoreSheet {
-  const sheet = knownSheet(assignment, by) ?? emptySheet(assignment, by);
+  const sheet = savedSheet(assignment, by) ?? emptySheet(assignment, by);
   return { ...sheet, work: { ...sheet.work, by } };
 }
 
@@ -139,7 +142,7 @@ export function loadHomework(body: string): Done {
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
   noteAssignment(assignment, body);
-  if (isPackaged()) joinPlatform(assignment);
+  if (isPackaged()) connectToLms(assignment);
   const before = assignments.use
     .getState()
     .entries.find(({ name }) => name === storageNameOf(assignment));
@@ -192,11 +195,8 @@ export function correctName(name: string): void {
   else storeSheet(assignment, left);
 }
 
-/**
- * Connects to the learning platform and loads the student's sheet. The platform's copy takes precedence over the
- * browser's, because a teacher may have reset the attempt.
- */
-function joinPlatform(assignment: Assignment): void {
+/** Connects to the LMS and loads the student's sheet. The LMS's copy wins, because a teacher may have reset the attempt. */
+function connectToLms(assignment: Assignment): void {
   lms = Lms.open(findApi());
   if (lms === null) return useHomework.setState({ platform: 'missing' });
   // Untranslated: The seeds are derived from the name, so it must be the same in every language.
@@ -209,8 +209,7 @@ function joinPlatform(assignment: Assignment): void {
     // Keep the LMS session open if the page enters the back/forward cache, because a closed session cannot be reopened.
     if (!persisted) lms?.close();
   });
-  // The platform may have ended the session while the page was cached. Report again, so that the student finds out
-  // before doing more work.
+  // The platform may have ended the session meanwhile. Report again, so that the student finds out before doing more work.
   addEventListener('pageshow', ({ persisted }) => persisted && reportToLms());
 }
 
@@ -246,5 +245,5 @@ export const notStoredWords = (): string =>
 watchOtherTabs('sheet.', () => {
   const { assignment, sheet, platform } = useHomework.getState();
   if (assignment === null || sheet === null || platform !== null) return;
-  useHomework.setState({ sheet: knownSheet(assignment, sheet.work.by) ?? sheet });
+  useHomework.setState({ sheet: savedSheet(assignment, sheet.work.by) ?? sheet });
 });

@@ -27,9 +27,9 @@ const SUSPEND_MAX = 4096;
 /** Searches for the platform's API in the ancestors of this window and of its opener. */
 export function findApi(): ScormApi | null {
   for (const start of [window, window.top?.opener as Window | null | undefined]) {
-    for (let at = start ?? null; at !== null; at = at.parent === at ? null : at.parent) {
+    for (let win = start ?? null; win !== null; win = win.parent === win ? null : win.parent) {
       try {
-        const api = (at as { API?: ScormApi }).API;
+        const api = (win as { API?: ScormApi }).API;
         if (api) return api;
       } catch {
         // A cross-origin window cannot be read, but its parent may be same-origin.
@@ -89,8 +89,8 @@ export class Lms {
     this.#wasFinished ||= finishes;
     const isDone =
       this.#wasFinished || tasks.every((task) => isSolved(sheet.standings[keyOf(task)]));
-    const unpassed = isDone ? 'failed' : 'incomplete';
-    const graded = pass !== null && score >= pass ? 'passed' : unpassed;
+    const notPassed = isDone ? 'failed' : 'incomplete';
+    const graded = pass !== null && score >= pass ? 'passed' : notPassed;
     const values = {
       'cmi.suspend_data': packSheet(sheet, SUSPEND_MAX),
       'cmi.core.score.min': '0',

@@ -46,7 +46,7 @@ import { saveWork, loadHomework, useHomework } from './homework-store.ts';
 import { recheckPuzzle } from './puzzle-progress.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
-/** The student and scene for each browser history entry, so that Back cannot add one student's run to another's worksheet. */
+/** The student and scene of each history entry, so that Back cannot add one student's run to another's worksheet. */
 const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
 
 export const openTask = (task: Task): void =>
@@ -133,14 +133,14 @@ function stopOnLeaving(visit: string, stopWatching: () => void): void {
   });
 }
 
-const played = new WeakMap<Scene, Promise<readonly PlayedQuestion[]>>();
+const questionCache = new WeakMap<Scene, Promise<readonly PlayedQuestion[]>>();
 
 function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
-  const known = played.get(scene);
+  const known = questionCache.get(scene);
   if (known !== undefined) return known;
   const { judges, end } = startJudges();
   const questions = judges.questions(scene).finally(end);
-  played.set(scene, questions);
+  questionCache.set(scene, questions);
   return questions;
 }
 
@@ -149,8 +149,8 @@ function uncreditedAnswers(task: LessonTask) {
   const { assignment, sheet } = useHomework.getState();
   const work = sheet?.work.tasks[keyOf(task)];
   const [reached = 0] = sheet?.standings[keyOf(task)] ?? [];
-  const isOpen = work?.kind === 'lesson' && Object.keys(work.answers).length > reached;
-  return isOpen && assignment?.tasks.includes(task) ? { assignment, work, reached } : null;
+  const hasUncredited = work?.kind === 'lesson' && Object.keys(work.answers).length > reached;
+  return hasUncredited && assignment?.tasks.includes(task) ? { assignment, work, reached } : null;
 }
 
 /**
@@ -159,16 +159,16 @@ function uncreditedAnswers(task: LessonTask) {
  */
 function gradeAnswers(task: LessonTask): void {
   if (task.answers === 'hidden' || uncreditedAnswers(task) === null) return;
-  const count = (questions: readonly PlayedQuestion[]): void => {
-    const now = uncreditedAnswers(task);
-    if (now === null) return;
-    const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
-    const credited = creditedAnswers(now.assignment, task, key, now.work.answers);
-    if (credited > now.reached) saveWork(task, now.work, [credited, key.length]);
+  const grade = (questions: readonly PlayedQuestion[]): void => {
+    const latest = uncreditedAnswers(task);
+    if (latest === null) return;
+    const key = earlierKeyOf(latest.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
+    const credited = creditedAnswers(latest.assignment, task, key, latest.work.answers);
+    if (credited > latest.reached) saveWork(task, latest.work, [credited, key.length]);
   };
   // If the worker fails, clear the cache so that the next answer or visit retries. Answers already revealed on screen
   // still count.
-  questionsIn(task.scene).then(count, () => played.delete(task.scene));
+  questionsIn(task.scene).then(grade, () => questionCache.delete(task.scene));
 }
 
 function saveRule(task: RuleTask, name: string): void {
@@ -177,10 +177,9 @@ function saveRule(task: RuleTask, name: string): void {
   const { sheet } = useHomework.getState();
   const saved = sheet?.work.tasks[keyOf(task)];
   const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
-  // Skip saving an unchanged rule. This runs on every keystroke, and once the rule is solved, further tests must not
-  // count as tries.
-  const isKnown = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
-  if (text !== undefined && !isKnown)
+  // This runs on every keystroke, so skip an unchanged rule. Once it is solved, further tests must not count as tries.
+  const isUnchanged = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
+  if (text !== undefined && !isUnchanged)
     saveWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
 }
 
@@ -191,10 +190,7 @@ function watchRule(task: RuleTask, name: string): () => void {
   });
 }
 
-/**
- * Saves a lesson's answers as they are given. Only the first answer to a question counts, because the lesson then reveals
- * the right one.
- */
+/** Saves a lesson's answers as they are given. Only first answers count, because the lesson then reveals the right one. */
 function watchLesson(assignment: Assignment, task: LessonTask): () => void {
   const keys = answerKeysFor(task, LIBRARY);
   return useScene.subscribe(({ scene, steps, answers: given }, before) => {
@@ -229,8 +225,7 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
     const isWon = attempt.solvedAt !== null;
     if (attempt.actions === 0 && !isWon) return;
-    // Count the goals met. A solved challenge earns one extra (below), because all the goals can be met briefly without
-    // solving it.
+    // Solving earns one more than the goals met (below), because all goals can be met briefly without solving the challenge.
     const met = attempt.goals.filter((at) => at !== null).length;
     const save = (exported: string): void => {
       const read = readRecording(exported);

@@ -10,7 +10,7 @@ import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
 import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { saveWork, useHomework } from './homework-store.ts';
 
-/** Caches which halves of a puzzle (breaking it, fixing it) each saved answer really solves. */
+/** Caches which halves each saved answer really solves. */
 const solvedHalves = new WeakMap<PuzzleWork, Promise<PuzzleAnswer | null>>();
 
 const progressOf = ({ order, fix }: PuzzleAnswer): TaskProgress => [

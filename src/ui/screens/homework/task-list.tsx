@@ -60,9 +60,9 @@ export function TaskList(props: Props): ReactNode {
 }
 
 function adviceAfter(block: TaskBlock, blocks: readonly TaskBlock[], sheet: ScoreSheet): string {
-  const open = blocks.find((each) => !isBlockDone(each, sheet));
-  if (open === undefined) return t('That was the last one. Remember to hand in your work.');
-  const { number } = open;
+  const unfinished = blocks.find((each) => !isBlockDone(each, sheet));
+  if (unfinished === undefined) return t('That was the last one. Remember to hand in your work.');
+  const { number } = unfinished;
   return number < block.number
     ? t('Block {number} still has unfinished tasks.', { number })
     : t('In class, your teacher will say when to start block {number}.', { number });

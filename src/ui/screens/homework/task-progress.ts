@@ -49,15 +49,15 @@ export function taskProgressWords(
   // Avoid “Not started” for a lesson, because the student may have read it without answering anything.
   if (sheet === null || progress === undefined)
     return task.kind === 'lesson' ? t('Not answered yet') : t('Not started');
-  const [reached, of] = progress;
+  const [reached, total] = progress;
   if (freePredictions(assignment, task).length > 0 && isDone(task, sheet))
     return isSolved(progress)
       ? t('Done (context: a task)')
-      : t('Credit for {reached} of {total}', { reached, total: of });
+      : t('Credit for {reached} of {total}', { reached, total });
   if (task.kind === 'lesson')
     return task.answers === 'shown' && isAnswered(task, sheet)
-      ? t('{reached} of {total} right', { reached, total: of })
-      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total: of });
+      ? t('{reached} of {total} right', { reached, total })
+      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total });
   if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
     if (!isAnswered(task, sheet)) return t('Not answered yet');
     if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
@@ -68,16 +68,16 @@ export function taskProgressWords(
   if (task.kind === 'puzzle' && reached > 0) return t('Half solved');
   return task.kind === 'rule' || task.kind === 'puzzle'
     ? t('Not solved yet')
-    : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
+    : t('{reached} of {count, plural, one {# goal} other {# goals}}', {
+        reached,
+        count: total - 1,
+      });
 }
 
 export const isBlockDone = ({ tasks }: TaskBlock, sheet: ScoreSheet): boolean =>
   tasks.every(({ task }) => isDone(task, sheet));
 
-/**
- * Returns the next unfinished task in the same block. It never crosses into the next block, because the class regroups
- * between blocks.
- */
+/** The next unfinished task in this block. It never looks further, because the class regroups between blocks. */
 export const taskAfter = (
   { tasks }: TaskBlock,
   number: number,
@@ -85,10 +85,7 @@ export const taskAfter = (
 ): Task | undefined =>
   tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
 
-/**
- * Returns the student's current block if it is done. That is the block with the last opened task or, failing that, the
- * last block they worked on.
- */
+/** Returns the current block if it is done: the one with the last opened task, or else the last one with any progress. */
 export function blockJustDone(
   blocks: readonly TaskBlock[],
   sheet: ScoreSheet,

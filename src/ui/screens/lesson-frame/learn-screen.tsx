@@ -66,7 +66,7 @@ const ProgramPicture = deferred(() => import('../lesson/scene-picture-view.tsx')
 const SceneMarks = deferred(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
 const ScenePicture = deferred(() => import('../lesson/scene-picture-view.tsx'), 'ScenePicture');
 
-const RULE = (
+const RULE_PANEL = (
   <div className="learn-events learn-rule">
     <RuleCover />
   </div>
@@ -133,9 +133,8 @@ function ClusterScreen() {
 }
 
 interface FrameProps {
-  /** Decides whether to use the compact layout. `sharesColumn` is true if the side panel is in the same column as the text. */
+  /** Whether to use the compact layout. `sharesColumn` is true if the side panel is in the same column as the text. */
   readonly isTight: (sharesColumn: boolean) => boolean;
-  /** The picture to display. */
   readonly children: ReactNode;
 }
 
@@ -168,10 +167,10 @@ function Frame({ isTight, children }: FrameProps) {
       <main className="learn-picture" aria-label={t('Cluster')}>
         {children}
       </main>
-      {isRule && RULE}
+      {isRule && RULE_PANEL}
       {events && (
         <Loading withScreen area={phone ? 'words' : 'events'}>
-          <Events />
+          <SidePanel />
         </Loading>
       )}
       {phone && <PanelButtons />}
@@ -194,11 +193,8 @@ function Footer({ timeline, phone }: { readonly timeline: boolean; readonly phon
   );
 }
 
-/**
- * The side panel. It shows the list of events, the details of the selected item, or a “Why” explanation. The last two
- * have their own close buttons.
- */
-function Events() {
+/** Shows the event list, the selection's details or a “Why” explanation. The last two have their own close buttons. */
+function SidePanel() {
   const selection = useViewer((viewer) => viewer.selection);
   const isWhy = useWhy(({ open }) => open !== null);
   if (isWhy)
@@ -248,10 +244,7 @@ export function SceneColumn() {
   );
 }
 
-/**
- * Returns the minimum number of keys to show on a replica's card. A small cluster shows four, so that every key in the
- * introductory tour stays visible.
- */
+/** The minimum number of keys on a replica's card. A small cluster shows four, so that the tour's keys all stay visible. */
 const minTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
 
@@ -261,9 +254,9 @@ const hasWritten = (world: World): boolean =>
 function PlainPicture() {
   const region = useRegionShown();
   const { phone } = useScreenKind();
-  const hasClock = useViewer((viewer) => viewer.timelineOpen);
+  const hasTimeline = useViewer((viewer) => viewer.timelineOpen);
   const isPast = useIsPast();
-  const isStopped = !useSessionState().playing && !isPast && !hasClock && !phone;
+  const isStopped = !useSessionState().playing && !isPast && !hasTimeline && !phone;
   const leastTiles = useStageModel(minTilesOf);
   const marksNews = useStageModel(hasWritten);
   const cast = useStageModel(visibleNodesOf);
@@ -303,8 +296,7 @@ function PanelButtons() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
-  // Hide the buttons while a transaction schedule is shown. It runs on separate clusters, so these panels would have
-  // nothing to show.
+  // A transaction schedule runs on separate clusters, so these panels would have nothing to show.
   if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
   return (
     <div className="learn-parts">

@@ -19,10 +19,7 @@ function stepNumber(state: SceneState): number {
   return Math.max(1, state.steps.length + Number(isQuestionOpen(state) && hasAnswer));
 }
 
-/**
- * Returns the earlier steps to list. A step is added as soon as the next one starts playing, so that its text can still
- * be read.
- */
+/** A step is listed as soon as the next one starts playing, so that its text can still be read. */
 function earlierOf(state: SceneState): readonly StepDone[] {
   const { steps, phase, world } = state;
   const hasLeft = phase === 'running' && world === null && !isQuestionOpen(state);
@@ -90,8 +87,7 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
     const list = ref.current;
     const column = list?.parentElement;
     if (!follows || !list || !column) return undefined;
-    // Scroll past the list. The browser clamps the position, so the column scrolls only far enough to show the current
-    // step.
+    // Scroll past the list. The browser clamps the position, so this goes only far enough to show the current step.
     const follow = (): void => column.scrollTo({ top: list.offsetHeight });
     const observer = new ResizeObserver(follow);
     for (const element of [column, ...column.children]) observer.observe(element);

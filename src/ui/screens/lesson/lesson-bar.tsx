@@ -20,10 +20,7 @@ export function LessonBar() {
   const back =
     table === undefined
       ? (backToTour(place) ?? listOf(place, { screen }))
-      : linkTo(teachersPageName(table), {
-          screen: 'teachers',
-          page: table,
-        });
+      : linkTo(teachersPageName(table), { screen: 'teachers', page: table });
   return (
     <LearnBar
       back={back}

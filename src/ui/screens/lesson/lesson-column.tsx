@@ -1,5 +1,5 @@
-// Renders a lesson's text column, which describes each step, asks the reader to predict outcomes, explains the answers,
-// and offers an alternative run (a world) in which another answer is right. The primary button is always the next action.
+// Renders a lesson's text column. It describes each step, asks for predictions, explains the answers, and offers an
+// alternative run (`world`) in which another answer is right. The primary button is always the next action.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { SceneQuestion, SceneOption, Scene, SceneStep } from '../../../scenes/scene-format.ts';
@@ -132,7 +132,7 @@ function Question({
 }) {
   const { scene, answers, steps } = useScene();
   const asking = useScene((state) => state.asking && !state.predicted);
-  const say = textFormatter(scene, steps.at(-1));
+  const render = textFormatter(scene, steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
   const task = useOpenTask();
@@ -141,14 +141,14 @@ function Question({
     <>
       {premise !== null && (
         <p className="lesson-premise">
-          {premise.texts.title && <strong>{say(premise.texts.title)} </strong>}
+          {premise.texts.title && <strong>{render(premise.texts.title)} </strong>}
           <MarkedText text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
         </p>
       )}
       <h2 className="lesson-head">
-        <Phrased text={say(ask.question)} />
+        <Phrased text={render(ask.question)} />
       </h2>
-      <div className="answers" role="group" aria-label={say(ask.question)}>
+      <div className="answers" role="group" aria-label={render(ask.question)}>
         {ask.options.map((option, i) => (
           <button
             key={option.id}
@@ -159,8 +159,8 @@ function Question({
             disabled={!asking}
             onClick={() => submitAnswer(option.id)}
           >
-            <strong>{say(option.text)}</strong>
-            {option.note !== null && <span>{say(option.note)}</span>}
+            <strong>{render(option.text)}</strong>
+            {option.note !== null && <span>{render(option.note)}</span>}
             <kbd className="key" aria-hidden="true">
               {optionKeys(ask)[i]}
             </kbd>
@@ -220,48 +220,48 @@ interface AnswerProps {
 function Answer({ state, ask, chosen }: AnswerProps) {
   const step = state.steps.at(-1);
   if (step === undefined) return null;
-  const own = ask.options.find(({ id }) => id === chosen);
-  const right = chosen === step.answer;
-  const say = textFormatter(state.scene, step);
-  const title = say(step.texts.title ?? '');
-  const reply = (right ? null : own?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
+  const picked = ask.options.find(({ id }) => id === chosen);
+  const isRight = chosen === step.answer;
+  const render = textFormatter(state.scene, step);
+  const title = render(step.texts.title ?? '');
+  const reply = (isRight ? null : picked?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const chosenOption = chosenAlternative(state);
   const other = chosenOption ?? ask.options.find(({ world }) => world !== null);
   return (
     <>
-      <p className="lesson-asked">{say(ask.question)}</p>
+      <p className="lesson-asked">{render(ask.question)}</p>
       <h2 className="lesson-head">
         <Phrased
           text={
-            right && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''))
+            isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''))
               ? t('Right. {title}', { title })
               : title
           }
         />
       </h2>
-      {!right && own !== undefined && (
+      {!isRight && picked !== undefined && (
         <p className="lesson-asked">
-          {own.note
+          {picked.note
             ? t('Not quite. You said: {answer}. {note}.', {
-                answer: say(own.text),
-                note: say(own.note),
+                answer: render(picked.text),
+                note: render(picked.note),
               })
-            : t('Not quite. You said: {answer}.', { answer: say(own.text) })}
+            : t('Not quite. You said: {answer}.', { answer: render(picked.text) })}
         </p>
       )}
       <p className="lesson-say">
         <MarkedText text={reply ?? ''} bound={step.bound} />
       </p>
       <TryIt />
-      {ask.rule !== null && <Principle text={say(ask.rule)} link={ruleLinkOf(ask)} />}
-      {other !== undefined && <PlayWorld option={other} primary={chosenOption !== undefined} />}
+      {ask.rule !== null && <Principle text={render(ask.rule)} link={ruleLinkOf(ask)} />}
+      {other !== undefined && <RerunButton option={other} primary={chosenOption !== undefined} />}
     </>
   );
 }
 
-function PlayWorld({ option, primary }: { option: SceneOption; primary: boolean }) {
+function RerunButton({ option, primary }: { option: SceneOption; primary: boolean }) {
   const { scene, steps } = useScene();
-  const say = textFormatter(scene, steps.at(-1));
+  const render = textFormatter(scene, steps.at(-1));
   const isRule = option.world?.script.some((step) => rulesSwitchedIn(step.do).length > 0);
   return (
     <button
@@ -272,7 +272,7 @@ function PlayWorld({ option, primary }: { option: SceneOption; primary: boolean 
       {primary && <Icon name="play" />}
       <span>
         <strong>
-          {t('See what happens if {change}', { change: say(option.world?.name ?? '') })}
+          {t('See what happens if {change}', { change: render(option.world?.name ?? '') })}
         </strong>
         {primary && (
           <small>
@@ -289,22 +289,22 @@ function AlternativeRun({ scene, steps, world }: SceneState) {
   const step = world?.step ?? null;
   const option = ask?.options.find(({ id }) => id === world?.option);
   const link = ask && option?.world ? alternativeRuleLink(ask, option.world) : null;
-  const say = textFormatter(scene, step ?? steps.at(-1));
+  const render = textFormatter(scene, step ?? steps.at(-1));
   if (step === null)
     return (
       <p className="lesson-say">
-        {t('The same run again, where {change}.', { change: say(option?.world?.name ?? '') })}
+        {t('The same run again, where {change}.', { change: render(option?.world?.name ?? '') })}
       </p>
     );
   return (
     <>
       <h2 className="lesson-head">
-        <Phrased text={say(step.texts.title ?? '')} />
+        <Phrased text={render(step.texts.title ?? '')} />
       </h2>
       <p className="lesson-say">
         <MarkedText text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
-      {link !== null && ask?.rule && <BrokenPrinciple text={say(ask.rule)} link={link} />}
+      {link !== null && ask?.rule && <BrokenPrinciple text={render(ask.rule)} link={link} />}
       <BigButton isPrimary hasArrow onClick={nextStep}>
         {steps.length === scene?.script.length ? t('Continue') : t('Next question')}
       </BigButton>

@@ -1,5 +1,4 @@
-// The button that replaces Next after a lesson's last step, and the link that skips a chapter's opening or closing
-// lesson.
+// The button that replaces Next after a lesson's last step, and the link that skips a chapter's opening or closing.
 
 import { t } from '../../../language/translate.ts';
 import { isOpeningOrClosing, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';

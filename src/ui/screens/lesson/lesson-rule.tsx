@@ -39,9 +39,9 @@ export function Principle({ text, link }: Props): ReactNode {
   return isCollapsible ? (
     <details
       className="lesson-rule"
-      onToggle={({ currentTarget: fold }) => {
+      onToggle={({ currentTarget }) => {
         // Center the text, because the lesson's buttons cover the bottom of the column.
-        if (fold.open) fold.scrollIntoView({ block: 'center' });
+        if (currentTarget.open) currentTarget.scrollIntoView({ block: 'center' });
       }}
     >
       <summary>{t('The principle')}</summary>
@@ -96,16 +96,13 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
   return ask ? ruleLinkOf(ask) : null;
 }
 
-/**
- * Shows the button that opens a question's rule in presentation mode, once the answer is revealed. It normally sits
- * beside the principle, but a presentation omits that, so it goes in the toolbar.
- */
+/** Opens a question's rule once the answer is revealed. A presentation omits the principle, so this goes in its toolbar. */
 export function PresentationRuleButton(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();
   const ask = scene?.script[steps.length - 1]?.ask;
   if (scene === null || !ask?.rule || phase !== 'standing' || asking || world !== null) return null;
-  const say = sceneTextRenderer(scene, steps.at(-1)?.bound ?? {});
-  return <RuleButton text={say(ask.rule)} link={ruleLinkOf(ask)} look="small" />;
+  const render = sceneTextRenderer(scene, steps.at(-1)?.bound ?? {});
+  return <RuleButton text={render(ask.rule)} link={ruleLinkOf(ask)} look="small" />;
 }
 
 interface ButtonProps extends Props {
@@ -117,8 +114,8 @@ function RuleButton({ text, link, look = 'text', statesRule = true }: ButtonProp
   const live = useLive();
   if (link === null) return null;
   const decision = (): Decision => {
-    const asked = queryAt(live, live.source.live, live.source.liveAt());
-    return stepDecision(asked, link, stepsPlayed(useScene.getState()));
+    const query = queryAt(live, live.source.live, live.source.liveAt());
+    return stepDecision(query, link, stepsPlayed(useScene.getState()));
   };
   return <ShowRuleButton decision={decision} sentence={text} statesRule={statesRule} look={look} />;
 }

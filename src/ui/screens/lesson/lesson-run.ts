@@ -35,8 +35,8 @@ export const hasReachedEnd = (run: LessonRun, { scene, steps, phase }: RunState)
 
 /** The number of wrong first answers, or null unless every question was asked and its answer revealed. */
 export function missesOf({ first }: LessonRun, { scene, steps }: RunState): number | null {
-  const asked = scene.script.filter(({ ask }) => ask !== null).length;
-  const judged = steps.filter(({ id, answer }) => answer !== null && first[id] !== false);
-  if (asked === 0 || judged.length < asked) return null;
-  return judged.filter(({ id, answer }) => first[id] !== answer).length;
+  const questionCount = scene.script.filter(({ ask }) => ask !== null).length;
+  const revealed = steps.filter(({ id, answer }) => answer !== null && first[id] !== false);
+  if (questionCount === 0 || revealed.length < questionCount) return null;
+  return revealed.filter(({ id, answer }) => first[id] !== answer).length;
 }

@@ -21,10 +21,7 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
 
 const KEY_HANDLING_WIDGETS = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
-/**
- * Checks whether the focused widget handles this key. The picture lets Page Up and Page Down through, so that a
- * presentation clicker keeps working.
- */
+/** The picture lets Page Up and Page Down through, so that a presentation clicker keeps working. */
 // Untranslated: These are a key name prefix and a selector.
 const isHandledByWidget = (event: KeyboardEvent): boolean =>
   isInside(event, KEY_HANDLING_WIDGETS) &&

@@ -1,4 +1,4 @@
-// Renders the picture of a lesson or challenge, with its highlights and a slot for the verdict line below it.
+// Renders the picture of a lesson or challenge, with its highlights and a slot for its one-line conclusion (verdict).
 
 import type { ReactNode } from 'react';
 import { lazily } from '../../components/lazy-component.ts';

@@ -1,5 +1,5 @@
-// Renders extra controls for a lesson about a real bug (a “true story”): investigation tools once the bug strikes and, at
-// the end, a rerun with the fix and links to the real reports.
+// Extra controls for a lesson about a real bug (a “true story”). Investigation tools appear once the bug strikes. The
+// last step offers a rerun with the fix, and links to the real reports.
 
 import { t } from '../../../language/translate.ts';
 import { STORIES } from '../../../lessons/stories/all.ts';

@@ -1,5 +1,4 @@
-// The “Try it” box below a step's text. It says what the reader can drag, and offers a way back to the lesson's run
-// afterward.
+// The “Try it” box below a step's text. It says what the reader can drag, and offers a way back to the lesson's run.
 
 import { t } from '../../../language/translate.ts';
 import { isFigure, resolveView } from '../../../projections/pictures/views/names.ts';

@@ -1,4 +1,4 @@
-// Wraps a lesson's picture and provides a slot below it for the verdict.
+// Wraps a lesson's picture, and provides a slot below it for the picture's one-line conclusion (verdict).
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { placeOf } from '../../../lessons/road.ts';

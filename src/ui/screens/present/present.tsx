@@ -87,10 +87,7 @@ function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
   if (detail > 0 && !focused?.closest('.present-rule')) focused?.blur();
 }
 
-/**
- * The controls for presenting a single lesson or cluster. A workshop's slide show has its own controls, which persist
- * across lessons.
- */
+/** The controls for presenting a single lesson or cluster. A workshop's slide show has separate ones. */
 function StandaloneControls(): ReactNode {
   const live = useLive();
   const isOwnCluster = !useInScene();
@@ -98,7 +95,7 @@ function StandaloneControls(): ReactNode {
   useLayoutEffect(() => joinDeck(live), [live]);
   useLayoutEffect(() => applyToolsToSelection(live), [live]);
   return (
-    <PresentationControls turn={(way) => step(live, way)}>
+    <PresentationControls turn={(direction) => step(live, direction)}>
       {isOwnCluster && <HeadlineStep />}
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
     </PresentationControls>
@@ -124,12 +121,11 @@ function ProjectedView({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
-  // Replace the step's text once the user drags something in the picture, because the text describes only the original
-  // run.
-  const instead = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
-  const own =
-    instead === null ? slideTextOf(scene, chosen, live) : { head: null, lines: [instead] };
-  const saying: SlideText = scene.headline === null ? own : { head: scene.headline, lines: [] };
+  // Replace the step's text once the user drags something in the picture, because it describes only the original run.
+  const override = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
+  const stepText =
+    override === null ? slideTextOf(scene, chosen, live) : { head: null, lines: [override] };
+  const text: SlideText = scene.headline === null ? stepText : { head: scene.headline, lines: [] };
   const closing = useEndedClosing();
   if (closing !== null && !isDemo && scene.headline === null)
     return (
@@ -144,7 +140,7 @@ function ProjectedView({ size }: { size: Size }) {
     const beside = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
     return (
       <>
-        <Caption saying={saying} unit={unit} box={beside.words} />
+        <Caption text={text} unit={unit} box={beside.words} />
         <div className="stage-part" style={{ left: beside.left }}>
           <View name={name} {...beside.picture} phone={false} isPresented />
         </div>
@@ -152,8 +148,8 @@ function ProjectedView({ size }: { size: Size }) {
     );
   }
   return (
-    <ProjectorPicture wall={size} accounts={pinned} isBrief={fitFonts(saying, CORNER_WORDS).fits}>
-      {(box) => <Caption saying={saying} unit={unit} box={box} />}
+    <ProjectorPicture wall={size} accounts={pinned} isBrief={fitFonts(text, CORNER_WORDS).fits}>
+      {(box) => <Caption text={text} unit={unit} box={box} />}
     </ProjectorPicture>
   );
 }
@@ -180,22 +176,22 @@ function Footer({ isAlone }: { readonly isAlone: boolean }): ReactNode {
 }
 
 /** Draws the text in the largest font size that fits the box. */
-function Caption({ saying, unit, box }: { saying: SlideText; unit: number; box: Box }) {
-  const type = fitFonts(saying, box);
+function Caption({ text, unit, box }: { text: SlideText; unit: number; box: Box }) {
+  const fonts = fitFonts(text, box);
   const style = {
     left: box.x * unit,
     top: box.y * unit,
     width: box.width * unit,
     lineHeight: LINE_HEIGHT,
-    '--head-size': `${type.head * unit}px`,
-    '--line-size': `${type.line * unit}px`,
+    '--head-size': `${fonts.head * unit}px`,
+    '--line-size': `${fonts.line * unit}px`,
     '--gap': `${LINE_GAP}em`,
   } as CSSProperties;
   return (
     <div className="present-words" role="status" aria-live="polite" style={style}>
-      {saying.head !== null && <h1>{saying.head}</h1>}
-      {saying.lines.map((line, i) => {
-        const option = saying.options?.[i];
+      {text.head !== null && <h1>{text.head}</h1>}
+      {text.lines.map((line, i) => {
+        const option = text.options?.[i];
         return (
           <p key={line} data-chosen={option?.isChosen || undefined}>
             {option ? (
@@ -208,7 +204,7 @@ function Caption({ saying, unit, box }: { saying: SlideText; unit: number; box: 
                 {line}
               </button>
             ) : (
-              (saying.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line)
+              (text.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line)
             )}
           </p>
         );

@@ -1,5 +1,4 @@
-// The controls that lessons and slides share in presentation mode: the keys, the buttons, the spotlight and the black
-// screen.
+// The presentation controls that lessons and slides share: keys, buttons, the spotlight and the black screen.
 
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -18,7 +18,7 @@ import {
 import type { DeckDirection } from '../../actions/lesson/deck-turns.ts';
 
 /** Moves the presentation one step forward or back. */
-export type AdvanceSlide = (way: DeckDirection) => void;
+export type AdvanceSlide = (direction: DeckDirection) => void;
 
 type KeyAction = (turn: AdvanceSlide) => void;
 

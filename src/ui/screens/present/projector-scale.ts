@@ -12,15 +12,12 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const BASE_FONT_SIZE = 14;
-/**
- * The font sizes (`type`) to try, largest first, with the card width that each needs. There are only a few, so that the
- * picture rarely rescales.
- */
+/** The font sizes to try, largest first. There are only a few, so that the picture rarely rescales. */
 const SIZES = [
-  { type: MIN_FONT_SIZE, card: 150 },
-  { type: 23, card: 150 },
-  { type: 20, card: 0 },
-  { type: 17, card: 0 },
+  { fontSize: MIN_FONT_SIZE, minWidth: 150 },
+  { fontSize: 23, minWidth: 150 },
+  { fontSize: 20, minWidth: 0 },
+  { fontSize: 17, minWidth: 0 },
 ];
 
 const BESIDE_WORDS = { x: 428, width: 844 };
@@ -34,12 +31,12 @@ export interface ProjectorPlacement {
 }
 
 export function placeOnProjector(
-  usual: Overview,
+  base: Overview,
   options: PictureOptions,
   area: Size & { readonly foot?: number },
   { isBrief, traffic }: { readonly isBrief: boolean; readonly traffic: TrafficParts | null },
 ): ProjectorPlacement {
-  const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
+  const overview = options.favorsLeaders ? favoringLeaders(base) : base;
   const unit = unitOf(area);
   const height = area.height / unit - 44 - (area.foot ?? 0);
   const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
@@ -49,7 +46,7 @@ export function placeOnProjector(
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
-/** The font sizes to try in the Traffic view. It never gets the largest one, because its charts take up some of the height. */
+/** The Traffic view never gets the largest font size, because its charts take up some of the height. */
 const TRAFFIC_FONT_SIZES = [23, 20, 17];
 
 /** The largest scale at which the picture fits in a box on the slide. */
@@ -69,13 +66,13 @@ function trafficScale(
   area: Size,
 ): number {
   const fits = (scale: number): boolean => {
-    const room = { width: area.width / scale, height: area.height / scale, canSteer };
-    const { gutter, card } = traffic.planTraffic(overview, room, [], []);
+    const space = { width: area.width / scale, height: area.height / scale, canSteer };
+    const { gutter, card } = traffic.planTraffic(overview, space, [], []);
     // A single Region without controls can use the narrow layout, which has no gutter.
     const isWideEnough = gutter > 0 || (overview.rows.length === 1 && !canSteer);
-    return isWideEnough && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
+    return isWideEnough && card.width >= 100 && traffic.rowsThatFit(overview, space, 0) > 0;
   };
-  return TRAFFIC_FONT_SIZES.map((type) => type / BASE_FONT_SIZE).find(fits) ?? 1;
+  return TRAFFIC_FONT_SIZES.map((fontSize) => fontSize / BASE_FONT_SIZE).find(fits) ?? 1;
 }
 
 /** Returns the largest scale at which the cluster fits, because a projected slide cannot be scrolled. */
@@ -90,19 +87,19 @@ function scaleOf(
     Math.min(2, rows.length),
     new Set(keys.map((key) => rowAt(rows, key))).size,
   );
-  for (const { type, card } of SIZES) {
-    const scale = type / BASE_FONT_SIZE;
-    const room = { width: area.width / scale, height: area.height / scale, detail };
-    const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
-    const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
-    const fits = plan.width <= room.width && plan.height <= room.height;
+  for (const { fontSize, minWidth } of SIZES) {
+    const scale = fontSize / BASE_FONT_SIZE;
+    const space = { width: area.width / scale, height: area.height / scale, detail };
+    const open = rows.slice(0, rowsThatFit(overview, space)).map(({ startKey }) => startKey);
+    const plan = planRing(overview, space) ?? planColumns(overview, space, rows, open);
+    const fits = plan.width <= space.width && plan.height <= space.height;
     // In a lesson about Region sizes, the cards must be tall enough to show a Region filling up with keys.
-    const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
+    const isTall = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
     // The leader's card must be tall enough for three lines per key, to show its value and a transaction's changes.
-    const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
+    const isCramped = favorsLeaders === true && minWidth > 0 && plan.card.height < 124;
     // A lesson about locks needs cards tall enough to show the lock details.
     if (overview.topic === 'locks' && plan.card.height < 96) continue;
-    if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
+    if (fits && isTall && !isCramped && open.length >= needed && plan.card.width >= minWidth)
       return scale;
   }
   return 1;

@@ -50,42 +50,42 @@ const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: 
 );
 
 /** Dummy text for the solvability search, so that typing a title or story does not restart it. */
-const ANY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
+const DUMMY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
 
 interface Search {
-  /** The draft puzzle that is being checked. */
-  readonly of: PuzzleRead;
+  readonly draft: PuzzleRead;
   readonly progress?: { readonly tried: number; readonly total: number };
   readonly found?: PuzzleCheck;
   readonly error?: string;
 }
 
-function useSearch(of: PuzzleRead): Search {
-  const [search, setSearch] = useState<Search>({ of });
+function useSearch(draft: PuzzleRead): Search {
+  const [search, setSearch] = useState<Search>({ draft });
   useEffect(() => {
-    if (!of.ok) return undefined;
+    if (!draft.ok) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const report = (update: Omit<Search, 'of'>): void =>
-      void (signal.aborted || setSearch({ of, ...update }));
+    const report = (update: Omit<Search, 'draft'>): void =>
+      void (signal.aborted || setSearch({ draft, ...update }));
     const onProgress = (tried: number, total: number): void =>
       report({ progress: { tried, total } });
-    asWork('orders', checkPuzzle(of.puzzle, { threads: experimentThreads(), signal, onProgress }))
+    const threads = experimentThreads();
+    asWork('orders', checkPuzzle(draft.puzzle, { threads, signal, onProgress }))
       .then((found) => report({ found }))
       .catch((thrown: unknown) => report({ error: errorText(thrown) }));
     return () => controller.abort();
-  }, [of]);
-  return search.of === of ? search : { of };
+  }, [draft]);
+  return search.draft === draft ? search : { draft };
 }
 
-function statusOf({ of, progress, found, error }: Search): [words: string, tone?: string] {
-  if (!of.ok) return [of.problem ?? of.reason, 'fault'];
+function statusOf({ draft, progress, found, error }: Search): [words: string, tone?: string] {
+  if (!draft.ok) return [draft.problem ?? draft.reason, 'fault'];
   if (error !== undefined) return [t('The runs stopped: {problem}', { problem: error }), 'fault'];
   if (found?.fix)
     return [
       paragraph([
         t('It can be broken and fixed. Here is a fix with the fewest changes.'),
-        fixWords(of.puzzle, found.fix),
+        fixWords(draft.puzzle, found.fix),
       ]),
       'commit',
     ];
@@ -100,10 +100,7 @@ function statusOf({ of, progress, found, error }: Search): [words: string, tone?
   ];
 }
 
-/**
- * Opens the Assignments page. The puzzle is not added automatically, because students may already have the current
- * assignment.
- */
+/** The puzzle is not added automatically, because students may already have the current assignment. */
 function openAssignments(puzzle: Puzzle): void {
   navigate({ screen: 'teachers', page: 'assignments' });
   const title = puzzleTitle(puzzle);
@@ -138,11 +135,11 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
     roles: example?.roles() ?? [],
     ...typed,
   };
-  const search = useSearch(useMemo(() => readDraft(plan, rules, ANY_TEXTS), [plan, rules]));
+  const search = useSearch(useMemo(() => readDraft(plan, rules, DUMMY_TEXTS), [plan, rules]));
   const hasTexts = texts.title.trim() !== '' && texts.story.trim() !== '';
   const isSolvable = Boolean(search.found?.fix);
   const [status, tone] = statusOf(search);
-  const type = (change: Partial<PuzzleTexts>): void =>
+  const setTexts = (change: Partial<PuzzleTexts>): void =>
     useDraft.setState({ typed: { ...typed, ...change } });
   const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
     const finish = (): void => {
@@ -170,14 +167,14 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
           label={t('Title')}
           value={texts.title}
           maxLength={TITLE_MAX}
-          onChange={(title) => type({ title })}
+          onChange={(title) => setTexts({ title })}
         />
         <TextField
           label={t('Story (context: of a puzzle)')}
           rows={2}
           value={texts.story}
           maxLength={STORY_MAX}
-          onChange={(story) => type({ story })}
+          onChange={(story) => setTexts({ story })}
         />
         <RuleFields plan={plan} rules={rules}>
           <TextField
@@ -185,7 +182,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
             value={texts.harm}
             maxLength={HARM_MAX}
             placeholder={t('Money is lost.')}
-            onChange={(harm) => type({ harm })}
+            onChange={(harm) => setTexts({ harm })}
           />
         </RuleFields>
         <p className="puzzle-maker-status" role="status" data-tone={tone}>

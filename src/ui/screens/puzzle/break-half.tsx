@@ -62,7 +62,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
   const picture = shown?.answer ?? null;
   const order = picture?.order ?? null;
   const judge = useCallback(
-    (whole: string) => breaksPuzzle(puzzle, whole, { threads: experimentThreads() }),
+    (fullOrder: string) => breaksPuzzle(puzzle, fullOrder, { threads: experimentThreads() }),
     [puzzle],
   );
   const judged = useNewest(order, judge);

@@ -1,5 +1,4 @@
-// The second half of a puzzle, in which each fix is tested against every order and the table shows an order that still
-// breaks it.
+// The second half of a puzzle. Each fix is tested against every order, and the table shows one that still breaks it.
 
 import { useEffect, useEffectEvent, useMemo, useState, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -40,7 +39,7 @@ import { useFixTest, type FixTest } from './use-fix-test.ts';
 const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
   experimentThreads().work('schedulePicture', ask);
 
-/** Returns the headline for the current fix. `run` is the description of the displayed `order`, once its table has been drawn. */
+/** The headline for the current fix. `run` describes the displayed `order`, once its table has been drawn. */
 function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | undefined): Wording {
   const about = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
@@ -92,15 +91,15 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   const { puzzle, answer, onAnswer, attempt, onward } = props;
   const { fix } = attempt;
   const { modes } = puzzle.allowed;
-  const own = isOrderOf(puzzle.schedule, answer.order)
+  const breakingOrder = isOrderOf(puzzle.schedule, answer.order)
     ? answer.order
     : interleavingOf(puzzle.schedule);
-  const test = useFixTest(puzzle, fix, own);
+  const test = useFixTest(puzzle, fix, breakingOrder);
   const { plan, isFixed } = test;
   const { edit, undo } = useEdits(props);
   const [picked, setPicked] = useState<{ readonly fix: PuzzleFix; readonly order: string }>();
   const open = (order: string): void => setPicked({ fix, order });
-  const order = picked?.fix === fix ? picked.order : (test.beatenBy ?? own);
+  const order = picked?.fix === fix ? picked.order : (test.beatenBy ?? breakingOrder);
   const ask = useMemo(
     (): RunPictureArgs => ({ plan: { ...plan, schedule: inOrder(plan.schedule, order) } }),
     [plan, order],
@@ -171,7 +170,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
         table={picture?.table}
         roles={rolesOf(puzzle)}
       />
-      <OrderSquaresOfFix test={test} ask={ask} onOpen={open} />
+      <OrderGrid test={test} ask={ask} onOpen={open} />
     </main>
   );
 }
@@ -182,7 +181,7 @@ interface SquaresProps {
   readonly onOpen: (order: string) => void;
 }
 
-function OrderSquaresOfFix({ test, ask, onOpen }: SquaresProps): ReactNode {
+function OrderGrid({ test, ask, onOpen }: SquaresProps): ReactNode {
   const { list, results, error, fix } = test;
   const modes = [fix.mode];
   const rows = { [fix.mode]: list.orders.map((order) => results.get(order)?.outcome) };

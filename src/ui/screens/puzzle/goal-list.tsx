@@ -1,5 +1,4 @@
-// Lists the goals that a student's fix to a puzzle must meet, and checks each one off once it holds for every
-// interleaving (order).
+// Lists the goals that a puzzle's fix must meet, and checks off each one that holds for every interleaving (order).
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,4 @@
-// Components shared by both halves of a puzzle (break it, fix it): the switch between them, the headline, the hints, and
-// links to the cluster.
+// Components that both halves of a puzzle (break it, fix it) share: their switch, headline, hints and cluster links.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -34,14 +33,11 @@ export function rolesOf(puzzle: Puzzle): string[] {
   return roles;
 }
 
-/**
- * Switches between “Break it” and “Fix it”. “Fix it” would reveal an order that causes the anomaly, so it is locked until
- * the student finds one.
- */
+/** “Fix it” would reveal an order that causes the anomaly, so it is locked until the student finds one. */
 export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
-  const isClosed = answer.order === null;
+  const isUnbroken = answer.order === null;
   const button = (half: PuzzleHalf, words: string, isSolved: boolean): ReactNode => {
-    const isLocked = half === 'fix' && isClosed;
+    const isLocked = half === 'fix' && isUnbroken;
     return (
       <Button
         look="small"
@@ -58,7 +54,7 @@ export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
   };
   return (
     <div className="schedule-modes puzzle-halves" role="group" aria-label={t('Puzzle')}>
-      {button('break', t('1. Break it'), !isClosed)}
+      {button('break', t('1. Break it'), !isUnbroken)}
       {button('fix', t('2. Fix it'), answer.fix !== null)}
     </div>
   );
@@ -83,12 +79,12 @@ export const PuzzleHeadline = ({ words, isSolved }: HeadlineProps): ReactNode =>
 
 export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): ReactNode {
   const all = puzzle.hints[half];
-  const open = all.slice(0, hints[half]);
+  const revealed = all.slice(0, hints[half]);
   if (all.length === 0) return null;
   return (
     <div className="puzzle-hints">
       <div aria-live="polite">
-        {open.map((hint, place) => (
+        {revealed.map((hint, place) => (
           <p key={place} className="schedule-story" data-tone="cloth">
             {puzzleText(puzzle, hint)}
           </p>
@@ -98,12 +94,12 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
         <Button
           look="text"
           onClick={() =>
-            change({ hints: { ...hints, [half]: (open.length + 1) % (all.length + 1) } })
+            change({ hints: { ...hints, [half]: (revealed.length + 1) % (all.length + 1) } })
           }
         >
-          {open.length === all.length
+          {revealed.length === all.length
             ? t('Hide the hints')
-            : open.length === 0
+            : revealed.length === 0
               ? t('Show a hint')
               : t('Show another hint')}
         </Button>
@@ -112,10 +108,7 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
   );
 }
 
-/**
- * Renders links that open the run on the workbench. They are hidden in homework, where the student must stay on the
- * task's screen.
- */
+/** Links that open the run on the workbench. They are hidden in homework, where the student must stay on the task. */
 export function RunLinks({
   ask,
   op,

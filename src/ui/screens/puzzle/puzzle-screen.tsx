@@ -1,5 +1,4 @@
-// The puzzle screen, where the student first finds an order of transaction steps that causes an anomaly, and then fixes
-// the transactions. (puzzles.md)
+// The puzzle screen, where the student finds an order of steps that causes an anomaly, and then fixes the transactions.
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';

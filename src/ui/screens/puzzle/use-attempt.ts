@@ -1,5 +1,4 @@
-// Holds the student's attempt at the open puzzle in session storage, so that it survives a reload or a visit to the
-// cluster.
+// Keeps the student's attempt at the open puzzle in session storage, so that it survives a reload or leaving the screen.
 
 import { useCallback, useEffect, useState } from 'react';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';

@@ -46,10 +46,7 @@ const emptyResults = (fix: PuzzleFix): FixResults => ({
   error: null,
 });
 
-/**
- * `first` is the order with which the student broke the puzzle. It runs first, so that it remains the counterexample
- * until the fix handles it.
- */
+/** `first` is the order that broke the puzzle. It runs first, so that it stays the counterexample until it is fixed. */
 export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
   const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
   const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);
@@ -57,15 +54,15 @@ export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTe
   useEffect(() => {
     const controller = new AbortController();
     const options = { threads: experimentThreads(), signal: controller.signal };
-    let sum = emptyResults(fix);
+    let soFar = emptyResults(fix);
     const add = (more: Partial<FixResults>): void => {
-      sum = { ...sum, ...more };
-      if (!controller.signal.aborted) setNewest(sum);
+      soFar = { ...soFar, ...more };
+      if (!controller.signal.aborted) setNewest(soFar);
     };
     const run = (orders: readonly string[]): Promise<void> =>
       runEveryOrder(plan, orders, {
         ...options,
-        onResult: (order, result) => add({ results: new Map(sum.results).set(order, result) }),
+        onResult: (order, result) => add({ results: new Map(soFar.results).set(order, result) }),
       });
     const test = async (): Promise<void> => {
       await run([first]);

@@ -1,5 +1,4 @@
-// Recovers the last contents of destroyed disks, so that the recovery screen can show lost writes next to the surviving
-// data.
+// Finds the last contents of destroyed disks, so that the recovery screen can show lost writes beside surviving data.
 
 import type { World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -31,8 +30,8 @@ export function withLostDisks(world: World, disks: LostDisks): World {
   const restored = <T>(part: (of: World) => Readonly<Record<NodeId, T>>): Record<NodeId, T> => {
     const all = { ...part(world) };
     for (const [store, before] of disks) {
-      const had = part(before)[store];
-      if (had !== undefined && world.nodes[store]?.status === 'destroyed') all[store] = had;
+      const old = part(before)[store];
+      if (old !== undefined && world.nodes[store]?.status === 'destroyed') all[store] = old;
     }
     return all;
   };

@@ -73,10 +73,10 @@ const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
 
 /** Lists the first few names, as in `ann = 60, bob = 7 and 2 more`. */
-export const firstOf = (names: readonly string[], most: number): string =>
+export const firstOf = (names: readonly string[], limit: number): string =>
   listed(
-    names.length > most
-      ? [...names.slice(0, most), t('{count} more', { count: names.length - most })]
+    names.length > limit
+      ? [...names.slice(0, limit), t('{count} more', { count: names.length - limit })]
       : names,
   );
 
@@ -126,10 +126,7 @@ export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): bool
   );
 }
 
-/**
- * Explains what blocks a recovery, if anything: PD is down, the command omits a destroyed store, or a survivor cannot
- * reach PD.
- */
+/** Explains what blocks a recovery: PD is down, the command omits a destroyed store, or a survivor cannot reach PD. */
 export function blockerWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
@@ -169,9 +166,9 @@ export function recoveryModel(
   const failed = stores.map(storeNode);
   const times = regions.flatMap(({ lost }) => lost.map(({ confirmedAt }) => confirmedAt));
   const behind = worstFirst[0]?.survivor ?? null;
-  const inLanes = behind === null || times.length === 0 ? [] : [behind, ...failed];
-  const whole = inLanes.map((node) => bandsOf(world, node, 0, now));
-  const { from, to } = timeRangeOf(whole, times, now);
+  const laneNodes = behind === null || times.length === 0 ? [] : [behind, ...failed];
+  const fullLanes = laneNodes.map((node) => bandsOf(world, node, 0, now));
+  const { from, to } = timeRangeOf(fullLanes, times, now);
   return {
     forecast,
     columns: regions.map((each) => columnOf(world, each, harmedIn(each), stores)),
@@ -182,7 +179,7 @@ export function recoveryModel(
         world.nodes[node]?.status === 'down' &&
         world.pd.stores[world.nodes[node].number]?.state !== 'Tombstone',
     ),
-    lanes: inLanes.map((node) => ({ node, bands: bandsOf(world, node, from, to) })),
+    lanes: laneNodes.map((node) => ({ node, bands: bandsOf(world, node, from, to) })),
     from,
     to,
     now,
@@ -260,12 +257,11 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
       { count: unconfirmed.length },
     );
   }
-  if (hasMore || lost.some(({ key }) => key !== first.key))
-    return hasMore
-      ? t('At least {count, plural, one {# write is} other {# writes are}} lost', {
-          count: lost.length,
-        })
-      : t('{count, plural, one {# write is} other {# writes are}} lost', { count: lost.length });
+  const count = lost.length;
+  if (hasMore)
+    return t('At least {count, plural, one {# write is} other {# writes are}} lost', { count });
+  if (lost.some(({ key }) => key !== first.key))
+    return t('{count, plural, one {# write is} other {# writes are}} lost', { count });
   if (first.space === 'txn') return t('{key} loses its newest value', { key: shown(first.key) });
   const [, before = null] = reverts.find(([key]) => key === first.key) ?? [];
   return before === null
@@ -285,25 +281,23 @@ function whyNoneLost(
   const locked = harmed
     .flatMap(({ lostLocks }) => lostLocks)
     .filter((key) => regionHolds(region, boundOf('txn', key)));
-  if (locked.length > 0)
+  if (locked.length > 0) {
+    const list = listed([...new Set(locked)].map(shown));
     return survivor === null
-      ? t('No replica has the lock on {list}.', { list: listed([...new Set(locked)].map(shown)) })
-      : t('{store} never received the lock on {list}.', {
-          store: nodeName(survivor),
-          list: listed([...new Set(locked)].map(shown)),
-        });
+      ? t('No replica has the lock on {list}.', { list })
+      : t('{store} never received the lock on {list}.', { store: nodeName(survivor), list });
+  }
   if (harmed.length > 0)
     return t('A survivor lacks a part of {transactions}.', {
       transactions: transactionNames(harmed),
     });
   const last = unconfirmed.at(-1);
-  if (last !== undefined)
+  if (last !== undefined) {
+    const write = writeWords(...last);
     return survivor === null
-      ? t('No replica has {write}.', { write: writeWords(...last) })
-      : t('{store} never received {write}.', {
-          store: nodeName(survivor),
-          write: writeWords(...last),
-        });
+      ? t('No replica has {write}.', { write })
+      : t('{store} never received {write}.', { store: nodeName(survivor), write });
+  }
   return survivor === null
     ? t('No confirmed write is known here.')
     : t('{store} has every confirmed write in this Region.', { store: nodeName(survivor) });
@@ -335,17 +329,15 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
               ? t('{store} never received it.', { store: nodeName(survivor) })
               : t('{store} lacks a part of {txn}.', { store: nodeName(survivor), txn: last.txn }),
         ];
-  return appearing.length === 0
-    ? sentences
-    : [
-        ...sentences,
-        appearing.length > WRITES_NAMED
-          ? t(
-              '{writes}, among {count, plural, one {# write} other {# writes}}, will appear, though it was never confirmed.',
-              { writes: unconfirmed, count: appearing.length },
-            )
-          : t('{writes} will appear, though it was never confirmed.', { writes: unconfirmed }),
-      ];
+  if (appearing.length === 0) return sentences;
+  const appears =
+    appearing.length > WRITES_NAMED
+      ? t(
+          '{writes}, among {count, plural, one {# write} other {# writes}}, will appear, though it was never confirmed.',
+          { writes: unconfirmed, count: appearing.length },
+        )
+      : t('{writes} will appear, though it was never confirmed.', { writes: unconfirmed });
+  return [...sentences, appears];
 }
 
 /** Returns a store's states between two times, as the bands of its lane in the timeline. */

@@ -92,7 +92,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
     lostDisksOf(source.world, session.kept(), (records) => source.lookBack.worldAfter(records)),
   );
   const { at } = useModel(({ records }, now) => ({ records, at: now }), []);
-  const open = useMemo(
+  const focus = useMemo(
     () => ({
       keys: lostWritesOf(model.forecast).map(({ space, key }) => boundOf(space, key)),
       regions: model.columns.map(({ region }) => region),
@@ -102,7 +102,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
   return (
     <DetachedPicture
       keepsTiles
-      {...open}
+      {...focus}
       world={withLostDisks(keepWorld(source.world), disks)}
       at={at}
       region={null}
@@ -131,11 +131,11 @@ function survivorTags(
     if (rescue?.atRiskOn === null)
       tags[idOf.card(card)] = { look: 'note', words: isRecovered ? t('recovered') : t('survives') };
     if (!forecast.failed.map(storeNode).includes(store)) continue;
-    for (const { bound, value, next } of parts.flatMap(({ tiles }) => tiles))
-      if (
-        lost.some((it) => boundOf(it.space, it.key) === bound && [value, next].includes(it.value))
-      )
-        tags[idOf.tile(store, bound)] = loss;
+    for (const { bound, value, next } of parts.flatMap(({ tiles }) => tiles)) {
+      const isOnTile = (write: LostWrite): boolean =>
+        boundOf(write.space, write.key) === bound && [value, next].includes(write.value);
+      if (lost.some(isOnTile)) tags[idOf.tile(store, bound)] = loss;
+    }
   }
   return tags;
 }
@@ -166,18 +166,18 @@ function Outcome({
 }
 
 /** The fraction of a lane that a write's label may take up. (recovery.css) */
-const NAME_SHARE = 0.075;
+const LABEL_SHARE = 0.075;
 
 export function RecoveryLanes({
   model: { lanes, from, to, now, forecast },
 }: Pick<PictureProps, 'model'>) {
   const [behind] = lanes;
   if (behind === undefined) return null;
-  const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, to - from)}%`;
+  const percentAt = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, to - from)}%`;
   const lost = forecast.regions.flatMap((region) => region.lost);
   // Writes that are too close together for labels get only tooltips.
-  const isNamed = (at: Micros): boolean =>
-    lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (to - from))
+  const hasLabel = (at: Micros): boolean =>
+    lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < LABEL_SHARE * (to - from))
       .length === 1;
   return (
     <section
@@ -195,13 +195,13 @@ export function RecoveryLanes({
         {lost.map(({ key, value, confirmedAt }) => (
           <i
             key={`${key} ${confirmedAt}`}
-            style={{ left: share(confirmedAt) }}
+            style={{ left: percentAt(confirmedAt) }}
             title={t('{write}, at {time} s', {
               write: writeWords(key, value),
               time: clock(confirmedAt),
             })}
           >
-            {isNamed(confirmedAt) && <b>{writeWords(key, value)}</b>}
+            {hasLabel(confirmedAt) && <b>{writeWords(key, value)}</b>}
           </i>
         ))}
       </div>
@@ -212,7 +212,7 @@ export function RecoveryLanes({
             <span
               key={band.from}
               data-fault={band.state !== 'running'}
-              style={{ left: share(band.from), width: share(from + band.to - band.from) }}
+              style={{ left: percentAt(band.from), width: percentAt(from + band.to - band.from) }}
             >
               {t(
                 '{state, select, running {running} partitioned {partitioned} cut {a link is cut} isolated {cut off} down {down} destroyed {destroyed} other {paused}}',

@@ -1,5 +1,4 @@
-// A dialog that shows the stages and losses of the latest unsafe recovery, no matter how it was started, and lets the
-// user abort it.
+// A dialog that shows the stages and losses of the latest unsafe recovery, however it started, and can abort it.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';

@@ -265,7 +265,7 @@ const unconfirmedOf = ({ forecast }: RecoveryModel) =>
 const harmsUnconfirmed = (model: RecoveryModel): boolean =>
   model.forecast.transactions.length + unconfirmedOf(model).length > 0;
 
-const someWrites = (writes: readonly (readonly [Bytes, Bytes | null])[]): string =>
+const listWrites = (writes: readonly (readonly [Bytes, Bytes | null])[]): string =>
   firstOf(
     writes.map(([key, value]) => writeWords(key, value)),
     WRITES_NAMED,
@@ -273,11 +273,10 @@ const someWrites = (writes: readonly (readonly [Bytes, Bytes | null])[]): string
 
 function questionOf({ restartable, forecast }: RecoveryModel): string {
   if (restartable.length === 0 || !mayAdvise('restart')) return forecastHeadline(forecast);
+  const stores = nodeNames(restartable);
   return restartable.length === 1
-    ? t('{stores} still has its disk. Restart it instead.', { stores: nodeNames(restartable) })
-    : t('{stores} still have their disks. Restart them instead.', {
-        stores: nodeNames(restartable),
-      });
+    ? t('{stores} still has its disk. Restart it instead.', { stores })
+    : t('{stores} still have their disks. Restart them instead.', { stores });
 }
 
 function recoverLabel(model: RecoveryModel): string {
@@ -348,7 +347,7 @@ function Cost({
           stores,
           count: failed.length,
         });
-  const carries =
+  const continues =
     survivors.length === 0
       ? null
       : t(
@@ -357,7 +356,7 @@ function Cost({
         );
   return (
     <>
-      <p className="recovery-about">{paragraph([gone, carries])}</p>
+      <p className="recovery-about">{paragraph([gone, continues])}</p>
       {!isCertain(forecast) && (
         <p className="recovery-problem">{paragraph(riskSentences(forecast))}</p>
       )}
@@ -375,7 +374,7 @@ function Cost({
         {lost.length > 0 && (
           <Fact icon="close">
             {sentence('<strong>{writes} will be lost.</strong> No client will be told.', {
-              writes: someWrites(lost.map(({ key, value }) => [key, value])),
+              writes: listWrites(lost.map(({ key, value }) => [key, value])),
             })}
           </Fact>
         )}
@@ -383,7 +382,7 @@ function Cost({
           <Fact icon="close">
             {sentence(
               '<strong>{writes} will be lost.</strong> No client has a confirmation so far, but others may have read {count, plural, one {it} other {them}}.',
-              { writes: someWrites(unconfirmed), count: unconfirmed.length },
+              { writes: listWrites(unconfirmed), count: unconfirmed.length },
             )}
           </Fact>
         )}

@@ -1,5 +1,4 @@
-// The first slide of a class review. It tells students how to submit their work, accepts their files, and shows only how
-// many have arrived.
+// The first slide of a class review. It tells students how to submit, accepts their files, and shows only a count.
 
 import type { ReactNode } from 'react';
 import type { Review } from '../../../grading/review.ts';

@@ -30,9 +30,7 @@ export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNo
             puzzle={puzzle}
             heading={t(
               'The most common fix, from {count, plural, one {# person} other {# people}}',
-              {
-                count: common.count,
-              },
+              { count: common.count },
             )}
             words={fixWords(puzzle, common.fix)}
           />

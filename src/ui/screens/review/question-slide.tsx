@@ -1,5 +1,4 @@
-// The two review slides for a question that the class missed: first the class's answers, then the right answer and its
-// explanation.
+// The two review slides for a question that the class missed: their answers, then the right one and its explanation.
 
 import type { ReactNode } from 'react';
 import { taskTitle } from '../../../grading/custom-rule.ts';

@@ -27,7 +27,7 @@ interface Props {
   readonly scene: Scene;
   readonly frame: FilmFrame;
   readonly at: Micros;
-  /** The run's final state. The picture's options and scale are based on it, so that they stay constant during the replay. */
+  /** The run's final state. It determines the picture's options and scale, so that they stay constant during the replay. */
   readonly last: World;
 }
 

@@ -24,7 +24,7 @@ export function useFilm(scene: Scene, run: StudentRun | null): FilmState {
     thread
       .then(({ call }) => call.filmOf(request.scene, request.run))
       .then(
-        (made) => isCurrent && setFilm(made ?? 'unavailable'),
+        (result) => isCurrent && setFilm(result ?? 'unavailable'),
         () => isCurrent && setFilm('failed'),
       );
     return () => {

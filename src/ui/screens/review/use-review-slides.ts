@@ -19,9 +19,9 @@ export type ReviewSlide = { readonly id: string } & (
   | { readonly kind: 'replay'; readonly replay: ReviewedRun }
 );
 
-function slidesOf(review: Review, isKept: boolean): ReviewSlide[] {
+function slidesOf(review: Review, isCached: boolean): ReviewSlide[] {
   const { answered, questions, puzzles, replays } = review;
-  const slides: ReviewSlide[] = [{ id: 'hand-in', kind: 'hand-in', review, isKept }];
+  const slides: ReviewSlide[] = [{ id: 'hand-in', kind: 'hand-in', review, isKept: isCached }];
   if (answered > 0 && questions.length === 0) slides.push({ id: 'all-right', kind: 'all-right' });
   for (const [i, question] of questions.entries())
     for (const kind of ['question', 'answer'] as const)

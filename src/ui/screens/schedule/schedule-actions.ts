@@ -22,10 +22,7 @@ import { setViewer } from '../../state/selection/viewer-store.ts';
 const recordingOf = (args: RunPictureArgs): Promise<string> =>
   experimentThreads().work('scheduleRecording', args);
 
-/**
- * Opens the schedule's run on the workbench. With `about`, it also opens that operation's “Why?” explanation or the rule
- * behind it.
- */
+/** Opens the run on the workbench. With `about`, it also opens that operation's “Why?” explanation or its rule. */
 export async function watchSchedule(
   args: RunPictureArgs,
   about?: { readonly op: number; readonly shows: 'why' | 'rule' },

@@ -1,5 +1,4 @@
-// The controls above a transaction schedule's table: the menu of examples, and the buttons that choose the concurrency
-// control mode.
+// The controls above a schedule's table: the menu of examples, and the buttons for the concurrency control mode.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -37,7 +37,7 @@ export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure:
 }
 
 function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {
-  const route = useRoute((now) => now);
+  const route = useRoute((current) => current);
   const isWide = useMedia(WIDE);
   useLayoutEffect(() => {
     document.documentElement.dataset['layout'] = isWide ? 'desk' : 'phone';
@@ -46,8 +46,8 @@ function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {
   return <ScheduleSlideView route={route} Controls={Player} embed={{ first, isWide }} />;
 }
 
-function Player({ turn }: { readonly turn: (way: DeckDirection) => boolean }): ReactNode {
-  const step = useRoute((now) => (now.screen === 'schedule' ? now.step : undefined));
+function Player({ turn }: { readonly turn: (direction: DeckDirection) => boolean }): ReactNode {
+  const step = useRoute((current) => (current.screen === 'schedule' ? current.step : undefined));
   useEffect(() => listenToPageKeys(turn), [turn]);
   return (
     <div className="embed-player schedule-player">

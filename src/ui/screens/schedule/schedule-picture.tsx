@@ -24,7 +24,7 @@ import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 /** The image is the size of a slide, and grows if the table needs more space. */
 const SLIDE = { width: 1280, height: 720 };
 /** The space taken by the text and margins beside the table, and by the headings above it. */
-const AROUND = { width: 360, height: 56 };
+const MARGINS = { width: 360, height: 56 };
 /** The column width in the crash grid, which has a column for each crash point in the commit and one for the names. */
 const CRASH_COLUMN = 160;
 
@@ -65,9 +65,9 @@ export function SchedulePicture(
   const columns = 1 + ((run.crashes.isShown && run.crashes.grid?.points.length) || 0);
   // Untranslated: this is CSS.
   const box = {
-    width: Math.max(SLIDE.width, AROUND.width + Math.max(width, columns * CRASH_COLUMN)),
+    width: Math.max(SLIDE.width, MARGINS.width + Math.max(width, columns * CRASH_COLUMN)),
     minHeight: SLIDE.height,
-    gridTemplateRows: `auto minmax(${height + AROUND.height}px, 1fr) auto`,
+    gridTemplateRows: `auto minmax(${height + MARGINS.height}px, 1fr) auto`,
   };
   return createPortal(
     <div className="schedule-picture" inert>

@@ -1,4 +1,4 @@
-// The screen for running a textbook transaction schedule. The verdict is on the left, and on the right are the table of
+// The screen for running a textbook transaction schedule. The conclusion is on the left. On the right are the table of
 // steps and a grid with the outcomes of other runs.
 
 import { useEffect, type ReactNode } from 'react';

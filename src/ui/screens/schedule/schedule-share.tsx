@@ -22,8 +22,7 @@ interface Props {
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
   const [isRequested, setRequested] = useState(false);
-  // The state to draw in the exported image. It is captured once every run in the grid has finished, so later edits do
-  // not affect it.
+  // The state to export as an image. It is captured once every run in the grid is done, so later edits do not affect it.
   const [snapshot, setSnapshot] = useState<ScheduleSnapshot | null>(null);
   const endPicture = useCallback(() => setSnapshot(null), []);
   const { shown } = run;

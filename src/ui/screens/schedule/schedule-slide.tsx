@@ -1,5 +1,5 @@
-// Presents a transaction schedule on a projector or in an embed. It reveals the results step by step, then the verdict,
-// and finally the grid of other runs (squares).
+// Presents a transaction schedule on a projector or in an embed. It reveals the results step by step, then the
+// conclusion (verdict), and finally the grid of other runs (squares).
 
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -28,7 +28,7 @@ const EMBED_SCALE_MIN = 0.8;
 const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
   experimentThreads().work('scheduleFrames', plan);
 
-/** Scrolls an embed to the table's newest row or, at the last step, to the grid of other runs. Returns a cleanup function. */
+/** Scrolls an embed to the table's newest row or, at the last step, to the grid. Returns a cleanup function. */
 function followNewest(slide: HTMLElement, step: number): () => void {
   const table = slide.querySelector<HTMLElement>('.steps-view');
   // Scroll manually, because `scrollIntoView` would also scroll the host page.
@@ -84,11 +84,11 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
       : 1;
   const scale = embed ? Math.max(EMBED_SCALE_MIN, fit) : fit;
   const box = size && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
-  const Wall = embed ? 'div' : 'main';
+  const Container = embed ? 'div' : 'main';
   const controls = <Controls turn={stepScheduleSlide} />;
   return (
     <>
-      <Wall ref={ref} className="present schedule-wall">
+      <Container ref={ref} className="present schedule-wall">
         <div className="schedule-main" style={box ?? undefined}>
           <div className="schedule-words">
             <Headline
@@ -117,7 +117,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
           {hasSquares && <Squares run={run} route={route} isWide={embed?.isWide} />}
         </div>
         {!embed && controls}
-      </Wall>
+      </Container>
       {embed && controls}
     </>
   );

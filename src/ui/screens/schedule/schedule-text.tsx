@@ -1,5 +1,4 @@
-// The text field for a schedule. If the text is invalid, the error is highlighted and the last valid schedule stays on
-// screen.
+// The text field for a schedule. Invalid text gets its error highlighted, while the last valid schedule stays on screen.
 
 import {
   useEffect,
@@ -40,9 +39,9 @@ export interface TypedText {
 export function useTypedText({ text }: OpenSchedule): TypedText {
   const [saved, setSaved] = useState(() => {
     const { draft } = historyNote() as { readonly draft?: unknown };
-    return typeof draft === 'string' ? { over: text, draft } : null;
+    return typeof draft === 'string' ? { baseText: text, draft } : null;
   });
-  if (saved !== null && saved.over !== text) setSaved(null);
+  if (saved !== null && saved.baseText !== text) setSaved(null);
   const draft = saved?.draft ?? null;
   useEffect(() => {
     const note = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
@@ -50,15 +49,15 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
     // Save the draft again after every navigation, because a URL change clears the state in the history entry.
     return useNavigation.subscribe(note);
   }, [draft]);
-  const take = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
-    const isGood = typed === '' || readSchedule(typed, { isPrinted }).ok;
-    setSaved(isGood ? null : { over: text, draft: typed });
-    if (isGood) changeSchedule({ text: typed }, gesture);
+  const update = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
+    const isValid = typed === '' || readSchedule(typed, { isPrinted }).ok;
+    setSaved(isValid ? null : { baseText: text, draft: typed });
+    if (isValid) changeSchedule({ text: typed }, gesture);
   };
   return {
     draft,
-    type: (typed) => take(typed, false, 'typing'),
-    edit: (schedule) => take(schedule.steps.length === 0 ? '' : printSchedule(schedule), true),
+    type: (typed) => update(typed, false, 'typing'),
+    edit: (schedule) => update(schedule.steps.length === 0 ? '' : printSchedule(schedule), true),
   };
 }
 
@@ -95,13 +94,13 @@ export function ScheduleText({
     () => (text === '' ? null : readSchedule(text, { isPrinted: draft === null })),
     [text, draft],
   );
-  const wrong = read?.ok === false ? read : null;
+  const failure = read?.ok === false ? read : null;
   const mark = useRef<HTMLElement>(null);
   const remark = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     mark.current?.scrollIntoView({ block: 'nearest' });
-    if (wrong !== null) remark.current?.scrollIntoView({ block: 'nearest' });
-  }, [wrong]);
+    if (failure !== null) remark.current?.scrollIntoView({ block: 'nearest' });
+  }, [failure]);
   // Outside a field, pasting replaces the whole schedule.
   useEffect(() => {
     const paste = ({ target, clipboardData }: ClipboardEvent): void => {
@@ -111,20 +110,20 @@ export function ScheduleText({
     addEventListener('paste', paste);
     return () => removeEventListener('paste', paste);
   }, [type]);
-  const { from = 0, to = 0 } = wrong ?? {};
+  const { from = 0, to = 0 } = failure ?? {};
   return (
     <div className="schedule-text">
       <label htmlFor={id}>{t('As a textbook writes it')}</label>
       <div
         className="schedule-field"
-        data-wrong={wrong !== null || undefined}
+        data-wrong={failure !== null || undefined}
         data-table={/\n.*(?:\t|\||  )/.test(text) || undefined}
       >
         <div>
           {/* This copy sits behind the field. It sets the field's height and shows the highlight. */}
           <p aria-hidden="true">
             {text.slice(0, from)}
-            {wrong && <mark ref={mark}>{text.slice(from, to)}</mark>}
+            {failure && <mark ref={mark}>{text.slice(from, to)}</mark>}
             {`${text.slice(to)}\n`}
           </p>
           <textarea
@@ -132,7 +131,7 @@ export function ScheduleText({
             value={text}
             // Untranslated: this is a schedule.
             placeholder="r1(x) r2(x) w1(x) w2(x) c1 c2"
-            aria-invalid={wrong !== null}
+            aria-invalid={failure !== null}
             aria-describedby={`${id}-remark`}
             autoComplete="off"
             autoCapitalize="off"
@@ -142,7 +141,7 @@ export function ScheduleText({
           />
         </div>
       </div>
-      <p ref={remark} id={`${id}-remark`} role="status" data-tone={wrong ? 'fault' : 'plain'}>
+      <p ref={remark} id={`${id}-remark`} role="status" data-tone={failure ? 'fault' : 'plain'}>
         {read && <Ticked>{remarkOn(read, open)}</Ticked>}
       </p>
     </div>

@@ -26,7 +26,7 @@ import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 /** The text to show while there is no picture. */
 export function placeholderWords(
   { plan, problem }: OpenSchedule,
-  answered: NewestResult<unknown, unknown> | null,
+  result: NewestResult<unknown, unknown> | null,
 ): Wording {
   if (problem !== null) return { what: t('Loom could not open this schedule.'), then: problem };
   if (!hasSteps(plan))
@@ -36,7 +36,7 @@ export function placeholderWords(
         'Paste one from your notes, or add its steps with + Step. The title above the table has examples.',
       ),
     };
-  return wordsWithoutRun(answered?.error);
+  return wordsWithoutRun(result?.error);
 }
 
 /** The textbook conflict test can disagree with the actual run, so point that out when it does. */
@@ -78,10 +78,7 @@ interface HeadlineProps {
   readonly picture: RunPicture | undefined;
 }
 
-/**
- * An example shows its story before the result and names its anomaly after it. Other schedules show the textbook conflict
- * test instead.
- */
+/** An example shows its story before the result and its anomaly after. Other schedules show the textbook conflict test. */
 export function Headline({ open: { example, plan }, words, picture }: HeadlineProps): ReactNode {
   const broken = picture?.broken ?? [];
   const afterword = ({ values = [], outcome }: RunPicture): string =>
@@ -123,15 +120,15 @@ type Suggestion = readonly [label: string, change: Partial<WrittenPlan>];
 function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): Suggestion | null {
   const { schedule, mode, without } = plan;
   if (without !== undefined) return [t('Switch the rule back on'), { without: undefined }];
-  const place = orders.list.orders.indexOf(interleavingOf(schedule));
+  const position = orders.list.orders.indexOf(interleavingOf(schedule));
   if (outcome === 'wrong') {
     const mayHelp = (other: 'optimistic' | 'lock-reads'): boolean =>
-      other !== mode && orders.rows[other]?.[place] !== 'wrong';
+      other !== mode && orders.rows[other]?.[position] !== 'wrong';
     if (mayHelp('optimistic'))
       return [t('Try it optimistically, on a snapshot'), { mode: 'optimistic' }];
     return mayHelp('lock-reads') ? [t('Try locking the reads too'), { mode: 'lock-reads' }] : null;
   }
-  if (outcome !== 'right' && orders.rows.optimistic?.[place] === 'right')
+  if (outcome !== 'right' && orders.rows.optimistic?.[position] === 'right')
     return [t('Try a snapshot instead of locks'), { mode: 'optimistic' }];
   const firstWrong = (within: Mode): string | undefined => {
     const order = orders.list.orders[orders.rows[within]?.indexOf('wrong') ?? -1];
@@ -140,7 +137,7 @@ function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): 
   const here = firstWrong(mode);
   if (here !== undefined) return [t('Show an order that goes wrong'), { text: here }];
   if (mode === 'none') return null;
-  if (orders.rows.none?.[place] !== 'right')
+  if (orders.rows.none?.[position] !== 'right')
     return [t('Try it without transactions'), { mode: 'none' }];
   const text = firstWrong('none');
   return text === undefined

@@ -5,7 +5,7 @@ import type { DeckDirection } from '../../actions/lesson/deck-turns.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 
-/** A step number beyond any real run. It means “show the grid of other runs”, regardless of how many steps the run has. */
+/** A step number beyond any real run. It means “show the grid of other runs”, however many steps the run has. */
 export const LAST_STEP = 99;
 export const VERDICT_STEP = LAST_STEP - 1;
 
@@ -37,8 +37,8 @@ export const scheduleSlideProgress = (): { readonly done: number; readonly steps
 });
 
 /**
- * Registers the slide's steps for navigation. The last frame shows the verdict, and `isComing` means that the frames are
- * still loading. In a slide deck, the slide opens at step `first`.
+ * Registers the slide's steps for navigation. The last frame shows the conclusion, and `isComing` means that the frames
+ * are still loading. In a slide deck, the slide opens at step `first`.
  */
 export function useSlideSteps(frames: number, isComing: boolean, first: number): void {
   useLayoutEffect(() => {

@@ -1,5 +1,4 @@
-// The grid under a schedule's table, with one square per run: every order in every mode, or every crash point of one
-// transaction.
+// The grid under a schedule's table, with a square per run: every order in every mode, or a transaction's crash points.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,4 @@
-// The Class links page, where a teacher builds a link that opens a lesson paused at a given question, with an optional
-// note.
+// The Class links page, where a teacher builds a link that opens a lesson at a given question, with an optional note.
 
 import { useMemo, useState } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -86,8 +85,8 @@ export function ClassLinks() {
 function LinkField({ scene, place }: { scene: Scene; place: SceneAnchor }) {
   usePublicAddress();
   const [copied, setCopied] = useState<string | null>(null);
-  const made = sceneAddress(scene, place);
-  const address = made.ok ? made.address : '';
+  const result = sceneAddress(scene, place);
+  const address = result.ok ? result.address : '';
   const save = () => saveScene(forClass(scene));
   const copyLink = async () => {
     const link = { text: address, title: t('Class link'), link: { save } };
@@ -95,16 +94,16 @@ function LinkField({ scene, place }: { scene: Scene; place: SceneAnchor }) {
   };
   return (
     <>
-      {!(made.ok && linksLeadNowhere()) && (
-        <CopyField label={t('The link')} text={made.ok ? address : made.reason} />
+      {!(result.ok && linksLeadNowhere()) && (
+        <CopyField label={t('The link')} text={result.ok ? address : result.reason} />
       )}
       <div className="teach-line">
         {!linksLeadNowhere() && (
-          <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
+          <Button look="primary" icon="link" disabled={!result.ok} onClick={() => void copyLink()}>
             {t('Copy the link')}
           </Button>
         )}
-        <Button disabled={!made.ok} onClick={() => embedLesson(scene, address)}>
+        <Button disabled={!result.ok} onClick={() => embedLesson(scene, address)}>
           {t('Copy embed code')}
         </Button>
         <Button icon="play" onClick={() => openScene(scene, place)}>
@@ -112,15 +111,15 @@ function LinkField({ scene, place }: { scene: Scene; place: SceneAnchor }) {
         </Button>
         <span role="status">{copied === address && t('Copied.')}</span>
       </div>
-      {made.ok && <LinkAdvice link={address} save={save} />}
+      {result.ok && <LinkAdvice link={address} save={save} />}
     </>
   );
 }
 
 function Questions({ scene }: { scene: Scene }) {
-  const made = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
-  const texts = made?.ok
-    ? made.handout.questions.map(({ text }) => text)
+  const result = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
+  const texts = result?.ok
+    ? result.handout.questions.map(({ text }) => text)
     : scene.script.flatMap(({ ask }) =>
         ask === null ? [] : sceneText(scene, ask.question).replaceAll(/\{\{.*?\}\}/g, '…'),
       );

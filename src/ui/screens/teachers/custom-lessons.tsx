@@ -40,12 +40,12 @@ export interface FeedbackMessage {
 }
 
 interface Props {
-  readonly said: FeedbackMessage | null;
+  readonly feedback: FeedbackMessage | null;
   readonly say: ShowFeedback;
-  readonly forget: () => void;
+  readonly dismiss: () => void;
 }
 
-export function CustomLessons({ said, say, forget }: Props) {
+export function CustomLessons({ feedback, say, dismiss }: Props) {
   const { scenes, unstored } = useCustomScenes();
   const { phone } = useScreenKind();
   const { granted } = usePersistence();
@@ -69,7 +69,7 @@ export function CustomLessons({ said, say, forget }: Props) {
   return (
     <div className="road-sheet own-lessons">
       <RowGroup icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>
-        {said !== null && <FeedbackRow key={said.words} said={said} forget={forget} />}
+        {feedback !== null && <FeedbackRow key={feedback.words} {...feedback} dismiss={dismiss} />}
         {scenes.map((scene) => (
           <CustomLessonRow
             key={scene.id}
@@ -91,16 +91,10 @@ export function CustomLessons({ said, say, forget }: Props) {
 /** Scrolls the message into view, because on a phone it may be far from the row that triggered it. */
 const reveal = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'nearest' });
 
-function FeedbackRow({
-  said: { words, undo },
-  forget,
-}: {
-  said: FeedbackMessage;
-  forget: () => void;
-}) {
-  const takeBack = (): void => {
+function FeedbackRow({ words, undo, dismiss }: FeedbackMessage & Pick<Props, 'dismiss'>) {
+  const onUndo = (): void => {
     undo?.();
-    forget();
+    dismiss();
   };
   return (
     <li ref={reveal} className="own-said">
@@ -108,7 +102,7 @@ function FeedbackRow({
         <Ticked>{words}</Ticked>
       </p>
       {undo !== undefined && (
-        <Button look="small" icon="undo" onClick={takeBack}>
+        <Button look="small" icon="undo" onClick={onUndo}>
           {t('Undo')}
         </Button>
       )}
@@ -126,8 +120,8 @@ function CustomLessonRow({ scene, stored, say }: CustomLessonProps) {
   const { id } = scene;
   const title = sceneTitle(scene);
   const copyLink = () => {
-    const made = sceneAddress(scene, {});
-    return made.ok ? showLessonLink(scene, made.address) : say(made.reason);
+    const result = sceneAddress(scene, {});
+    return result.ok ? showLessonLink(scene, result.address) : say(result.reason);
   };
   const edit = async () => openEditor(await sceneText(scene));
   return (
@@ -155,11 +149,11 @@ function CustomLessonRow({ scene, stored, say }: CustomLessonProps) {
 }
 
 function CustomExerciseRows() {
-  return useCustomExercises().map((own) => {
-    const { name, title } = own.exercise;
+  return useCustomExercises().map((custom) => {
+    const { name, title } = custom.exercise;
     const copyLink = () =>
       copy({
-        text: exerciseAddress(own.exercise, ''),
+        text: exerciseAddress(custom.exercise, ''),
         title: t('Link to this exercise'),
         link: {},
       });
@@ -170,7 +164,7 @@ function CustomExerciseRows() {
         <RowButtons
           title={title}
           copyLink={() => void copyLink()}
-          remove={() => removeExercise(own)}
+          remove={() => removeExercise(custom)}
         />
       </li>
     );

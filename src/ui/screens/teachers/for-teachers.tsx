@@ -1,5 +1,4 @@
-// The teachers' landing page, with the workshop plans, the teaching tools, options for creating a lesson, and the custom
-// lessons stored in this browser.
+// The teachers' landing page: workshop plans, teaching tools, ways to create a lesson, and stored custom lessons.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -42,7 +41,6 @@ function OfflineNote() {
 export function ForTeachers() {
   const [feedback, setFeedback] = useState<FeedbackMessage | null>(null);
   const say: ShowFeedback = (words, undo) => setFeedback({ words, undo });
-  const forget = (): void => setFeedback(null);
   return (
     <LandingPage
       title={t('For teachers')}
@@ -72,7 +70,7 @@ export function ForTeachers() {
         </RowGroup>
         <MakeLessons say={say} />
       </div>
-      <CustomLessons said={feedback} say={say} forget={forget} />
+      <CustomLessons feedback={feedback} say={say} dismiss={() => setFeedback(null)} />
       <OfflineNote />
     </LandingPage>
   );

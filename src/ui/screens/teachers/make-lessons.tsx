@@ -1,5 +1,4 @@
-// Lists the options for creating a custom lesson (writing it, opening a file, or recording it in the workbench) or a
-// puzzle.
+// Lists the ways to create a custom lesson (writing it, opening a file, or recording it in the workbench) or a puzzle.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';

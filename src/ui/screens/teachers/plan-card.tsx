@@ -21,14 +21,13 @@ import { forgetCountdowns } from '../workshop/countdown.ts';
 /** The index of each plan's selected week. It is stored outside the card, so that the run sheet's card shares it. */
 const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
 
-/** `children` is the run sheet button. */
-export function PlanCard({
-  plan,
-  children,
-}: {
-  plan: TeachingPlan;
-  children: ReactNode;
-}): ReactNode {
+interface Props {
+  readonly plan: TeachingPlan;
+  /** The run sheet button. */
+  readonly children: ReactNode;
+}
+
+export function PlanCard({ plan, children }: Props): ReactNode {
   const index = useWeeks((weeks) => weeks[plan.id] ?? 0);
   const { said, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');

@@ -31,8 +31,8 @@ import { ForTeachers } from './for-teachers.tsx';
 import { PlanCard } from './plan-card.tsx';
 
 export function RunSheet(): ReactNode {
-  const named = useRoute((route) => route.screen === 'teachers' && route.plan);
-  const plan = PLANS.find(({ id }) => id === named);
+  const planId = useRoute((route) => route.screen === 'teachers' && route.plan);
+  const plan = PLANS.find(({ id }) => id === planId);
   // If the URL matches no plan, show the list of plans.
   if (plan === undefined) return <ForTeachers />;
   return (
@@ -108,8 +108,7 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
       <small>{t('One slide')}</small>
     </p>
   );
-  // Links to the intro slides. In the welcome row they come last, because that row's advice is about the welcome slide,
-  // which precedes them.
+  // In the welcome row, the intro slides' links come last, because its advice is about the welcome slide before them.
   const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>

@@ -1,5 +1,4 @@
-// The form in the “What if” view, where the user picks a past command and either leaves it out or moves it earlier or
-// later.
+// The “What if” form, where the user picks a past command and either leaves it out or moves it earlier or later.
 
 import { memo, useMemo } from 'react';
 import type { CommandChange } from '../../../lab/verbs/verb.ts';

@@ -6,10 +6,7 @@ import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-/**
- * How far one press of Earlier or Later moves a command. It is about one round trip on the default network, which is
- * enough to change the order of two events.
- */
+/** How far one press moves a command: about one round trip on the default network, which is enough to reorder two events. */
 const NUDGE: Micros = 50_000;
 
 /** Returns a change that runs the command slightly earlier or later than `change` does, or null if it cannot move. */
@@ -22,9 +19,9 @@ export function nudged(
   const { at: issuedAt, command } = changedCommand(recording, change);
   const killStep = killStepOf(command);
   if (killStep !== null) {
-    const beside = (from: typeof killStep) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
-    const next = beside(change.type === 'step' ? change.step : killStep);
-    const step = next === killStep ? beside(killStep) : next;
+    const adjacent = (from: typeof killStep) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
+    const next = adjacent(change.type === 'step' ? change.step : killStep);
+    const step = next === killStep ? adjacent(killStep) : next;
     return step === undefined ? null : { type: 'step', index, step };
   }
   const from = change.type === 'move' ? change.at : issuedAt;
@@ -33,7 +30,7 @@ export function nudged(
   const at = Math.min(recording.end?.at ?? 0, Math.max(0, target));
   const forbidden = forbiddenSpan(recording, index, at);
   const allowedAt = forbidden === null ? at : by > 0 ? forbidden.to : forbidden.from - 1;
-  const hasRoom =
+  const canMove =
     allowedAt >= 0 && allowedAt !== from && forbiddenSpan(recording, index, allowedAt) === null;
-  return hasRoom ? { type: 'move', index, at: allowedAt } : null;
+  return canMove ? { type: 'move', index, at: allowedAt } : null;
 }

@@ -55,10 +55,7 @@ export function historyDiffOf(world: World, beside: World): HistoryDiff {
   return { world, beside, keys, changed, regions: [...new Set(regions)] };
 }
 
-/**
- * Returns a label for each element that differs in the other run, keyed by the element's id. A key's label goes on its
- * replica's card.
- */
+/** Returns a label for each element that differs in the other run, by element id. A key's label goes on its replica. */
 export function differencesOf(
   diff: HistoryDiff,
   cards: readonly CardModel[],
@@ -72,8 +69,7 @@ export function differencesOf(
   }
   for (const card of cards) {
     const { store } = card;
-    // If a store's status differs, skip its replicas. The status is more useful than a list of everything the store
-    // missed.
+    // If a store's status differs, skip its replicas. The status says more than a list of everything the store missed.
     if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
     const keys = keyDifferences(diff, card);
@@ -89,9 +85,9 @@ export function differencesOf(
 function nodeFacts(world: World, node: NodeId): string[] {
   const { kind, status } = world.nodes[node] ?? {};
   if (status === undefined) return [t('not there')];
-  const asked = world.clients[node]?.open[0]?.request;
+  const pending = world.clients[node]?.open[0]?.request;
   const count = replicasOn(world, node).length;
-  const work = asked ? t('asks to {request}', { request: requestWords(asked) }) : t('idle');
+  const work = pending ? t('asks to {request}', { request: requestWords(pending) }) : t('idle');
   const holds = t('{count, plural, one {# replica} other {# replicas}}', { count });
   return [nodeStatusWord(status), kind === 'store' ? holds : work];
 }

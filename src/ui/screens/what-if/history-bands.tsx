@@ -137,7 +137,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
     [result, end],
   );
   const words = t('First difference: {firstDifference}', { firstDifference });
-  const pill = Math.min(layout.right, textWidth(words, 14, true) + 32);
+  const pillWidth = Math.min(layout.right, textWidth(words, 14, true) + 32);
   const middle = (stem + x) / 2;
   const shared = TOPS.shared + BAND / 2;
   const half = BAND / 2;
@@ -155,7 +155,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
               d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND}C${back} ${stem} ${shared + half}Z`}
             />
             <Bands
-              stretches={segments[side]}
+              segments={segments[side]}
               layout={layout}
               left={x}
               right={layout.right}
@@ -181,7 +181,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
         );
       })}
       <Bands
-        stretches={segments.yours.filter((each) => each.from < fork && each.to > from)}
+        segments={segments.yours.filter((each) => each.from < fork && each.to > from)}
         layout={layout}
         left={layout.left}
         right={stem}
@@ -189,8 +189,8 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
       />
       <g className="what-if-fork">
         <path d={`M${x} 30V${PHONE_HEIGHT - 4}`} />
-        <g transform={`translate(${Math.max(0, Math.min(x - 14, layout.right - pill))} 4)`}>
-          <rect width={pill} height={30} rx={15} />
+        <g transform={`translate(${Math.max(0, Math.min(x - 14, layout.right - pillWidth))} 4)`}>
+          <rect width={pillWidth} height={30} rx={15} />
           <text x={16} y={20}>
             {words}
           </text>
@@ -202,14 +202,14 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
 });
 
 interface BandProps {
-  readonly stretches: readonly BandSegment[];
+  readonly segments: readonly BandSegment[];
   readonly layout: TimelineLayout;
   readonly left: number;
   readonly right: number;
   readonly y: number;
 }
 
-function Bands({ stretches: segments, layout, left, right, y }: BandProps) {
+function Bands({ segments, layout, left, right, y }: BandProps) {
   return segments.map(({ from, to, words, shortWords, look }, i) => {
     // Leave a gap between a segment and the previous one.
     const x = Math.max(left, layout.x(from) + 1);
@@ -220,15 +220,11 @@ function Bands({ stretches: segments, layout, left, right, y }: BandProps) {
   });
 }
 
-function Operations({
-  operations,
-  layout,
-  y,
-}: {
-  operations: readonly RequestedOp[];
-  layout: TimelineLayout;
-  y: number;
-}) {
+interface OperationsProps extends Pick<BandProps, 'layout' | 'y'> {
+  readonly operations: readonly RequestedOp[];
+}
+
+function Operations({ operations, layout, y }: OperationsProps) {
   // Sort by start and then by end, so that among operations that start together, the longest gets the room for a label.
   const endOf = ({ endedAt }: RequestedOp): number =>
     endedAt === null ? layout.right : layout.x(endedAt);
@@ -237,13 +233,13 @@ function Operations({
     const from = layout.x(operation.startedAt);
     const to = endOf(operation);
     const next = all[i + 1];
-    const room = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
+    const gap = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
     const words = operationWords(operation);
     const needed = textWidth(words, 13);
     // The last operation's label may go on top of its line, or before it if it is the only operation.
     const before = all.length === 1 && from - needed - 10 > layout.left ? from - needed - 10 : null;
     const inside = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
-    const x = room > needed ? to + 12 : inside;
+    const x = gap > needed ? to + 12 : inside;
     return (
       <g key={operation.id} className="what-if-operation" data-ending={operationStatus(operation)}>
         <path d={`M${from} ${y - 5}v10m0 -5H${to}`} />

@@ -37,8 +37,7 @@ export function HistoryPicture(props: Props): ReactNode {
   const { look, words: state } = useMemo(() => clusterStateOf(world), [world]);
   const hasRates = showsTraffic(world);
   const tagsOf = (cards: readonly CardModel[]): Tags => {
-    // Do not mark differences while generated traffic is shown. Nearly every key differs then, and the marks would
-    // cover the stores' queues.
+    // With generated traffic, nearly every key differs and the tags would cover the stores' queues, so show none.
     if (hasRates) return chosen === null ? {} : { [chosen]: { look: 'chosen', words: null } };
     const tags: Record<string, Tag> = {};
     for (const [id, words] of differencesOf(diff, cards))
@@ -60,7 +59,7 @@ export function HistoryPicture(props: Props): ReactNode {
         <strong>
           {t('{headline}.', { headline: look === 'locked' ? state : capital(state) })}
         </strong>{' '}
-        {besideName !== null && verdictOf(diff)}
+        {besideName !== null && summaryOf(diff)}
       </p>
       <DetachedPicture
         world={world}
@@ -82,7 +81,7 @@ export function HistoryPicture(props: Props): ReactNode {
   );
 }
 
-function verdictOf({ world, beside, changed: count }: HistoryDiff): string | null {
+function summaryOf({ world, beside, changed: count }: HistoryDiff): string | null {
   if (count > 0) return t('{count, plural, one {# key differs} other {# keys differ}}.', { count });
   return isPartial(world, beside) ? null : t('The data is the same in both.');
 }

@@ -1,5 +1,4 @@
-// Computes the two runs of the “What if” view in a worker, and reports progress. They are recomputed whenever the change
-// is edited.
+// Computes the two runs of the “What if” view in a worker whenever the change is edited, and reports progress.
 
 import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
@@ -37,9 +36,9 @@ export function useComparison(
       if (isCurrent) setState((old) => ({ ...old, ...next }));
     };
     const stopPolling = every(POLL_MS, () => {
-      const asked = thread.current?.then(({ call }) => call.whatIfProgress());
+      const request = thread.current?.then(({ call }) => call.whatIfProgress());
       // Ignore polling errors, because the `whatIf` call below reports a crashed worker.
-      asked?.then((progress) => update({ progress })).catch(() => undefined);
+      request?.then((progress) => update({ progress })).catch(() => undefined);
     });
     const stop = (): void => {
       isCurrent = false;

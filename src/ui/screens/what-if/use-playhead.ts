@@ -8,17 +8,17 @@ import { addPlayer } from '../../state/cluster/frame-loop.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Playback is slowed down or sped up so that its duration falls in this range. */
-const PLAY_MS = { least: 6000, most: 20_000 };
+const PLAY_MS = { min: 6000, max: 20_000 };
 
-const usualMs = (length: Micros): number =>
-  Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, length / 500));
+const defaultMs = (length: Micros): number =>
+  Math.min(PLAY_MS.max, Math.max(PLAY_MS.min, length / 500));
 
 export function usePlayhead(
   from: Micros,
   until: Micros,
-  { wallMs = usualMs(until - from), playsAtOnce = false } = {},
+  { wallMs = defaultMs(until - from), playsAtOnce = false } = {},
 ) {
-  const [position, setMoved] = useState<number | null>(playsAtOnce ? from : null);
+  const [position, setPosition] = useState<number | null>(playsAtOnce ? from : null);
   const [isPlaying, setPlaying] = useState(playsAtOnce);
   const at = Math.min(until, Math.floor(position ?? until));
   const playing = isPlaying && at < until;
@@ -30,17 +30,17 @@ export function usePlayhead(
       const now = wallClock.now();
       const elapsedMs = now - last;
       last = now;
-      setMoved((old) => advanceReplay(parts, old ?? from, elapsedMs));
+      setPosition((old) => advanceReplay(parts, old ?? from, elapsedMs));
       cancel = wallClock.nextFrame(advance);
     });
-    const leave = addPlayer(() => true);
+    const removePlayer = addPlayer(() => true);
     return () => {
       cancel();
-      leave();
+      removePlayer();
     };
   }, [playing, from, until, wallMs]);
   const go = (to: Micros | null, plays: boolean): void => {
-    setMoved(to);
+    setPosition(to);
     setPlaying(plays);
   };
   return { at, playing, go };

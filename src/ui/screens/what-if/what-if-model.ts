@@ -41,23 +41,15 @@ export function historyNameOf(
   return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
 }
 
-/**
- * Describes a “What if” change, attributing the command to either “you” or the lesson. A run can contain commands from
- * both, so this depends on when the command was issued.
- */
-export const changeInScene = (
+/** Describes a change. Its command is attributed to “you” or to the lesson, depending on when it was issued. */
+export function changeInScene(
   scene: SceneState,
   recording: Recording,
   change: WhatIfChange,
-): ChangeWords =>
-  changeWords(
-    recording,
-    change,
-    perspectiveAt(
-      scene,
-      (change.type === 'rule-off' ? change : changedCommand(recording, change)).at,
-    ),
-  );
+): ChangeWords {
+  const { at } = change.type === 'rule-off' ? change : changedCommand(recording, change);
+  return changeWords(recording, change, perspectiveAt(scene, at));
+}
 
 export const worldAt = ({ frames }: HistoryFrames, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;
@@ -96,10 +88,7 @@ const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
   led: true,
 };
 
-/**
- * Summarizes the cluster's state in a short label. In order of priority, it reports a missing leader, locked keys or
- * the current leader.
- */
+/** A short label for the cluster's state. In order of priority, it reports a missing leader, locked keys or the leader. */
 export function clusterStateOf(world: World): Pick<BandSegment, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
   const isMany = regions.length > 1;

@@ -30,7 +30,7 @@ import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
 import { HistoryPicture } from './history-picture.tsx';
 import { RuleReason } from './rule-reason.tsx';
-import { useComparison } from './use-comparison.ts';
+import { useComparison, type ComparisonState } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import {
   castOf,
@@ -62,9 +62,8 @@ const firstChange = (subject: Subject): WhatIfChange =>
  * Extends the recording if a rule is switched off. Readers often pause right at the rule's decision, so the run would
  * otherwise end before the missing rule had any effect.
  */
-function longEnough(recording: Recording, subject: Subject): Recording {
-  return typeof subject === 'number' ? recording : extended(recording);
-}
+const longEnough = (recording: Recording, subject: Subject): Recording =>
+  typeof subject === 'number' ? recording : extended(recording);
 
 function extended(recording: Recording): Recording {
   const at = Math.min(TIME_MAX, (recording.end?.at ?? 0) + EXTENSION);
@@ -108,7 +107,7 @@ export function WhatIfView({ subject }: { subject: Subject }) {
 
 function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
   const [recording, setRecording] = useState(() => longEnough(given, subject));
-  const ownTitle = useWhatIfRequest(({ asked }) =>
+  const customTitle = useWhatIfRequest(({ asked }) =>
     asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
   );
   const [change, setChange] = useState(firstChange(subject));
@@ -116,11 +115,8 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
   const scene = useScene();
-  const {
-    result: compared,
-    progress,
-    failure,
-  } = useComparison(recording, change, perspectiveOfRun(scene));
+  const comparison = useComparison(recording, change, perspectiveOfRun(scene));
+  const { result: compared, progress, failure } = comparison;
   const result = useMemo(
     () => compared && { ...compared, ...changeInScene(scene, recording, compared.change) },
     [scene, recording, compared],
@@ -131,8 +127,8 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
   const { at, playing, go } = usePlayhead(fork, until);
   const { question, noun } = changeInScene(scene, recording, change);
   const back = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
-  const isAsOpened = change.type === 'remove' && change.index + 1 === subject;
-  const title = isAsOpened ? (ownTitle ?? question) : question;
+  const isInitialChange = change.type === 'remove' && change.index + 1 === subject;
+  const title = isInitialChange ? (customTitle ?? question) : question;
   useEffect(
     () =>
       listenToKeys('what-if', ({ altKey, key }) =>
@@ -210,7 +206,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
   );
 }
 
-function Answer({ result, progress, failure }: ReturnType<typeof useComparison>) {
+function Answer({ result, progress, failure }: ComparisonState) {
   return (
     <div className="what-if-answer" data-stale={progress !== null || undefined}>
       <p role="status">
@@ -261,7 +257,7 @@ interface KeepHistoryProps {
   readonly chosen: NodeId | null;
 }
 
-/** The buttons that switch the cluster to the alternative history, optionally killing or restarting a node at the playhead. */
+/** The buttons that switch the cluster to the other history, optionally killing or restarting a node at the playhead. */
 function KeepButtons({ result, isStale, at, chosen }: KeepHistoryProps) {
   const session = useSession();
   const [isBusy, setBusy] = useState(false);

@@ -18,7 +18,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 export const ActionRow = (): ReactNode => (
   <section className="bench-actions" aria-label={t('Try')}>
     {QUICK_ACTIONS.map((type) => (
-      <OneAction key={type} type={type} />
+      <QuickActionButton key={type} type={type} />
     ))}
     <TrafficButton />
   </section>
@@ -42,7 +42,7 @@ function TrafficButton(): ReactNode {
 }
 
 /** Renders an action's button. It is never disabled: if the action is unavailable, hovering or clicking explains why. */
-function OneAction({ type }: { readonly type: QuickAction }): ReactNode {
+function QuickActionButton({ type }: { readonly type: QuickAction }): ReactNode {
   const { session } = useLive();
   // Compute the tooltip only on hover, because it searches the cluster's keys, which is expensive.
   const [isHovered, setHovered] = useState(false);

@@ -1,5 +1,4 @@
-// The workbench's top bar, with the cluster menu, the course link, the view tabs, the active faults, and search and
-// sharing.
+// The workbench's top bar: the cluster menu, the course link, the view tabs, the active faults, search and sharing.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
@@ -42,9 +41,9 @@ function Home() {
   );
 }
 
-/** For a run that was opened from a chart, puzzle or schedule, returns that screen's name and the label of the back button. */
+/** For a run opened from a chart, puzzle or schedule, returns that screen's name and the label of the back button. */
 function useOrigin(): readonly [name: string, back: string] {
-  const from = useRoute((now) => now.screen === 'watch' && now.from.screen);
+  const from = useRoute((route) => route.screen === 'watch' && route.from.screen);
   if (from === 'puzzle') return [t('Puzzle'), t('Back to the puzzle')];
   return from === 'schedule'
     ? [t('Schedule'), t('Back to the schedule')]
@@ -56,7 +55,7 @@ function DesktopBar() {
   const watched = useScene((state) => state.watched);
   const [origin, backWords] = useOrigin();
   const isChallenge = useScene(({ scene }) => (scene?.challenge ?? null) !== null);
-  const wordOr = (icon: IconName, word: string) =>
+  const labeled = (icon: IconName, word: string) =>
     isNarrow ? { look: 'bare', icon, 'aria-label': word } : { look: 'plain', children: word };
   return (
     <header className="top-bar bench-bar">
@@ -70,24 +69,24 @@ function DesktopBar() {
         )}
         <ClusterMenu />
         <HistoriesMenu short={isNarrow} />
-        {watched === null && <Button {...wordOr('book', t('Course'))} onClick={openList} />}
+        {watched === null && <Button {...labeled('book', t('Course'))} onClick={openList} />}
       </div>
       <ViewTabs />
       <div className="top-right">
         <FaultMenu />
         <InvariantsChip short={isNarrow} />
         <Button
-          {...wordOr('search', t('Search'))}
+          {...labeled('search', t('Search'))}
           aria-label={t('Search or type a command')}
           hint={t('Search or type a command')}
           shortcut={withCommandKey('K')}
           onClick={() => openPalette()}
         />
-        <ActionMenu menu="share" align="end" opener={<Button {...wordOr('link', t('Share'))} />} />
+        <ActionMenu menu="share" align="end" opener={<Button {...labeled('link', t('Share'))} />} />
         {!isChallenge && (
-          <Button {...wordOr('stage', t('Present'))} onClick={() => startPresenting()} />
+          <Button {...labeled('stage', t('Present'))} onClick={() => startPresenting()} />
         )}
-        <Button {...wordOr('help', t('Help'))} onClick={() => openHelp()} />
+        <Button {...labeled('help', t('Help'))} onClick={() => openHelp()} />
         <LanguageButton />
         <ThemeButton />
       </div>

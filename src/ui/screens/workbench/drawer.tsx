@@ -29,11 +29,10 @@ export function Drawer() {
   const resize = (pixels: number): void =>
     usePanels.setState({ drawerHeight: Math.max(MIN_HEIGHT, Math.round(pixels / typeScale())) });
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
-  // On a phone, hide the drawer while the bottom sheet or command palette is open. Otherwise show only its most recently
-  // opened section.
+  // On a phone, hide the drawer while the sheet or palette is open, and otherwise show only its newest section.
   if (parts.length === 0 || (phone && (isSheetOpen || isPaletteOpen))) return null;
   const shown = phone ? parts.slice(-1) : parts;
-  const nudge = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const by = BY_KEY[event.key];
     if (by === undefined) return;
     event.preventDefault();
@@ -50,7 +49,7 @@ export function Drawer() {
         aria-valuemin={MIN_HEIGHT}
         aria-valuemax={Math.max(height, innerHeight)}
         onPointerDown={drag}
-        onKeyDown={nudge}
+        onKeyDown={onKeyDown}
         onDoubleClick={() => usePanels.setState({ drawerHeight: null })}
       />
       {shown.includes('logs') && (

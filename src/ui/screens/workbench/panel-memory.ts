@@ -19,7 +19,7 @@ import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 /** The side panels that are saved. The others are temporary, and stay open when the view changes. */
-const SAVED_JOBS: readonly SideJob[] = ['now', 'events', 'legend'];
+const SAVED_PANELS: readonly SideJob[] = ['now', 'events', 'legend'];
 
 type SavedPanels = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
 
@@ -31,7 +31,7 @@ function storedFor(view: string): Readonly<Record<string, unknown>> {
 export function savedPanels(view: string): SavedPanels {
   const { side, drawer, drawerHeight } = storedFor(view);
   return {
-    side: SAVED_JOBS.find((job) => job === side) ?? 'now',
+    side: SAVED_PANELS.find((job) => job === side) ?? 'now',
     drawer: DRAWER_PARTS.filter((part) => Array.isArray(drawer) && drawer.includes(part)),
     drawerHeight: typeof drawerHeight === 'number' && drawerHeight > 0 ? drawerHeight : null,
   };
@@ -41,7 +41,7 @@ export function savePanels(view: string, { side, drawer, drawerHeight }: SavedPa
   writeLocal('localStorage', 'panels', {
     ...readLocal('localStorage', 'panels'),
     [view]: {
-      side: SAVED_JOBS.includes(side) ? side : savedPanels(view).side,
+      side: SAVED_PANELS.includes(side) ? side : savedPanels(view).side,
       drawer,
       drawerHeight,
     },
@@ -65,7 +65,7 @@ export function usePanelMemory(): void {
       savePanels(view, open);
     else {
       // A panel that was explicitly requested, such as the “Why?” panel in a URL, takes precedence over the saved one.
-      const isRequested = last === null ? side !== 'now' : !SAVED_JOBS.includes(side);
+      const isRequested = last === null ? side !== 'now' : !SAVED_PANELS.includes(side);
       const stays = isRequested || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...savedPanels(view), ...(stays && { side }) });
       // Earlier releases saved a separate `pd` panel, which is now shown by selecting PD.

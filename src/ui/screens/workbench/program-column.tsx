@@ -21,7 +21,7 @@ import { programWords, type ProgramWords } from '../../views/calls/program-words
 import { Terms } from '../../panels/glossary/term-popover.tsx';
 
 /** In a window shorter than this, the starter program is collapsed under its heading. */
-const SNIPPET_FROM = 1100;
+const SNIPPET_MIN_HEIGHT = 1100;
 
 function connectionWords(playground: PlaygroundConnection | null, calls: number): string {
   if (playground === null) return t('A recorded program');
@@ -69,7 +69,7 @@ export function ProgramColumn() {
       {playground !== null && (
         <details
           className="program-connect"
-          open={isEmpty || innerHeight >= SNIPPET_FROM}
+          open={isEmpty || innerHeight >= SNIPPET_MIN_HEIGHT}
           key={`${isEmpty}`}
         >
           <summary>
@@ -102,10 +102,7 @@ export function ProgramColumn() {
   );
 }
 
-/**
- * A call's description offers “Show the slowest call” only if there are more calls than this. In a shorter list, the
- * slowest is easy to spot.
- */
+/** With this many calls or fewer, the slowest is easy to spot, so a call's description has no button for it. */
 const FEW_CALLS = 12;
 
 function AboutCall({ log, words: { call, stamp } }: { log: CallLog; words: ProgramWords }) {

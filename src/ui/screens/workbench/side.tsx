@@ -45,7 +45,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const { phone } = useScreenKind();
   const isInScene = useInScene();
   const openPanel = usePanels(({ side }) => side);
-  const job = useCoveringSelection() === null ? openPanel : 'selection';
+  const panel = useCoveringSelection() === null ? openPanel : 'selection';
   const isRule = useIsRuleShown();
   const view = useView();
   const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
@@ -55,16 +55,16 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
         <Headline />
       </Loading>
     ) : null;
-  const isLesson = isInScene && job === 'now' && !isTrace;
+  const isLesson = isInScene && panel === 'now' && !isTrace;
   const nowContent = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
-  const invitesActions = job === 'messages' || (job === 'now' && nowContent !== undefined);
+  const invitesActions = panel === 'messages' || (panel === 'now' && nowContent !== undefined);
   // The trace panel shares the layout of the “Why?” panel, because both show the same summary.
-  const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
+  const look = isLesson ? 'lesson' : isTrace && panel === 'now' ? 'why' : panel;
   return (
     <aside className="bench-side" aria-label={t('Side panel')} data-job={isRule ? 'rule' : look}>
       {isRule && <RuleCover />}
       <div className="bench-side-job">
-        <Loading withScreen shows={job}>
+        <Loading withScreen shows={panel}>
           <SidePanel now={isTrace ? TRACE : nowContent} />
         </Loading>
       </div>

@@ -40,8 +40,8 @@ function useCountdown({ plan, slide, minutes }: Props): [Countdown, (change: Cha
   const [countdown, setCountdown] = useState(() => countdownOf(plan, slide, minutes));
   const update = useCallback(
     (change?: Change): void => {
-      const now = countdownOf(plan, slide, minutes);
-      const changed = change?.(now) ?? now;
+      const current = countdownOf(plan, slide, minutes);
+      const changed = change?.(current) ?? current;
       saveCountdown(plan, slide, changed);
       setCountdown(changed);
     },
@@ -72,13 +72,13 @@ export function CountdownView(props: Props): ReactNode {
   const [countdown, update] = useCountdown(props);
   const { leftMs, minutes, isPaused } = countdown;
   const isUp = leftMs <= 0;
-  const share = Math.min(1, Math.max(0, leftMs) / (minutes * MINUTE_MS));
+  const fraction = Math.min(1, Math.max(0, leftMs) / (minutes * MINUTE_MS));
   return (
     <div className="slide-countdown" data-state={isUp ? 'up' : isPaused ? 'paused' : undefined}>
       <p role="status">{isUp ? t('Time is up') : isPaused ? t('Paused') : t('Time left')}</p>
       <p role="timer">{digitsOf(countdown)}</p>
       <div className="slide-countdown-bar">
-        <span style={{ scale: `${share} 1` }} />
+        <span style={{ scale: `${fraction} 1` }} />
       </div>
       <div className="slide-countdown-buttons">
         <Button

@@ -33,16 +33,14 @@ export const started = (minutes: number): Countdown => ({
 });
 
 /** Brings a countdown up to date, or restarts it if it is stale. */
-function seenNow(countdown: Countdown): Countdown {
+function refreshed(countdown: Countdown): Countdown {
   const seenAt = wallClock.date();
   const awayMs = Math.max(0, seenAt - countdown.seenAt);
   const leftMs = countdown.leftMs - (countdown.isPaused ? 0 : awayMs);
-  const isLeftOver =
+  const isStale =
     awayMs > FORGET_AFTER_MS[countdown.wasPassed ? 'passed' : 'any'] ||
     Math.min(awayMs, -leftMs) > FORGET_AFTER_MS.ended;
-  return isLeftOver
-    ? started(countdown.minutes)
-    : { ...countdown, seenAt, leftMs, wasPassed: false };
+  return isStale ? started(countdown.minutes) : { ...countdown, seenAt, leftMs, wasPassed: false };
 }
 
 export const toggled = (countdown: Countdown): Countdown => ({
@@ -84,7 +82,7 @@ export function countdownOf(plan: string, slide: string, minutes: number): Count
   if (!isRecord(stored) || stored['minutes'] !== minutes) return started(minutes);
   const { seenAt, leftMs, isPaused, wasPassed } = stored;
   if (typeof seenAt !== 'number' || typeof leftMs !== 'number') return started(minutes);
-  return seenNow({
+  return refreshed({
     minutes,
     seenAt,
     leftMs,

@@ -1,5 +1,4 @@
-// Renders a workshop slide of any kind. Presentation mode draws lessons, so a lesson slide shows only its title while it
-// loads.
+// Renders any workshop slide. Presentation mode draws lessons, so a lesson slide shows only its title while it loads.
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';

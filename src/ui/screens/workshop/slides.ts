@@ -1,5 +1,4 @@
-// Turns a workshop meeting's agenda into slides. Slide ids appear in URLs, so they are based on content and not on
-// position.
+// Turns a workshop meeting's agenda into slides. Slide ids appear in URLs, so they depend on content, not position.
 
 import { must } from '../../../base/assert.ts';
 import type { Task } from '../../../grading/assignment.ts';
@@ -37,7 +36,6 @@ export const lessonSlideOf = ({ id }: Task): string => LESSON_SLIDE + id;
 
 const discussionSlideOf = (slot: Slot): string => `discuss-${firstSlideOf(slot)}`;
 
-/** Returns the id of an agenda slot's first slide. */
 export function firstSlideOf({ kind, tasks, block }: Slot): string {
   if (kind === 'present') return lessonSlideOf(must(tasks[0], 'a lesson to present'));
   return block === undefined ? kind : `${kind}-${block.id}`;
@@ -68,7 +66,6 @@ function discussionOf(slot: Slot): Slide[] {
   return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
 }
 
-/** Returns the intro slides, which follow the welcome slide. */
 export const introSlidesOf = (schedule: readonly Slot[]): Slide[] => [
   { id: 'intro', kind: 'intro' },
   ...(schedule[0]?.hasPrimer ? [{ id: 'primer', kind: 'primer' } as const] : []),
@@ -80,10 +77,7 @@ export const summarySlideOf = (schedule: readonly Slot[]): Slide => ({
   schedule,
 });
 
-/**
- * Returns all of a meeting's slides. The welcome slide explains how to open the assignment, so it is included even if it
- * is not on the agenda.
- */
+/** The welcome slide explains how to open the assignment, so it is included even if it is not on the agenda. */
 export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
   WELCOME,
   ...introSlidesOf(schedule),
@@ -96,27 +90,18 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
   END,
 ];
 
-/**
- * Returns the slide's index. An unknown id falls back to the first slide, or to the first review slide if it names a
- * review slide that no longer exists.
- */
+/** An unknown id falls back to the first slide, or to the first review slide if it names one that no longer exists. */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
   const target = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
   return Math.max(0, ids.indexOf(target));
 }
 
-/**
- * Returns the slides to list in the outline. The review counts as one, so that the numbering stays stable as submissions
- * arrive.
- */
+/** The review counts as one slide in the outline, so that the numbering stays stable as submissions arrive. */
 export const outlineOf = (slides: readonly Slide[]): Slide[] =>
   slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
 
-/**
- * Returns a lesson's slide title. A chapter's opening lesson is labeled “The simple design”, so that the class does not
- * mistake its flaws for TiKV's.
- */
+/** A chapter's opening lesson is labeled “The simple design”, so that the class does not mistake its flaws for TiKV's. */
 const lessonName = (scene: Scene): string =>
   placeOf(scene.id)?.kind === 'opening'
     ? t('The simple design · {title}', { title: sceneTitle(scene) })

@@ -16,11 +16,8 @@ import { indexOfSlide, type Slide } from './slides.ts';
 export const isLoading = ({ phase, steps }: SceneState): boolean =>
   phase === 'coming' && steps.length === 0;
 
-/**
- * Checks whether moving in this direction leaves the lesson. While a lesson loads, only such moves are allowed, because
- * any other would skip an unseen step.
- */
-function leadsOut(scene: Scene, place: SceneAnchor, direction: DeckDirection): boolean {
+/** Whether this move leaves the lesson. Only such moves are allowed while it loads, as others would skip an unseen step. */
+function leavesLesson(scene: Scene, place: SceneAnchor, direction: DeckDirection): boolean {
   const edge = direction === 'next' ? scene.script.length : 1;
   return place.question === undefined && stepsAt(scene, place) === edge;
 }
@@ -34,7 +31,7 @@ export function turnSlide(slides: readonly Slide[], direction: DeckDirection): v
   const state = useScene.getState();
   if (slide?.kind === 'lesson' && !hasFailed(state.live)) {
     if (state.live === null || isLoading(state)) {
-      if (!leadsOut(slide.scene, route.place ?? {}, direction)) return;
+      if (!leavesLesson(slide.scene, route.place ?? {}, direction)) return;
     } else if (!isAtEnd(state, direction, {})) return step(state.live, direction);
   }
   const next = slides[index + (direction === 'next' ? 1 : -1)];

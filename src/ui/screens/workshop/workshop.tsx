@@ -75,7 +75,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const schedule = useMemo(() => meeting && scheduleOf(meeting, assignment), [meeting, assignment]);
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
-  useOpening(route, slide);
+  useSlideEntry(route, slide);
   // Review slides handle drops themselves.
   const takesDrops = route.present === true && slide.kind !== 'review';
   useEffect(
@@ -106,14 +106,14 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
       )}
       <footer>
         {meeting && <SlideProgress slides={slides} slide={slide} />}
-        <PresentationControls turn={(way) => turnSlide(slides, way)} />
+        <PresentationControls turn={(direction) => turnSlide(slides, direction)} />
       </footer>
     </div>
   );
 }
 
 /** Starts the slide's lesson, and corrects the URL if it names a slide that does not exist. */
-function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
+function useSlideEntry(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;
   // Redirect an unknown slide id, unless it is a review slide, which may come back once the submissions are regraded.

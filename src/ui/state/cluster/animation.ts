@@ -29,10 +29,10 @@ export function useMotion(draw: (now: Micros) => void): void {
 
 /** Calls `visibleAt` in every frame, and re-renders only when the result's `key` changes. */
 export function useVisible<T extends { readonly key: string }>(
-  nothing: T,
+  initial: T,
   visibleAt: (now: Micros) => T,
 ): T {
-  const [visible, setVisible] = useState(nothing);
+  const [visible, setVisible] = useState(initial);
   useFrame((now) => {
     const next = visibleAt(now);
     if (next.key !== visible.key) setVisible(next);

@@ -1,9 +1,9 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
-// animations; panels are notified about twelve times a second. No frames are requested while time is stopped and nothing
-// changes. While only heartbeats move, the loop idles: a timer advances the session, each result is drawn once, and the
-// browser's compositor animates the heartbeats. Under heavy load, the loop batches: a timer advances the session, and
-// only a change, such as a command's records or a move into the past, gets a frame. A demo that is filmed frame by frame
-// never batches.
+// animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
+// nothing changes. The loop has two cheaper modes, in which a timer advances the session. It idles while only
+// heartbeats move: each result is drawn once, and the browser's compositor animates the heartbeats. It batches under
+// heavy load: only a change, such as a command's records or a move into the past, gets a frame. A demo filmed frame by
+// frame never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -17,11 +17,8 @@ export type FrameListener = (now: Micros, wallMs: number) => void;
 
 const PANELS_EVERY_MS = 80;
 /** Above this speed no messages are drawn, and the stage updates only as often as the panels. */
-const STAGE_UP_TO: Micros = 2_000_000;
-/**
- * The redraw interval while fast-forwarding through a long wait, when nobody can follow the picture and frames only slow
- * the engine.
- */
+const STAGE_SPEED_MAX: Micros = 2_000_000;
+/** The redraw interval while fast-forwarding, when nobody can follow the picture and frames only slow the engine. */
 const RUSH_EVERY_MS = 500;
 /** The redraw interval at top speed. It is shorter than when fast-forwarding, because the user is watching. */
 const TOP_SPEED_EVERY_MS = 200;
@@ -29,7 +26,7 @@ const TOP_SPEED_EVERY_MS = 200;
 /** Drawing continues for this long after the last change, so that every transition can finish. */
 const REST_AFTER_MS = 1000;
 
-/** How long nothing must move before the loop idles. Shorter lulls, such as a disk write between two messages, are ignored. */
+/** The loop idles after this long without movement. Shorter lulls, such as a disk write between messages, are ignored. */
 const IDLE_AFTER_MS = 500;
 
 /** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
@@ -78,20 +75,17 @@ export function onFrame(listener: FrameListener): () => void {
 
 function stageKeepsUp(session: Session): boolean {
   const { speed } = session.state();
-  return speed !== 'max' && speed <= STAGE_UP_TO;
+  return speed !== 'max' && speed <= STAGE_SPEED_MAX;
 }
 
 /** The delay between redraws, or 0 if every frame is drawn. */
-function pauseOf(session: Session, world: WorldSource): number {
+function redrawDelay(session: Session, world: WorldSource): number {
   if (session.rushes()) return RUSH_EVERY_MS;
   if (!stageKeepsUp(session) && isTooFast(session, world)) return TOP_SPEED_EVERY_MS;
   return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
-/**
- * Skips CSS transitions to their end, because redraws are too far apart for them while fast-forwarding. `finish` throws
- * on infinite animations.
- */
+/** Skips CSS transitions, as redraws are too far apart while fast-forwarding. `finish` throws on infinite animations. */
 function finishAnimations(): void {
   for (const animation of document.getAnimations())
     if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
@@ -100,7 +94,7 @@ function finishAnimations(): void {
 /** Runs the loop until the returned function is called. Errors are reported on the page, and the cluster keeps running. */
 export function startFrames(session: Session, world: WorldSource): () => void {
   let notifiedAt = 0;
-  let framedAt = 0;
+  let drawnAt = 0;
   let drawn = '';
   let changedAt = 0;
   let advancedAt = 0;
@@ -127,12 +121,12 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     // Clear the flag first, so that a change during this frame requests another one.
     isRequested = false;
     if (signal.aborted) return;
-    const wasAnswered = framedAt > advancedAt;
+    const wasDrawn = drawnAt > advancedAt;
     cancelBatch?.();
     batching = mayBatch();
     if (batching) cancelBatch = wallClock.after(advancedAt + BATCH_MS - wallClock.now(), runBatch);
     else advance(wallMs, delay);
-    if (delay > 0 && wasAnswered) wake();
+    if (delay > 0 && wasDrawn) wake();
     else draw(wallMs);
   };
   const mayBatch = (): boolean =>
@@ -158,9 +152,9 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const draw = (wallMs: number): void => {
     try {
       world.lookBack.frame(wallMs);
-      const pause = world.looking === null ? pauseOf(session, world) : 0;
+      const pause = world.looking === null ? redrawDelay(session, world) : 0;
       if (pause > 0) {
-        if (wallMs - framedAt < pause) return wake();
+        if (wallMs - drawnAt < pause) return wake();
         world.announce();
         // Wait until React has rendered.
         queueMicrotask(finishAnimations);
@@ -173,7 +167,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         } else if (world.looking !== null || stageKeepsUp(session)) world.announceStage();
         world.announceSome();
       }
-      framedAt = wallMs;
+      drawnAt = wallMs;
       const now = world.shownAt();
       const picture = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
       if (needsRedraw || picture !== drawn) changedAt = wallMs;
@@ -184,8 +178,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     } catch (error) {
       reportFailure(error);
     }
-    const goesOn = isPlaying() || wallMs - changedAt <= REST_AFTER_MS;
-    if (batching ? world.looking?.replaying : goesOn) wake();
+    const isActive = isPlaying() || wallMs - changedAt <= REST_AFTER_MS;
+    if (batching ? world.looking?.replaying : isActive) wake();
   };
   const onVisibility = () => {
     session.setVisible(document.visibilityState === 'visible');

@@ -11,14 +11,13 @@ import type { WorldSource } from './world-source.ts';
 const SHORTEST_MS = 80;
 const LONGEST_MS = 300;
 /** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
-const MOST_UNSEEN: Micros = 10_000;
+const UNSEEN_MAX: Micros = 10_000;
 
 /** The delay in real milliseconds, or 0 if every frame is needed. */
 export function idleDelayMs(session: Session, { live, looking }: WorldSource): number {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself()) return 0;
-  // Do not sleep at higher speeds or when a playground server drives the clock, because a message could come and go
-  // unseen.
+  // Never sleep at higher speeds or when a playground server drives the clock, as a message could come and go unseen.
   if (speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
   if (hasTempo || session.rushes() || looking !== null || !live.flights.every(isRoutine)) return 0;
   // Wake up when the next heartbeat arrives, so that its response starts moving on time.
@@ -26,7 +25,7 @@ export function idleDelayMs(session: Session, { live, looking }: WorldSource): n
     .filter(({ message }) => message.type === 'raft')
     .reduce((first, { arrivesAt }) => Math.min(first, arrivesAt ?? first), Infinity);
   if (next === Infinity) return SHORTEST_MS;
-  const ms = (1000 * Math.min(next - session.shownAt(), MOST_UNSEEN)) / speed;
+  const ms = (1000 * Math.min(next - session.shownAt(), UNSEEN_MAX)) / speed;
   // Add a margin, because timers round down and would fire just before the arrival.
   return Math.max(SHORTEST_MS, Math.min(ms + 2, LONGEST_MS));
 }

@@ -53,42 +53,38 @@ export function useSessionState(): SessionState {
   return useSyncExternalStore(session.subscribe, session.state);
 }
 
-/**
- * Derives a value from the cluster state at the displayed time. `deps` lists any other inputs to `make`. If it is
- * omitted, `make` must be a stable function.
- */
-export const useModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
-  useCachedModel(useLive().source.subscribe, make, deps);
+/** Derives a value from the state at the displayed time. `pick` must be stable, unless `deps` lists its other inputs. */
+export const useModel = <T>(pick: ModelSelector<T>, deps: readonly unknown[] = [pick]): T =>
+  useCachedModel(useLive().source.subscribe, pick, deps);
 
 /** Like `useModel`, but updates in the same frame as the moving messages. */
-export const useStageModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
-  useCachedModel(useLive().source.subscribeStage, make, deps);
+export const useStageModel = <T>(pick: ModelSelector<T>, deps: readonly unknown[] = [pick]): T =>
+  useCachedModel(useLive().source.subscribeStage, pick, deps);
 
 /** Switches between `useStageModel` and `useModel`, for a picture that can get too large to update every frame. */
 export function usePacedModel<T>(
   isThrottled: boolean,
-  make: ModelSelector<T>,
+  pick: ModelSelector<T>,
   deps: readonly unknown[],
 ): T {
   const { source } = useLive();
-  return useCachedModel(isThrottled ? source.subscribe : source.subscribeStage, make, deps);
+  return useCachedModel(isThrottled ? source.subscribe : source.subscribeStage, pick, deps);
 }
 
 /** A value derived from the newest world, even while the past is shown. Used by the timeline and the event log. */
-export const useLiveModel = <T>(make: ModelSelector<T>, deps: readonly unknown[] = [make]): T =>
-  useCachedModel(useLive().source.subscribe, make, deps, true);
+export const useLiveModel = <T>(pick: ModelSelector<T>, deps: readonly unknown[] = [pick]): T =>
+  useCachedModel(useLive().source.subscribe, pick, deps, true);
 
 interface CachedModel<T> {
   readonly version: number | Detached;
-  /** The dependencies that the value was computed with. */
-  readonly of: readonly unknown[];
+  readonly deps: readonly unknown[];
   readonly region: RegionId | null;
   readonly value: T;
 }
 
 function useCachedModel<T>(
   subscribe: (listener: () => void) => () => void,
-  make: ModelSelector<T>,
+  pick: ModelSelector<T>,
   deps: readonly unknown[],
   live = false,
 ): T {
@@ -100,13 +96,13 @@ function useCachedModel<T>(
     const cached = last.current;
     const version = live ? source.liveVersion : (detached ?? source.version);
     const same = cached !== null && cached.version === version && cached.region === region;
-    if (same && deps.every((each, i) => Object.is(each, cached.of[i]))) return cached.value;
+    if (same && deps.every((each, i) => Object.is(each, cached.deps[i]))) return cached.value;
     const world = live ? source.live : (detached ?? source).world;
     const now = live ? source.liveAt() : (detached?.at ?? source.shownAt());
-    const fresh = make(world, now, regionShown(world, region));
+    const fresh = pick(world, now, regionShown(world, region));
     const value = cached !== null && equalPlain(cached.value, fresh) ? cached.value : fresh;
     if (value !== cached?.value) source.noteRender();
-    last.current = { version, of: deps, region, value };
+    last.current = { version, deps, region, value };
     return value;
   });
 }
@@ -191,12 +187,12 @@ function useSameLines(read: (source: WorldSource) => readonly ListLine[]): reado
   });
 }
 
-/** Calls `then` once, as soon as the session has a running cluster. */
-export function whenRunning(session: Session, then: () => void): void {
-  if (session.state().phase.name === 'running') return then();
+/** Calls `callback` once, as soon as the session has a running cluster. */
+export function whenRunning(session: Session, callback: () => void): void {
+  if (session.state().phase.name === 'running') return callback();
   const stop = session.subscribe(() => {
     if (session.state().phase.name !== 'running') return;
     stop();
-    then();
+    callback();
   });
 }

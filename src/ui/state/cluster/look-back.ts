@@ -20,14 +20,14 @@ export interface PastView {
   readonly replaying: boolean;
 }
 
-/** Returns the last `most` lines, oldest first. While the past is shown, later lines are left out. */
+/** Returns the last `limit` lines, oldest first. While the past is shown, later lines are left out. */
 export function newestLines(
   lines: readonly ListLine[],
   looking: Pick<PastView, 'records'> | null,
-  most: number,
+  limit: number,
 ): readonly ListLine[] {
   const end = looking === null ? lines.length : countWhile(lines, ({ n }) => n < looking.records);
-  return lines.slice(Math.max(0, end - most), end);
+  return lines.slice(Math.max(0, end - limit), end);
 }
 
 /** How much of a run the narrated replay covers. It is `shortened` if the records of the first action have been dropped. */
@@ -38,10 +38,7 @@ interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
   readonly parts: readonly ReplayPart[];
-  /**
-   * Set for the narrated replay of a whole run. When it ends, the view returns to the present, even if the cluster has
-   * moved on.
-   */
+  /** Set for the narrated replay of a whole run, which ends by returning to the present even if the cluster has moved on. */
   readonly story?: StoryExtent;
   /** Called if the excerpt plays to its end. */
   readonly onEnd?: (() => void) | undefined;
@@ -146,8 +143,8 @@ export class LookBack {
   step(by: 1 | -1): void {
     const kept = this.#session.kept();
     const newest = (kept.at(-1)?.n ?? -1) + 1;
-    const place = this.#wanted ?? this.looking;
-    const shown = place === null ? newest : (place.records ?? recordsUntil(kept, place.at));
+    const cut = this.#wanted ?? this.looking;
+    const shown = cut === null ? newest : (cut.records ?? recordsUntil(kept, cut.at));
     const count = shown + by;
     if (count >= newest) return this.backToNow();
     if (count < Math.max(1, this.#firstCount())) return undefined;
@@ -203,16 +200,16 @@ export class LookBack {
   frame(wallMs: number): void {
     const { looking } = this;
     if (looking?.replaying === true && this.#wanted === null) this.#replay(looking, wallMs);
-    const place = this.#wanted;
-    if (place === null) return;
+    const cut = this.#wanted;
+    if (cut === null) return;
     this.#wanted = null;
-    this.#show(place, this.looking?.replaying ?? false);
+    this.#show(cut, this.looking?.replaying ?? false);
   }
 
-  #want(place: Cut): void {
+  #want(cut: Cut): void {
     if (this.#excerpt !== null && this.looking?.replaying === true) this.toggleReplay();
     this.#excerpt = null;
-    this.#wanted = place;
+    this.#wanted = cut;
     this.#wallMs = null;
     this.#askForFrame();
   }

@@ -11,10 +11,9 @@ export interface ReplayPart {
 }
 
 /**
- * The instant that a replay shows `elapsedMs` after it showed `at`. The parts must be in order, and the time between
- * two of them is skipped.
- * A frame stops at the end of its part, so that a fast part cannot jump over a short one after it.
- * The instant is not rounded, because a part of a few microseconds may take seconds to watch.
+ * Returns the instant that a replay shows `elapsedMs` after it showed `at`. The parts must be in order, and gaps
+ * between them are skipped. A frame stops at the end of its part, so that a fast part cannot jump over a short one. The
+ * result is not rounded, because a part of a few microseconds may take seconds to watch.
  */
 export function advanceReplay(parts: readonly ReplayPart[], at: number, elapsedMs: number): number {
   const part = parts.find(({ to }) => at < to);

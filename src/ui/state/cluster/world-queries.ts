@@ -13,7 +13,7 @@ export const nodesOf = (world: StableWorld, kind: NodeState['kind']): NodeState[
     .filter((node) => node.kind === kind)
     .toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
 
-/** The Region that all views focus on: the chosen one, or else the one with the lowest id. It is 1 before any Region exists. */
+/** The Region that all views focus on: the chosen one, or else the lowest id. It is 1 before any Region exists. */
 export function regionShown(world: World, chosen: RegionId | null): RegionId {
   if (chosen !== null && world.regions[chosen] !== undefined) return chosen;
   // Every model calls this, so avoid listing hundreds of Regions. Integer keys are iterated in ascending order.

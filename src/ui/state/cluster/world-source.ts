@@ -18,8 +18,8 @@ import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.t
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** Load the event list's text lazily, because it is large. The first screen does not wait for it, and an embed never needs it. */
-const listing = deferredModule(
+/** The event list's text is large, so it loads lazily. The first screen does not wait for it, and embeds never need it. */
+const listModule = deferredModule(
   () => import('../../../projections/explanations/events/event-list.ts'),
 );
 
@@ -35,7 +35,7 @@ const ROUND_FRAMES = 4;
 /** The time budget per frame for notifying panels. The remaining panels wait for the next frame. */
 const PANELS_MS = 1;
 
-/** Tracks a session's cluster state, even across history switches. The `announce` methods notify views at different rates. */
+/** Tracks a session's cluster state across history switches. The `announce` methods notify views at different rates. */
 export class WorldSource {
   /** Incremented whenever the displayed world changes. */
   version = 0;
@@ -77,7 +77,7 @@ export class WorldSource {
       reset: (begin) => {
         this.#foldError = null;
         this.live = begin ?? newWorld();
-        this.#list = listing.getState().code?.newEventList() ?? null;
+        this.#list = listModule.getState().code?.newEventList() ?? null;
         this.#numbers = new RecordNumbers();
         this.history = ++histories;
         this.lookBack.reset(begin);
@@ -96,7 +96,7 @@ export class WorldSource {
     this.#foldError = null;
     this.live = begin;
     this.#list &&=
-      listing.getState().code?.rewoundList(this.#list, begin, { shared, kept }) ?? null;
+      listModule.getState().code?.rewoundList(this.#list, begin, { shared, kept }) ?? null;
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
     this.history = ++histories;
     this.lookBack.rewind(begin);
@@ -111,7 +111,7 @@ export class WorldSource {
 
   #take(batch: readonly JournalRecord[], reached: Micros): void {
     if (this.#listedIn !== languageNow()) this.#listedIn = null;
-    const { code } = listing.getState();
+    const { code } = listModule.getState();
     try {
       if (this.#list === null) this.#listAgain();
       for (const record of batch) {
@@ -155,7 +155,7 @@ export class WorldSource {
    * keep their language.
    */
   #listAgain(): void {
-    const { code } = listing.getState();
+    const { code } = listModule.getState();
     if (code === null) return;
     this.#list ??= code.newEventList();
     this.#listedIn = languageNow();
@@ -214,11 +214,10 @@ export class WorldSource {
   announce(): void {
     if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
-    const now = this.version + this.liveVersion;
-    // Also notify if a round of panel updates is unfinished, because time may have stopped and no later frame would
-    // finish it.
-    if (this.#announced === now && this.#due.length === 0) return;
-    this.#announced = now;
+    const version = this.version + this.liveVersion;
+    // Also notify if a round is unfinished, because time may have stopped and no later frame would finish it.
+    if (this.#announced === version && this.#due.length === 0) return;
+    this.#announced = version;
     this.#due = [];
     for (const listener of this.#listeners) listener();
   }
@@ -228,9 +227,9 @@ export class WorldSource {
    * round finishes before the next starts, or a slow machine would only ever notify the same few panels.
    */
   beginRound(): void {
-    const now = this.version + this.liveVersion;
-    if (this.#announced === now || this.#due.length > 0) return;
-    this.#announced = now;
+    const version = this.version + this.liveVersion;
+    if (this.#announced === version || this.#due.length > 0) return;
+    this.#announced = version;
     this.#due = [...this.#listeners];
     this.#framesLeft = ROUND_FRAMES;
     this.#rendersPerFrame = Math.max(1, Math.ceil(this.#rendered / ROUND_FRAMES));
@@ -245,9 +244,9 @@ export class WorldSource {
     const end = wallClock.now() + PANELS_MS;
     const frames = Math.max(1, this.#framesLeft--);
     const share = Math.ceil(this.#due.length / frames);
-    const most = frames === 1 ? Infinity : this.#rendersPerFrame;
+    const maxRenders = frames === 1 ? Infinity : this.#rendersPerFrame;
     const before = this.#renders;
-    for (let notified = 0; notified < share && this.#renders - before < most; notified++) {
+    for (let notified = 0; notified < share && this.#renders - before < maxRenders; notified++) {
       const listener = this.#due.shift();
       if (listener !== undefined && this.#listeners.has(listener)) listener();
       if (wallClock.now() > end) break;

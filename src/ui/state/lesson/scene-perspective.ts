@@ -1,5 +1,4 @@
-// Decides whether the page attributes a command to the user, the lesson or Loom. In a lesson, the script issues most
-// commands.
+// Decides whether to attribute a command to the user, the lesson or Loom. In a lesson, the script issues most of them.
 
 import type { Actor, Perspective } from '../../../projections/topics/wording/perspective.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -24,8 +23,7 @@ function actorAt(
       : 'you';
   if (handIn !== null || ownAt.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
-  // Attribute any command after the script's end to the user. This covers commands from `window.lab`, which are not in
-  // `ownAt`.
+  // Attribute any command after the script's end to the user. This covers those from `window.lab`, which `ownAt` omits.
   const isPlaying = phase === 'running' || phase === 'coming';
   const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
   return at > end || at === Infinity ? 'you' : 'lesson';
@@ -41,17 +39,15 @@ function isStudentAction(
   command?: Command,
 ): boolean {
   if (scene === null || acted.length === 0) return false;
-  const beginsThen = (i: number): boolean =>
+  const startsAtTime = (i: number): boolean =>
     Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;
-  const candidates = scene.script.filter((_, i) => beginsThen(i));
-  // Without a command, match by time alone. Challenges are excluded, because their script never counts as part of the
-  // attempt.
+  const candidates = scene.script.filter((_, i) => startsAtTime(i));
+  // Without a command, match by time alone. Challenges are excluded, because their script is never part of the attempt.
   if (command === undefined)
     return scene.challenge === null && candidates.some(({ id }) => acted.includes(id));
   if (candidates.length === 0) return false;
   const line = printCommand(command);
-  // Find the step that issued the command. A step that is still playing has not recorded its commands yet, so it always
-  // matches.
+  // Find the step that issued the command. A step that is still playing has recorded none yet, so it always matches.
   const step = candidates.find(
     ({ id }) => steps.find((done) => done.id === id)?.lines.includes(line) ?? true,
   );

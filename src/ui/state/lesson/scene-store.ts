@@ -1,5 +1,4 @@
-// The store for the open scene (a lesson or challenge): its completed steps, the step being shown, its phase, and the
-// user's answers.
+// The store for the open scene (a lesson or challenge): its completed steps, its phase, and the user's answers.
 
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
@@ -72,7 +71,7 @@ export interface SceneState {
   readonly predicted: boolean;
   /** The ids of the steps whose action the student performed instead of leaving it to the lesson. */
   readonly acted: readonly string[];
-  /** In a presentation, the number of steps completed when the presenter moved from a question's introduction to the question. */
+  /** The number of completed steps when the presenter moved from a question's introduction to the question itself. */
   readonly heard: number | null;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
@@ -141,9 +140,9 @@ export const useInScene = (): boolean => useScene((state) => state.scene !== nul
 /** The step that the picture illustrates: the running step or, if there is none, the one whose text is shown. */
 export function stepShown({ scene, steps, phase, world }: SceneState): SceneStep | undefined {
   if (world === null) return scene?.script[steps.length - Number(phase !== 'running')];
-  const asked = scene?.script[steps.length - 1];
-  const other = asked?.ask?.options.find(({ id }) => id === world.option)?.world?.script.at(-1);
-  return other?.picture === undefined && other?.show === undefined ? asked : other;
+  const step = scene?.script[steps.length - 1];
+  const other = step?.ask?.options.find(({ id }) => id === world.option)?.world?.script.at(-1);
+  return other?.picture === undefined && other?.show === undefined ? step : other;
 }
 
 export function pictureShown(state: SceneState): Picture | null {
@@ -159,19 +158,13 @@ export const isSwitched = (state: SceneState): boolean =>
   state.scene !== null && pictureShown(state) !== pictureOf(state.scene, stepShown(state));
 
 /** Checks whether a question is on screen, or the step that reveals its answer is still playing. */
-export const isQuestionOpen = ({
-  scene,
-  steps,
-  asking,
-  phase,
-  touched,
-  world,
-}: SceneState): boolean =>
-  !touched &&
-  (asking ||
-    (phase === 'running' && world === null && (scene?.script[steps.length]?.ask ?? null) !== null));
+export function isQuestionOpen(state: SceneState): boolean {
+  const { scene, steps, asking, phase, touched, world } = state;
+  const hasQuestion = (scene?.script[steps.length]?.ask ?? null) !== null;
+  return !touched && (asking || (phase === 'running' && world === null && hasQuestion));
+}
 
-/** Checks whether the step before a question is playing. A figure's verdict would then give away the answer. */
+/** Whether the step before a question is playing, when a figure's conclusion would give away the answer. */
 export const isPremisePlaying = ({ scene, steps, phase, touched, world }: SceneState): boolean =>
   !touched &&
   phase === 'running' &&
@@ -191,10 +184,7 @@ export const tryShown = (state: SceneState): StepTry | null =>
     ? (state.scene?.script[state.steps.length - 1]?.try ?? null)
     : null;
 
-/**
- * Whether the challenge's script has finished without interference. Until it finishes, the script controls time, and any
- * other command disqualifies the run.
- */
+/** Whether the challenge's script has finished undisturbed. Until then, any other command disqualifies the run. */
 export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>
   scene !== null &&
   scene.challenge !== null &&
@@ -202,26 +192,17 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
   steps.length === scene.script.length &&
   !touched;
 
-/**
- * Checks whether the scene is a mystery (a real bug story or “The case of …”) in which the reader must work out which
- * rule is switched off.
- */
+/** Whether the scene is a mystery (a real bug or “The case of …”), where the reader works out which rule is off. */
 const isCase = ({ id, cluster }: Scene): boolean =>
   id.startsWith('story-') || (id.startsWith('case-') && cluster.mutations.length > 0);
 
-/** Checks whether the scene is a mystery that is still unanswered, in which case the page must not name the disabled rule. */
+/** Whether the scene is a mystery that is still unanswered, in which case the page must not name the disabled rule. */
 export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
   scene !== null && isCase(scene) && steps.every(({ answer }) => answer === null);
 
 /** The highlights for the sentence on screen. An answer's highlights disappear when the next question appears. */
-export function highlightShown({
-  phase,
-  steps,
-  world,
-  asking,
-  touched,
-  pointed,
-}: SceneState): readonly string[] {
+export function highlightShown(state: SceneState): readonly string[] {
+  const { phase, steps, world, asking, touched, pointed } = state;
   if (pointed.length > 0) return pointed;
   const step = world === null ? steps.at(-1) : world.step;
   const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);

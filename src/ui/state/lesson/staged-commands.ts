@@ -28,8 +28,8 @@ function show(session: Session): void {
   if (cached === null || cached.cluster !== cluster)
     cached = { cluster, staged: storedFor(cluster) };
   const staged = inProgress ?? cached.staged;
-  const now = useScene.getState();
-  if (now.live === null && now.staged !== staged) setScene({ staged });
+  const state = useScene.getState();
+  if (state.live === null && state.staged !== staged) setScene({ staged });
 }
 
 /** Keeps the scene store up to date while the user's own cluster is shown. */
@@ -44,10 +44,7 @@ async function commandsOf(session: Session): Promise<Recording['commands']> {
   return (JSON.parse(await session.exportRecording()) as Pick<Recording, 'commands'>).commands;
 }
 
-/**
- * Runs `work` and attributes its commands to `actor`. If it opens another cluster, that includes all of that cluster's
- * commands.
- */
+/** Runs `work` and attributes its commands to `actor`. If it opens another cluster, all commands there count too. */
 export async function asActor<T>(
   session: Session,
   actor: StagingActor,
@@ -58,7 +55,7 @@ export async function asActor<T>(
   inProgress = { actor, at: 'all' };
   show(session);
   try {
-    const done = await work();
+    const result = await work();
     const cluster = session.state().cluster?.id;
     const issued = (await commandsOf(session)).slice(cluster === before ? earlier : 0);
     if (cluster !== undefined && issued.length > 0) {
@@ -69,7 +66,7 @@ export async function asActor<T>(
         [cluster]: cached.staged,
       });
     }
-    return done;
+    return result;
   } finally {
     inProgress = null;
     show(session);

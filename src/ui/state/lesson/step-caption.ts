@@ -1,5 +1,4 @@
-// Provides the caption shown while a lesson step plays, when the previous step's text is outdated and the new step's text
-// does not apply yet.
+// The caption shown while a lesson step plays, when neither the previous step's text nor the new one's applies.
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -21,8 +20,7 @@ export function stepCaptionOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  // Skip the description in fast-paced lessons. There is no time to read it, and each client's card already shows what it
-  // is doing.
+  // Fast-paced lessons leave no time to read a description, and each client's card already shows what it is doing.
   const isNarrated = hasCommands && !resolveView(scene?.picture ?? null).isBrisk;
   const issued = isNarrated ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const last = mainCommandsOf(issued).findLast(

@@ -13,9 +13,9 @@ import { publishAttempt, type RefereeWatcher } from './referee-store.ts';
 export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   const newReferee = (records: readonly JournalRecord[]) => {
     const lab = new ClusterLab({ loom: '', build: '' });
-    const attached = refereeIn(lab, scene);
+    const referee = refereeIn(lab, scene);
     lab.take(records);
-    return { lab, referee: attached };
+    return { lab, referee };
   };
   let current = newReferee([]);
   const attempt = (): ChallengeAttempt | null =>

@@ -1,5 +1,4 @@
-// Stores teachers' custom rule exercises, which come from a file, a link or the server. Each is stored in this browser as
-// its original text.
+// Stores teachers' custom rule exercises, from a file, a link or the server, in this browser as their original text.
 
 import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
 import { exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
@@ -23,7 +22,7 @@ export interface CustomExercise extends ExerciseFile {
 
 export type ExerciseLookup = Read<{ readonly exercise: Exercise }>;
 
-const MARK = '#x=';
+const FRAGMENT_PREFIX = '#x=';
 
 export const storedExercises = storedCollection<CustomExercise>('exercise', (text, name) => {
   const read = readExerciseText(text);
@@ -93,12 +92,12 @@ export function removeExercise(own: CustomExercise): void {
   );
 }
 
-/** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom exercise. */
+/** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom one. */
 export async function exerciseAt(which: string, fragment: string): Promise<ExerciseLookup> {
   const builtIn = findExercise(which);
   if (builtIn !== null) return { ok: true, exercise: builtIn };
-  if (fragment.startsWith(MARK)) {
-    const body = readBody(fragment.slice(MARK.length), 'exercise');
+  if (fragment.startsWith(FRAGMENT_PREFIX)) {
+    const body = readBody(fragment.slice(FRAGMENT_PREFIX.length), 'exercise');
     if (!body.ok) return body;
     return storeExercise(typeof body.content === 'string' ? body.content : '');
   }
@@ -119,6 +118,6 @@ export function exerciseAddress({ name }: Exercise, answer: string): string {
   const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
   const own = customNamed(name);
   return addressOf(
-    `?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`,
+    `?${query}${own === undefined ? '' : FRAGMENT_PREFIX + writeBody(JSON.stringify(own.text))}`,
   );
 }

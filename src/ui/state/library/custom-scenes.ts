@@ -1,5 +1,4 @@
-// Stores custom lessons and challenges, which come from a link, a file or the user's own run. All tabs of this browser
-// share them.
+// Stores custom lessons and challenges, which come from a link, a file or the user's own run. All tabs share them.
 
 import { create } from 'zustand';
 import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
@@ -36,10 +35,10 @@ export const useCustomScenes = create<CustomScenes>()(current);
 
 storedScenes.use.subscribe(() => useCustomScenes.setState(current()));
 
-/**
- * The storage keys that this tab wrote. They are overwritten without a notice, because that happens every time an author
- * tests a lesson.
- */
+const scenesWithId = (id: string): Scene[] =>
+  useCustomScenes.getState().scenes.filter((scene) => scene.id === id);
+
+/** The storage keys that this tab wrote. Overwriting them shows no notice, since an author does so with every test. */
 const storedHere = new Set<string>();
 
 /** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
@@ -52,8 +51,7 @@ export const withCustomId = (scene: Scene): Scene =>
 export function storeScene(incoming: Scene): Scene {
   const builtInSource = BUILT_IN.find(({ id }) => id === incoming.id);
   const builtIn = builtInSource === undefined ? null : readScene(builtInSource);
-  // Ignore the engine version (edition) when comparing, so that a copy saved by an earlier release still counts as the
-  // built-in scene.
+  // Ignore the engine version (edition), so that a copy saved by an earlier release still counts as the built-in scene.
   const upgraded = { ...incoming, edition: NEWEST_EDITION };
   if (builtIn?.ok === true && isSame(builtIn.scene, upgraded)) return incoming;
   const scene = withCustomId(incoming);
@@ -78,15 +76,10 @@ export function storeScene(incoming: Scene): Scene {
   return scene;
 }
 
-/**
- * Given the students' copy of a scene, finds the author's stored version, so that opening the student link does not
- * overwrite the solutions.
- */
+/** Finds the author's version of a students' copy, so that opening the student link does not overwrite the solutions. */
 const originalOf = (incoming: Scene): Scene | undefined =>
   lacksSolution(incoming)
-    ? useCustomScenes
-        .getState()
-        .scenes.find((scene) => scene.id === incoming.id && isSame(forClass(scene), incoming))
+    ? scenesWithId(incoming.id).find((scene) => isSame(forClass(scene), incoming))
     : undefined;
 
 /** Returns null on success, or the reason the scene could not be stored. */
@@ -130,14 +123,11 @@ export function freeSceneId(stem: string): string {
 
 /** Whether a different lesson is stored under the same id. */
 export const wouldReplace = (incoming: Scene): boolean =>
-  useCustomScenes
-    .getState()
-    .scenes.some((scene) => scene.id === incoming.id && !isSame(scene, incoming));
+  scenesWithId(incoming.id).some((scene) => !isSame(scene, incoming));
 
 /** Removes the version that this tab lists, not a newer one from another tab. Returns a function that restores it. */
 export const removeScene = (id: string): (() => void) =>
   storedScenes.remove(listScenes().find(({ scene }) => scene.id === id)?.items ?? []);
 
 /** Whether the id belongs to a custom scene, which exists only in this browser. */
-export const isCustomScene = (id: string): boolean =>
-  useCustomScenes.getState().scenes.some((scene) => scene.id === id);
+export const isCustomScene = (id: string): boolean => scenesWithId(id).length > 0;

@@ -62,7 +62,7 @@ export function writeLesson(text: string): void {
   useEditor.setState({ text });
 }
 
-/** Opens a stored draft, or starts a new one from a string. With no argument, it resumes this tab's draft or the newest one. */
+/** Opens a stored draft, or starts one from a string. With no argument, it resumes this tab's draft or the newest one. */
 export function chooseDraft(from?: LocalItem | string): void {
   const [newest] = drafts.use.getState().entries;
   const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);

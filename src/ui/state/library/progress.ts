@@ -43,10 +43,10 @@ type Fact =
   | `${'solved' | 'hints' | 'missed'}.${string}.${number}`;
 
 const KEY = 'progress';
-const NONE: LessonStatus = { answered: [], done: false };
+const NOT_STARTED: LessonStatus = { answered: [], done: false };
 
 const progressOf = ({ lessons }: Pick<CourseProgress, 'lessons'>, id: string): LessonStatus =>
-  (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NONE;
+  (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NOT_STARTED;
 
 export function hintsOf({ hints }: Pick<CourseProgress, 'hints'>, id: string): number {
   const count = isRecord(hints) && Object.hasOwn(hints, id) ? hints[id] : 0;
@@ -67,7 +67,7 @@ function withFacts(progress: CourseProgress, added: readonly string[]): CoursePr
     });
     if (kind === 'answered' && !lesson.answered.includes(detail))
       return changed({ answered: [...lesson.answered, detail] });
-    if (kind === 'begun' && lesson === NONE) return changed({});
+    if (kind === 'begun' && lesson === NOT_STARTED) return changed({});
     if (kind === 'done' && !lesson.done) return changed({ done: true });
     const best = Object.hasOwn(sum.challenges, id) ? sum.challenges[id] : undefined;
     if (kind === 'solved' && Number(detail) < (best ?? Infinity))
@@ -132,9 +132,7 @@ export const useProgress = create<CourseProgress>()(() => ({
 
 /** Holds the stored summary if it could not be parsed. Such a summary is never overwritten, but new facts are still saved. */
 export const useUnreadableProgress = create<{ readonly unreadable: UnreadableItem | null }>()(
-  () => ({
-    unreadable: null,
-  }),
+  () => ({ unreadable: null }),
 );
 
 function refresh(last?: string): void {

@@ -41,7 +41,7 @@ export interface ListedScene {
   readonly items: LocalItem[];
 }
 
-/** Lists each lesson once, newest first. A lesson that failed to save may have the same id as the one it was meant to replace. */
+/** Lists each lesson once, newest first. A lesson that failed to save may share its id with the one it was to replace. */
 export function listScenes(): ListedScene[] {
   const byContent = new Map<string, ListedScene>();
   const ids = new Set<string>();

@@ -18,10 +18,7 @@ export interface PosedExercise extends Pick<Exercise, 'name' | 'rule'> {
   readonly route: Route | null;
 }
 
-/**
- * The exercises of the last assignment opened in this tab. Their rules stay hidden when the student leaves the
- * assignment for the workbench or the course.
- */
+/** The exercises of this tab's last assignment. Their rules stay hidden in the workbench and the course too. */
 const useAssigned = create<{ readonly exercises: readonly PosedExercise[] }>()(() => ({
   exercises: [],
 }));
@@ -58,7 +55,7 @@ function assignedInAnyTab(): PosedExercise[] {
 export const assignedRoute = (name: string): Route | null =>
   useAssigned.getState().exercises.find((exercise) => exercise.name === name)?.route ?? null;
 
-/** Maps a rule's id to an exercise on a similar rule, whose answer the first rule's code would give away. */
+/** Maps a rule's id to an exercise on a similar rule, whose answer this rule's code would give away. */
 const RELATED_EXERCISES: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'read',
 };
@@ -88,10 +85,7 @@ function isStarted({ name }: PosedExercise): boolean {
   return tries > 0 || text.trim() !== '';
 }
 
-/**
- * Returns an unsolved exercise whose answer this rule's code would reveal, or null if there is none. An exercise counts
- * only if it is assigned, or if the student has started it.
- */
+/** Returns an unsolved exercise, assigned or started, whose answer this rule's code would reveal, or null. */
 export function unsolvedExercise(id: string): PosedExercise | null {
   const posed = [
     ...useAssigned.getState().exercises,

@@ -66,10 +66,7 @@ export function registerBar(entity: Entity): () => void {
   return () => void bars.delete(bar);
 }
 
-/**
- * Returns the entity of the newest toolbar. Shortcuts act only on it, so that they never affect a selection that is out
- * of sight.
- */
+/** The newest toolbar's entity. Shortcuts act only on it, so that they never affect a selection that is out of sight. */
 export const barEntity = (): Entity | null => [...bars].at(-1)?.entity ?? null;
 
 export interface FormRequest {

@@ -1,5 +1,4 @@
-// Tracks which panels the workbench shows around the picture: the side panel's content (`SideJob`), and the sections of
-// the drawer below.
+// Tracks which panels the workbench shows around the picture: the side panel's content, and the drawer's sections.
 
 import { create } from 'zustand';
 import { isPhoneNow } from '../../components/use-size.ts';
@@ -36,7 +35,7 @@ export const DEFAULT_PANELS: Panels = {
 
 export const usePanels = create<Panels>()(() => DEFAULT_PANELS);
 
-/** Returns the selection if its details should cover the side panel. Events never do, because the headline describes them. */
+/** Returns the selection if its details should cover the side panel. Events never do, as the headline describes them. */
 function covering({ selection, tool }: ViewerState, side: SideJob): Selection | null {
   if (selection === null || selection.type === 'event' || tool !== null) return null;
   return selection.isInList && (side === 'events' || side === 'messages') ? null : selection;
@@ -66,17 +65,17 @@ export function showSide(side: SideJob): void {
   uncover();
 }
 
-/** Switches the side panel back to its default content, if it is still showing `job`. */
-export function closeSide(job: SideJob): void {
-  if (usePanels.getState().side !== job) return;
+/** Switches the side panel back to its default content, if it is still showing `content`. */
+export function closeSide(content: SideJob): void {
+  if (usePanels.getState().side !== content) return;
   if (useViewer.getState().selection?.isInList) select(null);
   usePanels.setState({ side: 'now', isSheetOpen: false });
 }
 
-export function toggleSide(job: SideJob): void {
+export function toggleSide(content: SideJob): void {
   const { side, isSideHidden } = usePanels.getState();
-  if (!uncover() && side === job && !isSideHidden) closeSide(job);
-  else showSide(job);
+  if (!uncover() && side === content && !isSideHidden) closeSide(content);
+  else showSide(content);
 }
 
 export function toggleEventColumns(): void {

@@ -1,5 +1,4 @@
-// Tracks whether two tools are open: the menu for switching off a protocol rule, and the search for a run that fails
-// without that rule.
+// Tracks two tools: the menu that switches off a protocol rule, and the search for a run that fails without it.
 
 import { create } from 'zustand';
 

@@ -1,5 +1,4 @@
-// The store for the view in which the user runs transactions step by step: each client's options, and the step being
-// composed.
+// The store for running transactions step by step: each client's options, and the step being composed.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';

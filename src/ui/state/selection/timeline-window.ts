@@ -16,7 +16,7 @@ export interface FocusInterval {
 }
 
 /** The rightmost position of the present on the timeline, as a fraction of its width. */
-const FULL = 0.88;
+const NOW_MAX = 0.88;
 /** The fraction of the width to the left of the compressed part. */
 export const UNSQUEEZED = 0.86;
 
@@ -30,9 +30,9 @@ export const windowSpanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros
 
 /** Returns the visible time range. It starts at zero and advances in jumps, so that the timeline rarely moves. */
 export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
-  if (now <= span * FULL) return { from: 0, to: span };
+  if (now <= span * NOW_MAX) return { from: 0, to: span };
   const step = span / 4;
-  const from = Math.ceil((now - span * FULL) / step) * step;
+  const from = Math.ceil((now - span * NOW_MAX) / step) * step;
   return { from, to: from + span };
 }
 
@@ -64,7 +64,7 @@ export function focusWindow(
   if (now <= from + span * 0.97) return { from, to: from + span };
   const squeezedFrom = from + Math.round(span * UNSQUEEZED);
   const rest = span * (1 - UNSQUEEZED);
-  const doublings = Math.ceil(Math.log2((now - squeezedFrom) / (rest * FULL)));
+  const doublings = Math.ceil(Math.log2((now - squeezedFrom) / (rest * NOW_MAX)));
   return { from, squeezedFrom, to: squeezedFrom + Math.round(rest * 2 ** Math.max(1, doublings)) };
 }
 
@@ -81,6 +81,6 @@ const SHORTEST: Micros = 2 * SECOND;
 
 /** Halves or doubles the visible span, between a minimum of two seconds and a maximum of the whole run. */
 export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
-  const whole = Math.max(16 * SECOND, now / FULL);
+  const whole = Math.max(16 * SECOND, now / NOW_MAX);
   return Math.min(Math.max(by > 0 ? span / 2 : span * 2, SHORTEST), whole);
 }

@@ -1,5 +1,4 @@
-// The timeline's zoom state. While the past is shown, the visible window is frozen so that marks do not move under the
-// pointer.
+// The timeline's zoom state. While the past is shown, the window is frozen so that nothing moves under the pointer.
 
 import { create } from 'zustand';
 import type { Micros } from '../../../tikv/ids.ts';

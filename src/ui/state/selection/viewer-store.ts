@@ -1,5 +1,4 @@
-// The main UI store: the selection, the open view and panels, and the active tool. It holds no cluster state, which comes
-// from the journal.
+// The main UI store: the selection, the open view and panels, and the active tool. It holds no cluster state.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -106,10 +105,7 @@ export interface ViewerState {
   readonly selection: Selection | null;
   /** The Region that all views focus on, or null for the first one. */
   readonly region: RegionId | null;
-  /**
-   * The chosen view. If null, the default is a program's calls if there are any, and otherwise the single Region or the
-   * whole cluster.
-   */
+  /** The chosen view. Null shows a program's calls if there are any, and otherwise the single Region or the cluster. */
   readonly view: ViewName | null;
   readonly inside: InsideRequest | null;
   /** A pending request for the “Rows on disk” view, which clears it once it has shown the read. */
@@ -143,7 +139,7 @@ export interface ViewerState {
   readonly failure: string | null;
 }
 
-function firstTheme(): ViewerState['theme'] {
+function initialTheme(): ViewerState['theme'] {
   // The first release stored the theme as a plain string under `theme`.
   const stored = readLocal('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
   if (stored === 'light' || stored === 'dark') return stored;
@@ -154,7 +150,7 @@ function firstTheme(): ViewerState['theme'] {
 
 const viewerStore = create<ViewerState>()(() => ({
   timelineOpen: false,
-  theme: firstTheme(),
+  theme: initialTheme(),
   selection: null,
   region: null,
   view: null,
@@ -183,7 +179,6 @@ export const useViewer = blankWhenDetached(viewerStore, {
 export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
   resolveView(demoView).view === view ? demoView : null;
 
-/** Merges a partial update into the state. */
 export const setViewer = useViewer.setState;
 
 export function select(selection: Selection | null): void {

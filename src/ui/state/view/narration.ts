@@ -36,7 +36,7 @@ export function useNarratorVersion(): unknown {
 
 const cache = new WeakMap<
   World,
-  { asked: unknown; language: unknown; speaker: unknown; narration: Narration }
+  { inputs: unknown; language: unknown; narrator: unknown; narration: Narration }
 >();
 
 export function narration(
@@ -46,11 +46,11 @@ export function narration(
 ): Narration {
   const inputs = [world.records, at, broken];
   const language = languageNow();
-  const speaker = narratorFor(useScene.getState());
+  const narrator = narratorFor(useScene.getState());
   const last = cache.get(world);
-  if (last?.language === language && last.speaker === speaker && equalPlain(last.asked, inputs))
+  if (last?.language === language && last.narrator === narrator && equalPlain(last.inputs, inputs))
     return last.narration;
-  const result = speaker(world, at, broken);
-  cache.set(world, { asked: inputs, language, speaker, narration: result });
+  const result = narrator(world, at, broken);
+  cache.set(world, { inputs, language, narrator, narration: result });
   return result;
 }

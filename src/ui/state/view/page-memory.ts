@@ -1,5 +1,4 @@
-// Persists this tab's state across a reload: the playback speed, the Traffic cluster, the selected Region, and the Keys
-// tab's picture.
+// Persists this tab's state across a reload: the speed, the Traffic cluster, the Region, and the Keys tab's picture.
 
 import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
 import type {
@@ -16,18 +15,17 @@ import { setViewer, useViewer, type ViewerState } from '../selection/viewer-stor
 
 type Pace = Pick<SessionState, 'speed' | 'autoPace'>;
 
-function storedPace(key: string, usual: Pace): Pace {
+function storedPace(key: string, fallback: Pace): Pace {
   const { speed, autoPace } = readLocal('sessionStorage', key) ?? {};
   return {
-    speed: SPEEDS.find((each) => each === speed) ?? usual.speed,
-    autoPace: typeof autoPace === 'boolean' ? autoPace : usual.autoPace,
+    speed: SPEEDS.find((each) => each === speed) ?? fallback.speed,
+    autoPace: typeof autoPace === 'boolean' ? autoPace : fallback.autoPace,
   };
 }
 
 /**
- * Restores the session's speed after a reload, and saves each later change. Clusters that simulate the CPU cost of
- * requests, including those from a Traffic link, have their own speed setting, because rates are best watched in real
- * time.
+ * Restores the session's speed after a reload, and saves each change. Clusters that simulate the CPU cost of requests,
+ * as those from a Traffic link do, have a separate speed, because rates are best watched in real time.
  */
 export function persistClock(session: Session): void {
   const paces = {
@@ -46,12 +44,9 @@ export function persistClock(session: Session): void {
       session.setSpeed(pace.speed);
       return session.setAutoPace(pace.autoPace);
     }
-    if (
-      playing === lastSaved.playing &&
-      speed === lastSaved.speed &&
-      autoPace === lastSaved.autoPace
-    )
-      return;
+    const isUnchanged =
+      playing === lastSaved.playing && speed === lastSaved.speed && autoPace === lastSaved.autoPace;
+    if (isUnchanged) return;
     lastSaved = session.state();
     paces[key] = { speed, autoPace };
     for (const [name, pace] of Object.entries(paces))
@@ -75,15 +70,11 @@ export function trafficOptions(): TrafficRequest {
 export function persistView(session: Session): void {
   whenRunning(session, () => {
     const { cluster } = session.state();
-    if (cluster !== null) setViewer(read(cluster.id));
+    if (cluster !== null) setViewer(storedView(cluster.id));
     useViewer.subscribe(({ view, region }, before) => {
-      if (useScene.getState().live !== null) return;
-      if (view !== before.view || region !== before.region)
-        writeLocal('sessionStorage', 'view', {
-          cluster: session.state().cluster?.id,
-          view,
-          region,
-        });
+      const isUnchanged = view === before.view && region === before.region;
+      if (isUnchanged || useScene.getState().live !== null) return;
+      writeLocal('sessionStorage', 'view', { cluster: session.state().cluster?.id, view, region });
     });
   });
 }
@@ -91,7 +82,7 @@ export function persistView(session: Session): void {
 /** Two of the Keys tab's pictures. They are stored here because the URL calls both of them `keys`. */
 const STORED_VIEWS = ['map', 'client-map'] as const;
 
-function read(cluster: string): Partial<ViewerState> {
+function storedView(cluster: string): Partial<ViewerState> {
   const stored = readLocal('sessionStorage', 'view');
   if (stored?.['cluster'] !== cluster) return {};
   const { view, region } = stored;

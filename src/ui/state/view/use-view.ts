@@ -75,18 +75,17 @@ interface ViewFacts {
 
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
-  const { view: own, isWhole, isPlain, topic } = resolveView(picture);
-  // Decide whether the lesson's figure overrides the user's chosen view. It overrides cluster views, so that zooming in
-  // on a Region in one step does not hide the next step's figure.
-  const yields = chosen === null || (!isDemo && !isNonClusterView(chosen));
+  const { view: preset, isWhole, isPlain, topic } = resolveView(picture);
+  // The lesson's figure overrides a chosen cluster view, so that zooming in on a Region cannot hide the next figure.
+  const canOverride = chosen === null || (!isDemo && !isNonClusterView(chosen));
   // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys is
   // the exception, because the workbench can show it in its Keys tab.
-  const keepsOwn =
-    familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : yields && !tools;
-  if (replacesCluster(own) && keepsOwn) return own;
+  const keepsPreset =
+    familyOf(preset) === 'keys' ? chosen === null || (!tools && !isDemo) : canOverride && !tools;
+  if (replacesCluster(preset) && keepsPreset) return preset;
   if (chosen !== null && (calls || !viewRowOf(chosen).needsProgram)) return chosen;
   const isAboutCalls =
-    scene === null ? calls && !isBank : own === 'calls' && scene.challenge === null;
+    scene === null ? calls && !isBank : preset === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
   if (isPlain && !topic && !tools) return 'ring';
   return many || isWhole ? 'weave' : 'ring';
@@ -147,6 +146,6 @@ export function useOfAllRegions(): boolean {
 /** Like `usePins`, but empty if the user has chosen a view other than the cluster. Those views do not use pins. */
 export function usePinned(): readonly Bytes[] {
   const pinned = usePins();
-  const apart = useViewer((viewer) => isNonClusterView(viewer.view));
-  return apart ? NONE : pinned;
+  const isHidden = useViewer((viewer) => isNonClusterView(viewer.view));
+  return isHidden ? NONE : pinned;
 }

@@ -1,5 +1,4 @@
-// Returns the invariant violations found so far. The checks run outside the journal, so their results are not part of the
-// cluster state.
+// Returns the invariant violations found so far. They are not in the journal, and so not part of the cluster state.
 
 import { useMemo } from 'react';
 import type { BrokenInvariant } from '../../../projections/explanations/events/activity-words.ts';

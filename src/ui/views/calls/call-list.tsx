@@ -27,7 +27,7 @@ import {
 const PAGE = 80;
 const PAGE_WHILE_BUSY = 24;
 /** Filters are offered once the list has more calls than this. */
-const FILTERS_FROM = 8;
+const FILTERS_ABOVE = 8;
 const EXPANDED_CALLS_MAX = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 
@@ -72,7 +72,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
     <section className="calls" aria-label={t('Your calls')}>
       <header className="calls-head">
         <h2>{t('Your calls, and the requests behind them.')}</h2>
-        {log.calls > FILTERS_FROM ? (
+        {log.calls > FILTERS_ABOVE ? (
           <Filters log={log} filter={filter} onChange={setFilter} />
         ) : (
           spans.length > 0 && (
@@ -195,13 +195,13 @@ const answerOf = ({ answer, status }: CallSpan): ReactNode =>
   );
 
 /** How many rows above a call to search for a note, such as a killed store, that may explain it. */
-const CAUSE_WITHIN = 4;
+const CAUSE_ROWS_MAX = 4;
 
 /** Scrolls to a row and its likely cause. A row that the user clicked stays under the pointer. */
 function reveal(row: Element | null): void {
   if (row === null) return;
   const rows = [...(row.parentElement?.children ?? [])];
-  const above = rows.slice(0, rows.indexOf(row)).slice(-CAUSE_WITHIN);
+  const above = rows.slice(0, rows.indexOf(row)).slice(-CAUSE_ROWS_MAX);
   const cause = row.matches(':focus')
     ? undefined
     : above.find((each) => each.matches('[data-tone]'));
@@ -211,13 +211,13 @@ function reveal(row: Element | null): void {
 /** Keeps the newest row in view until the user scrolls away or selects a row. */
 function useScrolling(chosen: string | null) {
   const box = useRef<HTMLDivElement>(null);
-  const sticks = useRef(true);
+  const followsEnd = useRef(true);
   useLayoutEffect(() => {
     const list = box.current?.firstElementChild;
-    if (sticks.current && chosen === null) list?.scrollTo({ top: list.scrollHeight });
+    if (followsEnd.current && chosen === null) list?.scrollTo({ top: list.scrollHeight });
   });
   useLayoutEffect(() => {
-    if (chosen === null) sticks.current = true;
+    if (chosen === null) followsEnd.current = true;
     const rows = box.current;
     if (chosen === null || rows === null) return undefined;
     // Scroll to the selected row now, and again if the list shrinks, as it does when the “viewing the past” bar appears.
@@ -227,7 +227,7 @@ function useScrolling(chosen: string | null) {
   }, [chosen]);
   const onScroll = ({ target }: UIEvent) => {
     const { scrollTop, clientHeight, scrollHeight } = target as Element;
-    sticks.current = scrollTop + clientHeight >= scrollHeight - 8;
+    followsEnd.current = scrollTop + clientHeight >= scrollHeight - 8;
   };
   return { box, onScroll };
 }

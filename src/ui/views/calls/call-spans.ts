@@ -140,19 +140,19 @@ function requestSpan(
   };
 }
 
-const traced = perLanguage(() => new WeakMap<ProgramRpc, readonly TraceSpan[]>());
+const stepCache = perLanguage(() => new WeakMap<ProgramRpc, readonly TraceSpan[]>());
 
 /** Returns a request's traced steps. They are cached once it has ended, because the list redraws several times a second. */
 function stepsOf(exchange: ProgramRpc, { world, now, kept }: SpanSource): readonly TraceSpan[] {
   const steps =
-    traced().get(exchange) ??
+    stepCache().get(exchange) ??
     requestSteps(atNow({ world, now, records: recordsOf(kept) }), exchange);
-  if (exchange.endedAt !== null) traced().set(exchange, steps);
+  if (exchange.endedAt !== null) stepCache().set(exchange, steps);
   return steps;
 }
 
 /** Neighboring calls are added to the axis as long as it spans at most this many times their total duration. */
-const SPARSEST = 3;
+const SPREAD_MAX = 3;
 const NEIGHBORS = 8;
 
 /**
@@ -166,18 +166,18 @@ export function domainAround(
 ): Domain {
   if (focus === null) return [0, now];
   const calls = items.filter((item) => item.type === 'call');
-  const place = calls.indexOf(focus);
+  const index = calls.indexOf(focus);
   let busy = Math.max(callDuration(focus, now), 1000);
   let from = focus.at;
   let to = focus.at + busy;
   for (let step = 1; step <= NEIGHBORS; step++)
-    for (const call of [calls[place - step], calls[place + step]]) {
+    for (const call of [calls[index - step], calls[index + step]]) {
       if (call === undefined) continue;
-      const took = callDuration(call, now);
-      const wider = [Math.min(from, call.at), Math.max(to, call.at + took)] as const;
-      if (wider[1] - wider[0] > SPARSEST * (busy + took)) continue;
+      const elapsed = callDuration(call, now);
+      const wider = [Math.min(from, call.at), Math.max(to, call.at + elapsed)] as const;
+      if (wider[1] - wider[0] > SPREAD_MAX * (busy + elapsed)) continue;
       [from, to] = wider;
-      busy += took;
+      busy += elapsed;
     }
   return [from, to];
 }

@@ -1,5 +1,4 @@
-// Draws the cluster from an external program's point of view: the program's card, the current request, and the Region
-// that it targets.
+// Draws the cluster as an external program sees it: the program's card, the current request, and its target Region.
 
 import type { ReactNode } from 'react';
 import { clippedToLetters } from '../../../language/text-width.ts';
@@ -30,7 +29,7 @@ import type { Tags } from '../cluster/parts/tags.tsx';
 import { useCallSelection, type CallSelection } from './program-store.ts';
 
 /** A response stays visible for this long after it arrives. */
-const ANSWER_STAYS: Micros = 100_000;
+const RESPONSE_LINGER: Micros = 100_000;
 /** How long an election is labeled as recent. */
 const RECENT_ELECTION: Micros = 5_000_000;
 
@@ -40,17 +39,17 @@ function requestAt(
   now: Micros,
   chosen: CallSelection | null,
 ): ProgramRpc | undefined {
-  const isUnderWay = ({ sentAt, endedAt }: ProgramRpc) =>
+  const isInFlight = ({ sentAt, endedAt }: ProgramRpc) =>
     sentAt <= now && now < (endedAt ?? Infinity);
-  const asked = [chosen?.request ?? [], chosen?.call?.requests.toReversed() ?? []].flat();
-  return asked.map(({ exchange }) => exchange).find(isUnderWay) ?? world.program?.newest;
+  const requests = [chosen?.request ?? [], chosen?.call?.requests.toReversed() ?? []].flat();
+  return requests.map(({ exchange }) => exchange).find(isInFlight) ?? world.program?.newest;
 }
 
 function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSelection | null) {
   const exchange = requestAt(world, now, chosen);
-  const asked = exchange === undefined ? null : requestRegion(exchange);
+  const target = exchange === undefined ? null : requestRegion(exchange);
   // Under load the newest request changes every frame, so only a selected request determines the Region.
-  const region = chosen !== null && asked !== null && asked in world.regions ? asked : shown;
+  const region = chosen !== null && target !== null && target in world.regions ? target : shown;
   const isOpen = exchange !== undefined && now < (exchange.endedAt ?? Infinity);
   const card = programCard(world, isOpen ? { ...exchange, ...UNANSWERED } : exchange);
   const call = chosen?.call?.requests.some((each) => each.exchange === exchange) && chosen.call;
@@ -108,7 +107,7 @@ function arrowsOf(world: World, now: Micros, client: NodeId, exchange: ProgramRp
     const words = `${rpc} ${clippedToLetters(subjectOf([exchange.message]), 20)}`;
     return [{ from: client, to, words: words.trim(), tone }];
   }
-  if (answer === null || now > endedAt + ANSWER_STAYS) return [];
+  if (answer === null || now > endedAt + RESPONSE_LINGER) return [];
   const words = clippedToLetters(responseWords(world, exchange), 32);
   return [
     { from: to, to: client, words, tone: requestStatusOf(exchange) === 'ok' ? tone : 'fault' },

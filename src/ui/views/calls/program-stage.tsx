@@ -1,5 +1,4 @@
-// Renders the Calls view, which shows an external program's calls to the cluster as a list, below a picture of the
-// cluster at the selected time.
+// The Calls view, which lists an external program's calls below a picture of the cluster at the selected time.
 
 import { useEffect, useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -92,11 +91,11 @@ function useAside(): string | undefined {
   const isInScene = useInScene();
   const { at: endsAt } = useRunEnd();
   const isAtEnd = useModel((_world, now) => now === endsAt, [endsAt]);
-  const goesOn =
+  const isRunning =
     playground?.link === 'following'
       ? !playground.paused && !playground.isClosed
       : isTimeRunning(state);
-  if (isPast && goesOn) return t('The cluster keeps running.');
+  if (isPast && isRunning) return t('The cluster keeps running.');
   return isAtEnd && !isInScene ? t('The recording ends here.') : undefined;
 }
 
@@ -132,9 +131,6 @@ function Moment() {
   const state = useSessionState();
   const isPast = useIsPast();
   const ref = useRef<HTMLSpanElement>(null);
-  useFrameAndLayout((now) => {
-    const words = momentWords(state, isPast, now);
-    setText(ref.current, words);
-  });
+  useFrameAndLayout((now) => setText(ref.current, momentWords(state, isPast, now)));
   return <span ref={ref} className="program-time" />;
 }

@@ -17,6 +17,7 @@ import { useLive, type Live } from '../../state/cluster/live.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
 import { throttled } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+import { greatest } from 'd3';
 
 /** A selected call, one of a call's requests, or a request that is not part of any call. */
 export interface CallSelection {
@@ -65,7 +66,7 @@ export function CallKeeper(): null {
 
 /** The list changes at most this often, however busy the program is. */
 const REFRESH_MS = 250;
-/** The refresh interval while a tab is catching up. It is long because redrawing the rows costs more than replaying the calls. */
+/** The refresh interval while a tab catches up. It is long because redrawing rows costs more than replaying calls. */
 const CATCHING_UP_MS = 4000;
 
 const useLogVersion = create<{ readonly seen: string }>()(() => ({ seen: '' }));
@@ -76,12 +77,12 @@ function watchLog(live: Live): () => void {
   const { session, source } = live;
   let refreshedMs = wallClock.now();
   const refresh = (): void => {
-    const rushes = session.rushes() && source.looking === null;
-    if (rushes && wallClock.now() - refreshedMs < CATCHING_UP_MS) return scheduleRefresh();
+    const isCatchingUp = session.rushes() && source.looking === null;
+    if (isCatchingUp && wallClock.now() - refreshedMs < CATCHING_UP_MS) return scheduleRefresh();
     refreshedMs = wallClock.now();
-    const waits = (source.live.program?.open.length ?? 0) > 0;
+    const isWaiting = (source.live.program?.open.length ?? 0) > 0;
     const isBusy = isBusyAt(logOf(live), source.liveAt());
-    const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
+    const seen = `${source.history} ${logOf(live).version} ${isBusy} ${isWaiting && source.liveAt()}`;
     if (seen !== useLogVersion.getState().seen) useLogVersion.setState({ seen });
   };
   const later = throttled(refresh);
@@ -119,12 +120,8 @@ export const isBusyAt = ({ items }: CallLog, now: Micros): boolean =>
 
 const callsOf = ({ items }: CallLog): ApiCall[] => items.filter((item) => item.type === 'call');
 
-function slowestOf(calls: readonly ApiCall[], now: Micros): ApiCall | null {
-  let slowest: ApiCall | null = null;
-  for (const call of calls)
-    if (slowest === null || callDuration(call, now) > callDuration(slowest, now)) slowest = call;
-  return slowest;
-}
+const slowestOf = (calls: readonly ApiCall[], now: Micros): ApiCall | null =>
+  greatest(calls, (call) => callDuration(call, now)) ?? null;
 
 export const slowestCall = (log: CallLog, now: Micros): ApiCall | null =>
   slowestOf(callsOf(log), now);
@@ -136,13 +133,12 @@ export function notableCall(log: CallLog, now: Micros): ApiCall | null {
   return slowestOf(recent.filter(hasProblem), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
-/**
- * Returns the time to show for a request: a moment when its response is in flight, or the request itself if there is no
- * response.
- */
+/** The time to show for a request: when its response is in flight or, if it has none, when the request is. */
 function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
-  const flight = microsOf(live.settings['network.latency']) / 2;
-  return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
+  const halfway = microsOf(live.settings['network.latency']) / 2;
+  return answer === null || endedAt === null
+    ? sentAt + halfway
+    : Math.max(sentAt, endedAt - halfway);
 }
 
 /** Selects a row and jumps to its time, if the records for that time are still retained. */
@@ -153,7 +149,7 @@ export function selectCallRow({ session, source }: Live, chosen: CallSelection, 
   const { lookBack } = source;
   if (moment === null || moment < lookBack.begins()) lookBack.backToNow();
   else if (moment < source.liveAt() || !isTimeRunning(session.state())) lookBack.to(moment);
-  // This tab has not passed the moment yet. Staying in the present would let it run by.
+  // This tab has not reached the moment yet. Hold the view at the newest record, or the moment would go by unseen.
   else lookBack.toRecord(source.live.records - 1);
 }
 
@@ -171,10 +167,7 @@ const REQUEST_MS = 2500;
 const WAIT_MS = 500;
 const REPLAY_MS_MAX = 20_000;
 
-/**
- * Replays a call in slow motion. The waits between requests are compressed, because a backoff can be a thousand times
- * longer than a request.
- */
+/** Replays a call in slow motion, compressing its waits, as a backoff can be a thousand times longer than a request. */
 export function replaySlowly({ source }: Live, call: ApiCall): void {
   useCallSelection.setState({ chosen: { call, request: null, row: `${call.id}` } });
   const to = call.at + callDuration(call, source.liveAt());
@@ -185,8 +178,8 @@ export function replaySlowly({ source }: Live, call: ApiCall): void {
   const speedup = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
   const parts = edges.map((edge, i) => {
     const from = edges[i - 1] ?? call.at;
-    const isUnderWay = spans.some(([sent, ended]) => sent <= from && from < ended);
-    return { from, to: edge, wallMs: (isUnderWay ? REQUEST_MS : WAIT_MS) / speedup };
+    const isInFlight = spans.some(([sent, ended]) => sent <= from && from < ended);
+    return { from, to: edge, wallMs: (isInFlight ? REQUEST_MS : WAIT_MS) / speedup };
   });
   source.lookBack.replay({ from: call.at, to, parts });
 }

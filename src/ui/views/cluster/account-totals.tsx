@@ -1,5 +1,4 @@
-// Shows the total of the bank example's accounts. If a read would return a different total from the stored one, it shows
-// both.
+// Shows the total of the bank example's accounts, or two totals if a read would differ from what is stored.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -31,17 +30,16 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   );
   const isSecret = useIsAnswerPending();
   const hidesRead = useIsAhead('mark:total') || isSecret;
-  // If the totals differ and the read total is hidden, hide both. The stored total alone would suggest that money was
-  // lost.
+  // If the totals differ and the read total is hidden, hide both. The stored one alone would suggest that money was lost.
   if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
   const isMisled = seen !== null && verdict === 'same' && !hasBoth;
   // Whether to show a single total. The stored sum is never a spoiler, because its values are already on screen.
-  const isOne = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
+  const isSingle = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
   return (
     <dl className="totals">
-      <div data-names={isOne ? 'mark:total' : undefined}>
-        <dt>{isOne ? t('Total') : t('Stored right now')}</dt>
+      <div data-names={isSingle ? 'mark:total' : undefined}>
+        <dt>{isSingle ? t('Total') : t('Stored right now')}</dt>
         <dd>{stored}</dd>
       </div>
       {isMisled && (
@@ -50,7 +48,7 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
           <dd>{seen.sum}</dd>
         </div>
       )}
-      {!isOne && !isMisled && !hidesRead && (
+      {!isSingle && !isMisled && !hidesRead && (
         <div data-names="mark:total" data-read={verdict}>
           <dt>{t('What any new read returns')}</dt>
           <dd>{read}</dd>

@@ -26,7 +26,7 @@ export function AccountsMenu() {
   const keys = useModel(makeKeys);
   const live = useLive();
   const leave = leaveBankAction();
-  const full = pinned.length >= PINS_MAX;
+  const isFull = pinned.length >= PINS_MAX;
   return (
     <div className="accounts-menu">
       <span>{t('Accounts')}</span>
@@ -46,14 +46,14 @@ export function AccountsMenu() {
           {t('Pin up to {count} keys', { count: PINS_MAX })}
         </p>
         {keys.map(({ key, value }) => {
-          const on = pinned.includes(key);
+          const isPinned = pinned.includes(key);
           return (
             <MenuItem
               key={key}
-              icon={on ? 'check' : 'add'}
+              icon={isPinned ? 'check' : 'add'}
               aside={value === null ? null : shown(value)}
-              disabled={!on && full}
-              onSelect={() => setViewer(on ? withoutPin(key) : withPins(key))}
+              disabled={!isPinned && isFull}
+              onSelect={() => setViewer(isPinned ? withoutPin(key) : withPins(key))}
             >
               {shown(key)}
             </MenuItem>

@@ -22,8 +22,7 @@ export function BankFooter({ keys, height }: Props): ReactNode {
   const isInScene = useInScene();
   const isOpening = useOpening((state) => state.isOpening);
   const isAhead = useIsAhead('mark:total');
-  // Hide the explanation if it would be a spoiler, or if a lesson's verdict or the workbench's headline already gives
-  // one.
+  // Hide the explanation if it would be a spoiler, or if the lesson or the workbench's headline already gives one.
   const isSilent = useIsAnswerPending() || isAhead || hasVerdict || !isInScene;
   return (
     <div className="bank-foot" style={{ height: px(height) }}>

@@ -1,5 +1,4 @@
-// The row above the picture while keys are pinned, with a transfer button for each client, a button to kill one, and the
-// accounts menu.
+// The row above the picture while keys are pinned: each client's transfer button, a kill button, and the accounts menu.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

@@ -63,7 +63,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const costs = useCosts();
   const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
   const [drag, beginDrag] = useDragAndDrop();
-  const clicks = useClick((event) => click(detached ?? live, drawn, options, event));
+  const clicks = useClick((event) => handleClick(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);
   const previewed = useSplitPreview();
   const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
@@ -72,7 +72,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
     hasNumbers,
     hasTimer: !isBusy,
     hasLogMarks: options.hasLogMarks !== false,
-    namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
+    namesOwners: new Set(transactions.flatMap((txn) => txn?.startTs ?? [])).size > 1,
     selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,
     aimedKey: previewed && boundOfKey(previewed),
   };
@@ -134,12 +134,9 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   );
 });
 
-/**
- * Handles a click in the picture. A fault tool used on a key acts on the key's store. Without a tool, clicking a
- * collapsed row expands it.
- */
-function click(
-  on: Live | Detached,
+/** A fault tool used on a key acts on the key's store. Without a tool, clicking a collapsed row expands it. */
+function handleClick(
+  owner: Live | Detached,
   drawn: DrawnCluster,
   { onNode }: PictureOptions,
   event: MouseEvent,
@@ -148,8 +145,9 @@ function click(
   const [entity, element] = entityAt(target) ?? [];
   const [previewed] = entityAt(element?.closest('.replica-card') ?? target) ?? [];
   if (previewed?.type === 'node' && onNode?.(previewed.node)) return;
-  const isLive = 'session' in on;
-  if (isLive && previewed !== undefined && toolsNow()?.applyTool(on, previewed, shiftKey)) return;
+  const isLive = 'session' in owner;
+  if (isLive && previewed !== undefined && toolsNow()?.applyTool(owner, previewed, shiftKey))
+    return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isBackground = target instanceof Element && target.matches('.store-frame, .cluster-ground');
@@ -158,9 +156,9 @@ function click(
   if (isBackground && stripe !== undefined) {
     const { region } = stripe.row;
     if (isLive) setViewer({ region, selection: null });
-    else on.openRow(region);
+    else owner.openRow(region);
   } else if (isLive && entity !== undefined)
-    withTools(({ clickEntity }) => clickEntity(on, entity, shiftKey));
+    withTools(({ clickEntity }) => clickEntity(owner, entity, shiftKey));
 }
 
 /** Elements that exist only during a transition: departing cards, and the leader's dark highlight moving to another store. */

@@ -28,7 +28,7 @@ import { useTableKeys } from './use-table-keys.ts';
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
 /** With more rows than this, collapse all but those that the lesson discusses, so that they are easy to find. */
-const MOST_BESIDE_TAUGHT = 3;
+const LESSON_ROWS_MAX = 3;
 
 // Untranslated: this is a selector.
 const IN_ROWS = '.replica-card, .row-name';
@@ -67,39 +67,39 @@ export const ClusterPicture = memo(function ClusterPicture(
   const [zoom, setZoom] = useState({ top: 0, share: 1 });
   const from = Math.round(zoom.top * rows.length);
   const to = Math.min(rows.length, Math.round((zoom.top + zoom.share) * rows.length));
-  const [isPointedAt, setPointedAt] = useState(false);
-  const inSight = rows.slice(from, to);
+  const [isHovered, setHovered] = useState(false);
+  const visible = rows.slice(from, to);
   const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
     regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
   const chosen = [
     ...[keys.row ?? [], rowsOf(props.regions ?? []), attention.keys]
       .flat()
-      .flatMap((it) => rows[rowAt(rows, it)]?.startKey ?? []),
+      .flatMap((bound) => rows[rowAt(rows, bound)]?.startKey ?? []),
     ...rowsOf(attention.regions),
   ];
   const isFocused =
     chosen.length > 0 &&
-    (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
+    (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > LESSON_ROWS_MAX);
   // Prefer collapsed rows (stripes) if they have room for labels, because they are then as informative as full cards.
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
-  const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
+  const prefersStripes = hasWords && rows.length > 2 * LESSON_ROWS_MAX;
   const spreadZones = extras?.spreadZones;
   const size = useMemo(
     () => ({ width, height, detail, spreadZones, hasCorner, canSteer }),
     [width, height, detail, spreadZones, hasCorner, canSteer],
   );
-  const room =
+  const maxOpen =
     traffic?.rowsThatFit(overview, size, new Set(chosen).size) ??
     Math.min(
       rowsThatFit(overview, size),
       isFocused || prefersStripes ? new Set(chosen).size : Infinity,
     );
   const open = useOpenRows({
-    rows: inSight.map(({ startKey }) => startKey),
-    room,
+    rows: visible.map(({ startKey }) => startKey),
+    room: maxOpen,
     chosen,
-    eventful: rowsOf(overview.eventful.slice(0, room), inSight),
-    isHeld: isPointedAt || keys.row !== null,
+    eventful: rowsOf(overview.eventful.slice(0, maxOpen), visible),
+    isHeld: isHovered || keys.row !== null,
   });
   const plan = useMemo(() => {
     const shown = overview.rows.filter(
@@ -112,8 +112,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const shared = sharedSpace(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
-  // By default, do not highlight new values in the simplified (`plain`) picture. Beginners never saw the initial writes,
-  // and would be confused.
+  // By default, the `plain` picture does not highlight new values, as beginners never saw the initial writes.
   const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
   const options = {
     ...shared,
@@ -136,8 +135,8 @@ export const ClusterPicture = memo(function ClusterPicture(
     () => layoutCards(plan, favorsLeaders ? withEmphasis(opened) : opened),
     [plan, opened, favorsLeaders],
   );
-  const point = ({ target }: SyntheticEvent): void =>
-    setPointedAt(target instanceof Element && target.closest(IN_ROWS) !== null);
+  const onPointerOver = ({ target }: SyntheticEvent): void =>
+    setHovered(target instanceof Element && target.closest(IN_ROWS) !== null);
   return (
     <>
       {tools && (
@@ -154,8 +153,8 @@ export const ClusterPicture = memo(function ClusterPicture(
           currentTarget.contains(relatedTarget) || keys.leave()
         }
         onPointerDown={keys.leave}
-        onPointerOver={point}
-        onPointerLeave={() => setPointedAt(false)}
+        onPointerOver={onPointerOver}
+        onPointerLeave={() => setHovered(false)}
       >
         <ClusterDrawing
           overview={overview}

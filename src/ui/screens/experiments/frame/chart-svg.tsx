@@ -42,7 +42,7 @@ export function ChartSvg({ drawing, children, ...rest }: ChartSvgProps): ReactNo
 /** While the layout changes, the space can briefly be too narrow for any chart. */
 const WIDTH_MIN = 160;
 
-/** Measures the space for a chart and passes it to `children` in drawing units, which are larger than pixels on a projector. */
+/** Passes the available size to `children` in drawing units, which are larger than pixels on a projector. */
 export function ChartViewport({
   children,
 }: {

@@ -1,5 +1,4 @@
-// Handlers for the Odds screen's buttons: watch the run, watch one with the opposite outcome, open the “What if” view,
-// and share.
+// Handles the Odds screen's buttons: watch the run, watch a run with the opposite outcome, ask “What if,” and share.
 
 import { experimentThreads } from '../../../../browser/page/experiment-threads.ts';
 import { timeWords } from '../../../../experiments/odds/draw-words.ts';

@@ -1,5 +1,4 @@
-// Renders the right side of the Odds screen: an outcome's probability over the course of a run, as a chart or table, with
-// its controls.
+// Renders the right side of the Odds screen: a chart or table of an outcome's probability over time, and its controls.
 
 import { useState, type ReactNode } from 'react';
 import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';
@@ -34,14 +33,14 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
     outcome === null
       ? { title: stage === 'refused' ? t('Choose an outcome') : t('Odds'), about: '' }
       : oddsHeading(outcome);
-  const isScanned = odds !== null || offers.length > 0 || stage !== 'running';
+  const hasSurvey = odds !== null || offers.length > 0 || stage !== 'running';
   const label = t('{title}, over the time of the run. The table has the numbers.', { title });
   return (
     <ChartArea
       title={title}
       about={about}
       status={
-        isScanned && (
+        hasSurvey && (
           <OutcomeChooser
             offers={offers}
             asked={asked}

@@ -1,5 +1,4 @@
-// Renders the Odds screen (“When was it decided?”): the answer on the left, and the outcome's probability over time on
-// the right.
+// The Odds screen (“When was it decided?”): the answer on the left, the outcome's probability over time on the right.
 
 import { useEffect, type ReactNode } from 'react';
 import { oddsAnswerOf, methodWords, oddsVerdictOf } from '../../../../experiments/odds/answer.ts';

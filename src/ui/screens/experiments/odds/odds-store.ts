@@ -1,5 +1,5 @@
-// Runs the measurements for the Odds screen. Results are kept per history entry, so Back from a watched run restores the
-// chart.
+// Runs the measurements for the Odds screen. Results are stored by `visit` (the id of a browser history entry), so
+// going Back from a watched run restores the chart.
 
 import { create } from 'zustand';
 import { Canceled } from '../../../../base/thread-pool.ts';
@@ -54,12 +54,12 @@ function update(visit: string, change: Partial<OddsState>): void {
 }
 
 /** The measurement in progress, with the state to show if it is canceled. */
-let working: { readonly visit: string; readonly fallback: Partial<OddsState> } | null = null;
+let activeJob: { readonly visit: string; readonly fallback: Partial<OddsState> } | null = null;
 
 export function cancelOdds(): void {
-  if (working === null) return;
-  update(working.visit, working.fallback);
-  working = null;
+  if (activeJob === null) return;
+  update(activeJob.visit, activeJob.fallback);
+  activeJob = null;
   experimentThreads().cancel();
 }
 
@@ -71,19 +71,19 @@ function start(
   work: (show: Update) => Promise<void>,
 ): void {
   cancelOdds();
-  const own = { visit, fallback };
-  working = own;
+  const job = { visit, fallback };
+  activeJob = job;
   const show: Update = (change) => {
-    if (working === own) update(visit, change);
+    if (activeJob === job) update(visit, change);
   };
   show({ stage: 'running', done: 0, planned: 0, problem: null });
   experimentThreads().warm();
   work(show).then(
     () => {
-      if (working === own) working = null;
+      if (activeJob === job) activeJob = null;
     },
     (error: unknown) => {
-      if (working !== own) return;
+      if (activeJob !== job) return;
       cancelOdds();
       if (error instanceof Canceled) return;
       update(visit, {
@@ -94,7 +94,7 @@ function start(
   );
 }
 
-function noteInAddress(outcome: string | undefined): void {
+function setOutcomeInUrl(outcome: string | undefined): void {
   const route = routeNow();
   if (route.screen === 'odds') replaceRoute({ ...route, outcome });
 }
@@ -107,7 +107,7 @@ export function measureOdds(
 ): void {
   const { run } = stateOf(visit);
   if (run === null) return;
-  noteInAddress(outcome);
+  setOutcomeInUrl(outcome);
   start(visit, { stage: 'canceled' }, async (show) => {
     show({ odds: earlier });
     const threads = experimentThreads();
@@ -119,7 +119,7 @@ export function measureOdds(
     if (!scanned.ok) return show({ stage: 'refused', offers, problem: scanned.reason });
     const { survey } = scanned;
     const runs = usualRuns(survey);
-    noteInAddress(outcomeName(survey.question.outcome));
+    setOutcomeInUrl(outcomeName(survey.question.outcome));
     show({ offers, odds: { survey, runs, points: [], steps: [] } });
     show({
       stage: 'done',

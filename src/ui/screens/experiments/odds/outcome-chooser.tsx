@@ -24,7 +24,7 @@ interface ChooserProps {
   readonly onChoose: (outcome: string) => void;
 }
 
-type Option = readonly [string, string, string];
+type Option = readonly [value: string, label: string, detail: string];
 
 function optionOf(outcome: RunOutcome, isMissing: boolean): Option {
   const { event, detail } = outcomeWords(outcome);

@@ -1,5 +1,4 @@
-// Holds a student's edits in an experiment's "Change the setup" dialog. The form and the script are two views of one
-// draft.
+// Holds a student's edits in the "Change the setup" dialog. The form and the script are two views of one draft.
 
 import {
   readExperimentText,

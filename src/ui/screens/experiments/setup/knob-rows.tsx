@@ -1,5 +1,4 @@
-// Renders the rows of an experiment's "Change the setup" form that choose which parameters (knobs) vary and which stay
-// fixed.
+// The rows of the "Change the setup" form that choose which parameters (knobs) vary and which stay fixed.
 
 import type { ReactNode } from 'react';
 import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';
@@ -127,10 +126,7 @@ interface KnobSelectProps {
   readonly onChoose: (knob: Knob | null) => void;
 }
 
-/**
- * Groups for the parameter (knob) dropdown, most commonly varied first. A parameter goes in the first group that matches
- * its id.
- */
+/** The dropdown's groups, most commonly varied first. A parameter goes in the first group that matches its id. */
 const GROUPS: readonly (readonly [RegExp, () => string])[] = [
   [/^\$/, () => t('This experiment')],
   [/^(?:stores|clients|pds|replication\.)/, () => t('The size of the cluster')],

@@ -11,21 +11,20 @@ import {
 
 interface ScriptEditorProps {
   readonly text: string;
-  /** The error to show in the editor, if any. */
   readonly wrong: EditorProblem | undefined;
   readonly onChange: (text: string) => void;
   readonly onRun: () => void;
 }
 
 export function ScriptEditor({ text, wrong, onChange, onRun }: ScriptEditorProps): ReactNode {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
-  const firstText = useEffectEvent(() => text);
+  const initialText = useEffectEvent(() => text);
   const changed = useEffectEvent(onChange);
   const run = useEffectEvent(onRun);
   useEffect(() => {
-    if (place.current === null) return undefined;
-    const editor = newYamlEditor(place.current, firstText(), {
+    if (container.current === null) return undefined;
+    const editor = newYamlEditor(container.current, initialText(), {
       label: t('Script'),
       changed: (now) => changed(now),
       play: () => run(),
@@ -36,5 +35,5 @@ export function ScriptEditor({ text, wrong, onChange, onRun }: ScriptEditorProps
   useEffect(() => {
     if (view.current !== null) showProblems(view.current, wrong === undefined ? [] : [wrong]);
   }, [wrong]);
-  return <div ref={place} className="setup-script" />;
+  return <div ref={container} className="setup-script" />;
 }

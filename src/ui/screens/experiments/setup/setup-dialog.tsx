@@ -1,5 +1,4 @@
-// The "Change the setup" and "Show the script" dialog, in which a student derives a custom experiment from the current
-// one.
+// The "Change the setup" and "Show the script" dialog, where a student derives a new experiment from the current one.
 
 import { Tabs } from 'radix-ui';
 import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
@@ -37,9 +36,9 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
     draftIn(tab, unfinishedDrafts.get(experiment.file) ?? draftOf(original, tab)),
   );
   const [resets, setResets] = useState(0);
-  const settled = useDeferredValue(draft);
-  const read = useMemo(() => readDraft(settled), [settled]);
-  const wrong = read.ok ? null : read;
+  const deferred = useDeferredValue(draft);
+  const read = useMemo(() => readDraft(deferred), [deferred]);
+  const failure = read.ok ? null : read;
   const change = (next: SetupDraft): void => {
     unfinishedDrafts.set(experiment.file, next);
     setDraft(next);
@@ -79,13 +78,13 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
             <SetupForm
               original={draft.original}
               setup={draft.setup}
-              wrongField={wrong?.field ?? null}
+              wrongField={failure?.field ?? null}
               onChange={(setup) => change({ ...draft, setup })}
             />
           ) : (
             <ScriptEditor
               text={draft.text}
-              wrong={wrong?.mistake}
+              wrong={failure?.mistake}
               onChange={(text) => change({ tab: 'script', text })}
               onRun={run}
             />

@@ -24,7 +24,7 @@ interface SetupFormProps {
 
 export function SetupForm({ original, setup, wrongField, onChange }: SetupFormProps): ReactNode {
   const knobs = useMemo(() => knobsOf(original), [original]);
-  const all = useMemo(
+  const presets = useMemo(
     (): Starter[] => [
       {
         title: t('As in this experiment'),
@@ -38,12 +38,12 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
   const [chosen, setChosen] = useState(() =>
     Math.max(
       0,
-      all.findIndex(({ steps }) => steps === setup.steps),
+      presets.findIndex(({ steps }) => steps === setup.steps),
     ),
   );
   const change = (fields: Partial<Setup>): void => onChange({ ...setup, ...fields });
-  const start = (position: number): void => {
-    const starter = all[position];
+  const applyPreset = (position: number): void => {
+    const starter = presets[position];
     setChosen(position);
     if (starter === undefined) return;
     const varied = starter.axis ? [starter.axis] : setup.varied;
@@ -67,9 +67,9 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
       <Part title={t('What happens in each run?')} isWrong={wrongField === 'script'}>
         <SelectField
           label={t('Start from')}
-          options={all.map(({ title }, i) => [i, title])}
+          options={presets.map(({ title }, i) => [i, title])}
           value={chosen}
-          onChange={(choice) => start(Number(choice))}
+          onChange={(choice) => applyPreset(Number(choice))}
         />
         <TextField
           label={t('Steps: “do” gives console commands, and “until” waits')}
@@ -83,7 +83,7 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
       </Part>
       <Part title={t('What do you measure?')} isWrong={wrongField === 'measure'}>
         <MeasureFields
-          offered={all[chosen]?.measures ?? []}
+          offered={presets[chosen]?.measures ?? []}
           measure={setup.measure}
           onChange={(measure) => change({ measure })}
         />

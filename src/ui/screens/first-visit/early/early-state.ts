@@ -1,5 +1,4 @@
-// Reads the state of the static placeholder that is shown before the app loads. A script in index.html records it in
-// `data-early`.
+// Reads the state of the static screen shown before the app loads. A script in index.html keeps it in `data-early`.
 
 const { dataset } = document.documentElement;
 

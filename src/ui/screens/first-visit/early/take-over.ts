@@ -9,8 +9,7 @@ import { wallClock } from '../../../clock/wall-clock.ts';
 
 /** Calls `render` once there is something to draw, and then performs any action that the user requested in the meantime. */
 export async function takeOver(live: Live, render: () => void): Promise<void> {
-  // Resolves once the cluster is open and its records have reached the page. Errors are ignored, because the app reports
-  // them itself.
+  // Resolves once the cluster is open and its records have reached the page. The app reports any error itself.
   const opened = live.session.exportRecording().catch(() => undefined);
   await Promise.race([opened, blocked(live)]);
   // Wait for any press to end, because a press that starts on one button and ends on its replacement is not a click.
@@ -23,8 +22,7 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   if (hadFocus) document.querySelector<HTMLElement>('.big-next')?.focus();
   if (!wasPressed) return;
   const killed = opened.then(() => killLeader(live));
-  // Stop waiting if the database is blocked, because the notice that explains the delay can load only after this function
-  // returns.
+  // Stop waiting if the database is blocked, because the notice that explains the delay loads only after this returns.
   await Promise.race([killed, blocked(live)]);
 }
 
