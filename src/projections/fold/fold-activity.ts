@@ -52,10 +52,10 @@ export function putActivity(
 export function mergeableItem<Type extends ActivityItem['type']>(
   { history: activity }: World,
   type: Type,
-  fits: (item: ItemOf<Type>) => boolean = () => true,
+  matches: (item: ItemOf<Type>) => boolean = () => true,
 ): ItemOf<Type> | undefined {
   const found = activity.findLast(
-    (item) => item.type === 'single' || (item.type === type && fits(item as ItemOf<Type>)),
+    (item) => item.type === 'single' || (item.type === type && matches(item as ItemOf<Type>)),
   );
   return found?.type === type ? (found as ItemOf<Type>) : undefined;
 }
@@ -66,7 +66,7 @@ function putSingle(world: World, at: Micros, topic: ActivityTopic, single: Singl
   putActivity(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
 }
 
-/** Adds a command to the activity list. Must be called before the command is applied to the `World`. */
+/** Adds a command to the activity list. Call before updating `world`. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
   // Skip these two commands, because the client's own events already report them.
   if (command.type === 'request' || command.type === 'outside') return;
@@ -125,10 +125,7 @@ function commandTopic(world: World, command: Command): ActivityTopic {
   return command.type === 'pd' && command.request.type === 'delete-store' ? 'retire' : 'command';
 }
 
-/**
- * Adds an election to the activity list, unless it completes a split or a leader transfer. Must be called before the new
- * leader is applied to the `World`.
- */
+/** Adds an election to the activity list, unless it ends a split or a leader transfer. Call before updating `world`. */
 export function noteElection(
   world: World,
   at: Micros,
@@ -154,7 +151,7 @@ export function noteElection(
   );
 }
 
-/** Adds a split to the activity list when the first store applies it. Must be called before the `World` is updated. */
+/** Adds a split to the activity list when the first store applies it. Call before updating `world`. */
 export function noteSplit(
   world: World,
   at: Micros,
@@ -182,10 +179,7 @@ export function noteSplit(
   );
 }
 
-/**
- * Adds a merge or its rollback to the activity list when the first store applies it. Must be called before the `World` is
- * updated.
- */
+/** Adds a merge or its rollback to the activity list when the first store applies it. Call before updating `world`. */
 export function noteMerge(
   world: World,
   at: Micros,
@@ -205,7 +199,7 @@ export function noteMerge(
   );
 }
 
-/** Adds a notable PD event to the activity list. Must be called before the event is applied to the `World`. */
+/** Adds a notable PD event to the activity list. Call before updating `world`. */
 export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent): void {
   if (event.type === 'pd/became-leader' && world.pd.group.last !== null)
     putSingle(world, at, 'pd-leader', { type: 'pd-leader', member });
@@ -243,15 +237,14 @@ function replicasOnEach({ pd, regions }: World): number | null {
   return new Set(counts).size === 1 ? (counts[0] ?? null) : null;
 }
 
-/** Adds a client event to the activity list. Must be called after the `World` is updated, so that the operation is complete. */
+/** Adds a client event to the activity list. Call after updating `world`, so that the operation is complete. */
 export function noteClient(world: World, at: Micros, client: NodeId, event: ClientEvent): void {
   if (event.type === 'client/trap-met')
     putSingle(world, at, 'kill-client', { type: 'client-died', client, step: event.step });
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
-    // Skip requests from generated traffic, even those that end after it stops, because the traffic charts already count
-    // them.
+    // Skip generated traffic, even requests that end after it stops, because the traffic charts already count them.
     const running = world.clients[client]?.load;
     if (running?.load.kind === 'traffic') return;
     const earlier = mergeableItem(world, 'load', (item) => item.client === client);

@@ -116,11 +116,11 @@ function foldAttempt(
     operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
     if (error.type !== 'unreachable' && error.type !== 'timed-out') return;
     const silent = operation.tries?.findLast(({ store }) => store === error.node);
-    if (silent !== undefined) noteTry(operation, silent.call, { failure: { type: error.type } });
+    if (silent !== undefined) updateTry(operation, silent.call, { failure: { type: error.type } });
   }
 }
 
-function noteTry(
+function updateTry(
   operation: Writable<Operation>,
   call: number,
   changes: Partial<CallAttempt>,
@@ -130,9 +130,9 @@ function noteTry(
 }
 
 /** Updates the record of one call, in whichever of the client's open operations made that call. */
-function noteCall(world: World, node: NodeId, call: number, changes: Partial<CallAttempt>): void {
+function updateCall(world: World, node: NodeId, call: number, changes: Partial<CallAttempt>): void {
   const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
-  if (operation !== undefined) noteTry(operation, call, changes);
+  if (operation !== undefined) updateTry(operation, call, changes);
 }
 
 /** Returns a mutable copy of the first open operation that matches. */
@@ -141,9 +141,9 @@ function ownOperation(
   node: NodeId,
   matches: (operation: Operation) => boolean,
 ): Writable<Operation> | undefined {
-  const place = world.clients[node]?.open.findIndex(matches) ?? -1;
-  const client = place < 0 ? undefined : ownClient(world, node);
-  return client && ownEntry(world, own(world, client, 'open'), place);
+  const index = world.clients[node]?.open.findIndex(matches) ?? -1;
+  const client = index < 0 ? undefined : ownClient(world, node);
+  return client && ownEntry(world, own(world, client, 'open'), index);
 }
 
 /** Records that the operation is now running in this transaction. */
@@ -183,10 +183,7 @@ function start(
   markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
 }
 
-/**
- * Checks whether a pessimistic transaction writes a key without holding its lock, either because it never took the lock
- * or because it lost it.
- */
+/** Detects a pessimistic transaction's write to a key whose lock it never took or has lost. */
 export function missingLockOf(
   { transactions }: World,
   { client, request }: Pick<Operation, 'client' | 'request'>,
@@ -206,14 +203,13 @@ function end(
   event: EventOfType<'client/op-ended'>,
 ): void {
   const { op, outcome } = event;
-  const place = client.open.findIndex((each) => each.op === op);
-  const operation = client.open[place];
+  const index = client.open.findIndex((each) => each.op === op);
+  const operation = client.open[index];
   if (operation === undefined) return;
-  own(world, client, 'open').splice(place, 1);
+  own(world, client, 'open').splice(index, 1);
   const ended = own(world, client, 'ended');
   const unseen = unseenBy(world, operation.request);
-  const hiddenCause = hiddenCauseOf(world, operation, outcome);
-  const behind = hiddenCause !== null && { setback: hiddenCause };
+  const setback = hiddenCauseOf(world, operation, outcome);
   const credit = outcome.status === 'ok' && operation.reads && creditFor(world, operation);
   const reading = outcome.status === 'ok' && readDetailsOf(world, operation, outcome.result);
   ended.push({
@@ -224,7 +220,7 @@ function end(
     outcome,
     unseen,
     ...missingLockOf(world, operation),
-    ...behind,
+    ...(setback !== null && { setback }),
     waiting: null,
   });
   if (ended.length > ENDED_KEPT) ended.shift();
@@ -251,15 +247,11 @@ export function foldCall(
   if (message.type === 'kv-response' || message.type === 'txn-response') {
     const { id, result } = message;
     const state = stateIn(world, { store: from, region: message.regionId });
-    noteRead(world, to, id, () =>
+    updateRead(world, to, id, () =>
       result.ok ? { state, hasMetLock: hasLock(result.response) } : { state, error: result.error },
     );
-    return noteCall(
-      world,
-      to,
-      id,
-      result.ok ? { isAnswered: true } : { failure: result.error, state },
-    );
+    const changes = result.ok ? ({ isAnswered: true } as const) : { failure: result.error, state };
+    return updateCall(world, to, id, changes);
   }
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
   const client = ownClient(world, from);
@@ -270,7 +262,7 @@ export function foldCall(
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
   const { id: call, context, request } = message;
-  const tried: CallAttempt = {
+  const attempt: CallAttempt = {
     call,
     store: to,
     region: context.regionId,
@@ -282,7 +274,7 @@ export function foldCall(
     ...(context.read === 'stale' && { isStaleRead: true }),
     ...(request.type === 'batch-get' && request.version !== 'max' && { readTs: request.version }),
   };
-  operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
+  operation.tries = [...(operation.tries ?? []), attempt].slice(-CALLS_KEPT);
 }
 
 /** Records a read's call to a store. A read may call several Regions at once, so each call takes one entry from `routed`. */
@@ -314,7 +306,7 @@ function foldRead(
   });
 }
 
-function noteRead(
+function updateRead(
   world: World,
   node: NodeId,
   call: number,
@@ -332,8 +324,8 @@ function noteRead(
 const hasLock = (response: Parameters<typeof errorsIn>[0]): boolean =>
   errorsIn(response).some(({ kind }) => kind === 'KeyIsLocked');
 
-/** Checks whether all of the operation's calls have been answered, which means that it is about to take its next step. */
-function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
+/** Whether all of the operation's calls have been answered, so that it is about to take its next step. */
+function isAllAnswered(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
   if (tries.length === 0 || waiting !== null || pdCall !== undefined) return false;
   if (!tries.every(({ isAnswered, failure }) => isAnswered === true || failure)) return false;
   return !world.flights.some(
@@ -352,7 +344,7 @@ function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   const asking = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
   const caller =
     asking.find(({ pdCall }) => pdCall?.id === id) ??
-    open.find((each) => hasHeardBack(world, each)) ??
+    open.find((each) => isAllAnswered(world, each)) ??
     asking.findLast(({ pdCall }) => pdCall === undefined) ??
     asking.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
     asking.find(({ pdCall }) => pdCall?.wants !== wants);
@@ -377,22 +369,22 @@ function firstKeyOf(request: StoreRequest): Bytes {
 function foldReadIndex(world: World, from: NodeId, to: NodeId, sent: RaftMessage): void {
   const { msgType: type, entries, index } = sent.message;
   if (type !== 'MsgReadIndex' && type !== 'MsgReadIndexResp') return;
-  const asks = type === 'MsgReadIndex';
+  const isRequest = type === 'MsgReadIndex';
   const round = roundOf(entries[0]?.data ?? '');
   const waiting = Object.values(world.clients)
     .flatMap(({ node, open }) =>
       open.flatMap(({ tries = [] }) => tries.map((each) => ({ node, ...each }))),
     )
-    .filter(({ store, region }) => store === (asks ? from : to) && region === sent.regionId)
+    .filter(({ store, region }) => store === (isRequest ? from : to) && region === sent.regionId)
     .filter(
       ({ isReplicaRead, failure, readIndex }) =>
         isReplicaRead && !failure && readIndex === undefined,
     );
   const read =
     waiting.find((each) => each.round === round) ??
-    waiting.find((each) => asks && each.round === undefined);
+    waiting.find((each) => isRequest && each.round === undefined);
   if (read !== undefined)
-    noteCall(world, read.node, read.call, asks ? { round } : { readIndex: index });
+    updateCall(world, read.node, read.call, isRequest ? { round } : { readIndex: index });
 }
 
 /** Records that a store has served a read. */
@@ -401,11 +393,11 @@ export function foldServed(
   store: NodeId,
   { client, request: call, path, region, readIndex }: EventOfType<'raftstore/read-served'>,
 ): void {
-  noteRead(world, client, call, () => ({ path }));
+  updateRead(world, client, call, () => ({ path }));
   const operation = ownOperation(world, client, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
   operation.served = { store, path };
-  noteTry(operation, call, { readIndex });
+  updateTry(operation, call, { readIndex });
   const { request, scanned = [] } = operation;
   if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
     operation.scanned = [...scanned, region];

@@ -75,9 +75,9 @@ export function splitData(world: World, from: RegionState, parts: readonly Regio
     data.slice(below(startKey), endKey === '' ? data.length : below(endKey));
   const regions = own(world, world, 'regions');
   for (const part of parts) {
-    const parted = { region: part, data: dataOf(part) };
-    if (part.id === from.region.id) regions[part.id] = { ...from, ...parted };
-    else regions[part.id] ??= { ...parted, applied: RAFT_INIT_LOG_INDEX, whole };
+    const fields = { region: part, data: dataOf(part) };
+    if (part.id === from.region.id) regions[part.id] = { ...from, ...fields };
+    else regions[part.id] ??= { ...fields, applied: RAFT_INIT_LOG_INDEX, whole };
   }
 }
 
@@ -88,7 +88,7 @@ function apply(world: World, region: Writable<RegionState>, content: EntryConten
     case 'delete':
       return setData(world, region, content.key, null);
     case 'batch':
-      region.data = merged(region, new Map(content.writes));
+      region.data = withWrites(region, new Map(content.writes));
       return;
     case 'delete-range': {
       const [first, end] = indexRangeOf(region, content);
@@ -105,7 +105,7 @@ function apply(world: World, region: Writable<RegionState>, content: EntryConten
 }
 
 /** Returns the Region's data with `writes` applied. Uses a single pass, because inserting each key would shift the array. */
-function merged(
+function withWrites(
   region: RegionState,
   writes: ReadonlyMap<string, string | null>,
 ): RegionState['data'] {
@@ -113,8 +113,8 @@ function merged(
   const pairs: Writable<RegionState['data']> = [];
   let next = 0;
   for (const key of [...writes.keys()].toSorted()) {
-    const place = keyIndexOf(region, key);
-    while (next < place) pairs.push(data[next++]!);
+    const index = keyIndexOf(region, key);
+    while (next < index) pairs.push(data[next++]!);
     if (data[next]?.[0] === key) next += 1;
     const value = writes.get(key) ?? null;
     if (value !== null) pairs.push([key, value]);
@@ -128,9 +128,9 @@ function setData(
   key: string,
   value: string | null,
 ): void {
-  const place = keyIndexOf(region, key);
-  const known = region.data[place]?.[0] === key ? 1 : 0;
+  const index = keyIndexOf(region, key);
+  const known = region.data[index]?.[0] === key ? 1 : 0;
   const data = own(world, region, 'data');
-  if (value === null) data.splice(place, known);
-  else data.splice(place, known, [key, value]);
+  if (value === null) data.splice(index, known);
+  else data.splice(index, known, [key, value]);
 }

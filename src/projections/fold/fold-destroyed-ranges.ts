@@ -16,7 +16,7 @@ function setDestroyed(world: World, destroyed: readonly DestroyedRows[]): void {
   own(world, world, 'transactions').destroyed = [...destroyed];
 }
 
-const isUndecided = ({ durableAt }: DestroyedRows, at: Micros): boolean =>
+const isUnsynced = ({ durableAt }: DestroyedRows, at: Micros): boolean =>
   durableAt === null || durableAt > at;
 
 export function foldRangeDestroyed(
@@ -42,10 +42,8 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
     if (event.type === 'disk/write-started') return { ...each, write: each.write ?? event.write };
     return each.write === event.write ? { ...each, durableAt: at + delay } : each;
   };
-  setDestroyed(
-    world,
-    destroyed.map(afterEvent).filter((each) => isUndecided(each, at)),
-  );
+  const unsynced = destroyed.map(afterEvent).filter((each) => isUnsynced(each, at));
+  setDestroyed(world, unsynced);
 }
 
 /**
@@ -56,9 +54,7 @@ export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;
   if (destroyed.length === 0) return;
   for (const each of destroyed.toReversed())
-    if (each.store === store && isUndecided(each, at)) restoreRows(world, store, each.rows);
-  setDestroyed(
-    world,
-    destroyed.filter((each) => each.store !== store),
-  );
+    if (each.store === store && isUnsynced(each, at)) restoreRows(world, store, each.rows);
+  const others = destroyed.filter((each) => each.store !== store);
+  setDestroyed(world, others);
 }

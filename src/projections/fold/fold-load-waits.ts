@@ -19,11 +19,11 @@ const SAMPLE_INTERVAL: Micros = 61_803;
 
 function advance(world: World, node: NodeId, call: number, progress: CallProgress): void {
   const open = world.clients[node]?.open ?? [];
-  const place = open.findLastIndex(({ calls }) => calls.at(-1) === call);
-  const found = open[place];
+  const index = open.findLastIndex(({ calls }) => calls.at(-1) === call);
+  const found = open[index];
   if (found === undefined || !isLoadOp(found.op) || !isRaw(found.request)) return;
   const client = ownClient(world, node);
-  const operation = client && ownEntry(world, own(world, client, 'open'), place);
+  const operation = client && ownEntry(world, own(world, client, 'open'), index);
   if (operation !== undefined) operation.progress = progress;
 }
 

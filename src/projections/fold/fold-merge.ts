@@ -12,14 +12,14 @@ import { entryAt } from '../state/log-window.ts';
 import { addMark, type MergeMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 
-const marksOf = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
+const ownMerges = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
 
 /** Updates this source Region's most recent merge, unless it has ended. */
 function updateMerge(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
   const { merges } = world.timeline;
-  const place = merges.findLastIndex((mark) => mark.source.id === source);
-  const mark = merges[place];
-  if (mark?.endedAt === null) marksOf(world)[place] = { ...mark, ...how(mark) };
+  const index = merges.findLastIndex((mark) => mark.source.id === source);
+  const mark = merges[index];
+  if (mark?.endedAt === null) ownMerges(world)[index] = { ...mark, ...how(mark) };
 }
 
 function begin(
@@ -27,7 +27,7 @@ function begin(
   at: Micros,
   known: Pick<MergeMark, 'source' | 'target'> & Partial<MergeMark>,
 ) {
-  addMark(marksOf(world), {
+  addMark(ownMerges(world), {
     at,
     reason: null,
     moves: [],
@@ -58,10 +58,10 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
     // PD may order the same merge again. End the earlier attempt, unless it has already frozen the source Region.
     updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
     if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
-    const lacking = (a: Region, b: Region) =>
+    const peersOnlyIn = (a: Region, b: Region) =>
       a.peers.filter(({ storeId }) => b.peers.every((peer) => peer.storeId !== storeId));
-    const successors = lacking(target, source);
-    const moves = lacking(source, target).flatMap(({ storeId }, i) => {
+    const successors = peersOnlyIn(target, source);
+    const moves = peersOnlyIn(source, target).flatMap(({ storeId }, i) => {
       const successor = successors[i];
       return successor === undefined
         ? []
@@ -100,7 +100,7 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
     case 'raftstore/region-merged':
       if (hasNewerVersion(world, event.to))
         updateMerge(world, event.source.id, () => ({ index: event.index }));
-      return takeOver(world, at, event.to);
+      return absorb(world, at, event.to);
     // Resync from the restarted peer's state, because a store that lost power may have persisted a merge step without
     // reporting it.
     case 'raftstore/peer-started': {
@@ -109,7 +109,7 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
       if (target !== undefined && hasNewerVersion(world, region)) freeze(world, at, region, target);
       else if (hasNewerVersion(world, region))
         updateMerge(world, region.id, ({ frozenAt }) => (frozenAt === null ? {} : { endedAt: at }));
-      return takeOver(world, at, region);
+      return absorb(world, at, region);
     }
     case 'raftstore/peer-destroyed':
       return leave(world, at, store, event.region);
@@ -135,7 +135,7 @@ function freeze(world: World, at: Micros, source: Region, target: Region): void 
 }
 
 /** Removes the older Regions that `region` now covers, and moves their data into `region`. */
-function takeOver(world: World, at: Micros, region: Region): void {
+function absorb(world: World, at: Micros, region: Region): void {
   const known = world.regions[region.id];
   if (known === undefined || !hasNewerVersion(world, region) || covers(known.region, region))
     return;
@@ -157,10 +157,10 @@ function takeOver(world: World, at: Micros, region: Region): void {
 /** Ends the merge if this store held the last replica of the source Region. */
 function leave(world: World, at: Micros, store: NodeId, region: RegionId): void {
   if (world.regions[region] !== undefined) return;
-  const isLeft = Object.entries(world.replicas).some(
+  const remains = Object.entries(world.replicas).some(
     ([other, replicas]) => other !== store && replicas[region]?.initialized === true,
   );
-  if (!isLeft) updateMerge(world, region, () => ({ endedAt: at }));
+  if (!remains) updateMerge(world, region, () => ({ endedAt: at }));
 }
 
 /** Checks whether a Region has been merged into another. A store that missed the merge may still start a replica of it. */

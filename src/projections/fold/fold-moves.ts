@@ -23,10 +23,7 @@ function markMove(world: World, id: RegionId, move: Move): void {
 const initiatorOf = ({ plan }: OperatorState): MoveMark['by'] =>
   plan.reason.type === 'asked' ? 'user' : 'pd';
 
-/**
- * Records a leader change as a move if PD or the user ordered it. Must be called before the new term is added to the
- * timeline.
- */
+/** Records a leader change as a move if PD or the user ordered it. Call before adding the new term to the timeline. */
 export function markLeaderMove(world: World, at: Micros, region: RegionId, to: NodeId): void {
   const last = world.timeline.terms[region]?.findLast(({ leader }) => leader !== null);
   if (!last?.leader || last.leader === to) return;
@@ -34,7 +31,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   const operator = operatorOn(world.pd, region);
   if (operator !== null && transfersTo(operator, to))
     return markMove(world, region, { ...move, by: initiatorOf(operator) });
-  const isAsked = world.deeds.list.some(
+  const isByUser = world.deeds.list.some(
     ({ at: givenAt, command }) =>
       command.type === 'admin' &&
       command.region === region &&
@@ -42,7 +39,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
       storeNode(command.request.to) === to &&
       givenAt >= (last.leaderFrom ?? 0),
   );
-  if (isAsked) markMove(world, region, { ...move, by: 'user' });
+  if (isByUser) markMove(world, region, { ...move, by: 'user' });
 }
 
 /** Records a replica move if the operator has just removed the old peer, which is when the load leaves the old store. */
@@ -50,8 +47,8 @@ export function markReplicaMove(world: World, at: Micros, operator: OperatorStat
   const { steps, regionId } = operator.plan;
   const step = steps[operator.step - 1];
   if (step?.type !== 'RemovePeer') return;
-  const place = steps.filter(({ type }) => type === 'RemovePeer').indexOf(step);
-  const added = steps.filter((each) => each.type === 'AddLearner')[place];
+  const index = steps.filter(({ type }) => type === 'RemovePeer').indexOf(step);
+  const added = steps.filter((each) => each.type === 'AddLearner')[index];
   if (added === undefined) return;
   const from = storeNode(step.fromStore);
   const to = storeNode(added.toStore);

@@ -39,13 +39,8 @@ export function foldRangeGone(
 ): void {
   const all = world.transactions.versions[node] ?? [];
   for (const { key, lock } of all.filter((row) => isInRange(row.key, range))) {
-    if (lock !== null)
-      foldUnlocked(
-        world,
-        at,
-        { key, startTs: lock.startTs },
-        { store: node, region: range.region },
-      );
+    const where = { store: node, region: range.region };
+    if (lock !== null) foldUnlocked(world, at, { key, startTs: lock.startTs }, where);
     applyRow(world, node, range.region ?? 0, noVersions(key));
   }
 }
@@ -87,14 +82,10 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       noteCollected(versions, (write) => write.commitTs === event.commitTs);
       versions.writes = versions.writes.filter(({ commitTs }) => commitTs !== event.commitTs);
       return;
-    case 'mvcc/value-written':
-      putRow(
-        versions,
-        'values',
-        { startTs: event.startTs, value: event.value },
-        (each) => each.startTs,
-      );
-      return;
+    case 'mvcc/value-written': {
+      const row = { startTs: event.startTs, value: event.value };
+      return putRow(versions, 'values', row, (each) => each.startTs);
+    }
     case 'mvcc/value-removed':
       noteCollected(versions, (write) => write.startTs === event.startTs);
       versions.values = versions.values.filter(({ startTs }) => startTs !== event.startTs);
@@ -165,8 +156,8 @@ function putRow<Name extends 'writes' | 'values'>(
 ): void {
   const rows = versions[name] as KeyVersions[Name][number][];
   const others = rows.filter((each) => tsOf(each) !== tsOf(row));
-  const place = others.findIndex((each) => Number(tsOf(each)) < Number(tsOf(row)));
-  others.splice(place < 0 ? others.length : place, 0, row);
+  const index = others.findIndex((each) => Number(tsOf(each)) < Number(tsOf(row)));
+  others.splice(index < 0 ? others.length : index, 0, row);
   if (others.length > VERSIONS_KEPT) {
     others.length = VERSIONS_KEPT;
     if (name === 'writes') versions.dropped += 1;
@@ -202,8 +193,8 @@ export function foldRemoved(
 ): void {
   const { [region]: replica, ...rest } = world.replicas[node] ?? {};
   const others = Object.values(rest);
-  for (const row of world.transactions.versions[node]?.filter((each) => each.region === region) ??
-    []) {
+  const rows = world.transactions.versions[node] ?? [];
+  for (const row of rows.filter((each) => each.region === region)) {
     // Keep the row if another replica on this store now covers it. A store that lost power may have persisted a split
     // without reporting it.
     const bound = encodeKey(row.key);

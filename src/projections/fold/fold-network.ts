@@ -52,8 +52,8 @@ export function foldNetwork(world: World, at: Micros, _by: NodeId, event: Networ
       return markStores(world, at);
     }
     case 'network/link-set': {
-      const { type: _, ...qualities } = event;
-      const link = Object.assign(linkOf(world, event.from, event.to), qualities);
+      const { type: _, ...settings } = event;
+      const link = Object.assign(linkOf(world, event.from, event.to), settings);
       link.hasOwnTiming = !sameTiming(link, newLink(world, link.from, link.to));
       retime(world, link);
     }
@@ -109,12 +109,12 @@ export function foldSend(world: World, at: Micros, id: RecordId, event: SentEven
     lostAt,
     moved: null,
     heldAt: null,
-    doomed: doomAtStart(world, at, link, event),
+    doomed: initialDoom(world, at, link, event),
     message,
   });
 }
 
-function doomAtStart(
+function initialDoom(
   world: World,
   at: Micros,
   link: LinkState,
@@ -125,7 +125,7 @@ function doomAtStart(
 }
 
 /** The maximum number of copies of a duplicated message that are tracked separately. */
-const COPIES_MAX = 4;
+const MAX_COPIES = 4;
 
 const copyId = (sent: RecordId, n: number): string => `${idText(sent)}/${n}`;
 
@@ -133,17 +133,13 @@ function duplicate(world: World, at: Micros, event: DuplicatedEvent): void {
   const [original] = copiesOf(world, event.sent);
   if (original === undefined) return;
   let n = 2;
-  while (n < COPIES_MAX && flightById(world, copyId(event.sent, n)) !== undefined) n += 1;
-  const id = copyId(event.sent, n);
-  const { arrivesAt } = event;
-  const leg = { at, done: doneAt(original, at) };
-  const originalId = idText(event.sent);
+  while (n < MAX_COPIES && flightById(world, copyId(event.sent, n)) !== undefined) n += 1;
   putFlight(world, {
     ...original,
-    id,
-    leg,
-    twinOf: originalId,
-    arrivesAt,
+    id: copyId(event.sent, n),
+    leg: { at, done: doneAt(original, at) },
+    twinOf: idText(event.sent),
+    arrivesAt: event.arrivesAt,
     lostAt: null,
     heldAt: null,
   });
@@ -173,8 +169,7 @@ function nextToMove(world: World, at: Micros, sent: RecordId): Flight | undefine
 }
 
 function hold(world: World, at: Micros, sent: RecordId): void {
-  const copies = copiesOf(world, sent);
-  const flight = copies.find((each) => each.heldAt === null);
+  const flight = copiesOf(world, sent).find((each) => each.heldAt === null);
   if (flight === undefined) return;
   const leg = { at, done: doneAt(flight, at) };
   putFlight(world, { ...flight, leg, heldAt: at, arrivesAt: null });
@@ -242,8 +237,7 @@ export function receive(world: World, at: Micros, flight: Flight): void {
   // Ignore messages to a restarted replica that its store has not started yet. Such a replica has no timer.
   if (replica.timer === null && (world.nodes[flight.to]?.incarnation ?? 1) > 1) return;
   replica.heardAt = at;
-  // A follower learns who the leader is from an append or heartbeat. The engine emits no event for that, so infer it
-  // here.
+  // A follower learns its leader from an append or heartbeat. The engine emits no event for that, so infer it here.
   if (term === replica.term && replica.role === 'follower') {
     replica.leaderId = from;
     replica.leader = flight.from;

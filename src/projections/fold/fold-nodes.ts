@@ -35,7 +35,6 @@ export function foldStarted(world: Writable<World>, at: Micros, event: Started):
   linkNodes(world);
 }
 
-/** The state of a newly started client. */
 const newClient = () => ({ cache: {}, askedPdAt: null, open: [], load: null, trap: null });
 
 /** Adds a node to the world. `linkNodes` adds its links. */
@@ -150,17 +149,13 @@ function powerOff(world: World, node: Writable<NodeState>, status: NodeStatus, a
   }
   const client = ownClient(world, node.id);
   if (client === undefined) return;
-  const ended = client.open.map((operation) => {
-    return { ...operation, abandoned: true, endedAt: at, waiting: null };
-  });
+  const abandonment = { abandoned: true, endedAt: at, waiting: null };
+  const ended = client.open.map((operation) => ({ ...operation, ...abandonment }));
   Object.assign(client, { ...newClient(), ended: [...client.ended, ...ended] });
   for (const { op } of ended) endWrite(world, op, { endedAt: at, outcome: 'abandoned' });
 }
 
-/**
- * Resets a replica when its store boots. It becomes a follower with no known leader, and its term and vote revert to
- * the values on disk.
- */
+/** Makes a replica a follower with no known leader when its store boots, and reverts its term and vote to those on disk. */
 function resetOnBoot(replica: Writable<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;

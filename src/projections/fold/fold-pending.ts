@@ -36,10 +36,7 @@ function update(
   world.changes += 1;
 }
 
-/**
- * Records a client's outgoing call. Must run before `foldCall`, which removes the routing entry that links the call to
- * its operation.
- */
+/** Records a client's outgoing call. Must run before `foldCall` removes the routing entry that names its operation. */
 export function foldPendingCall(
   world: World,
   at: Micros,
@@ -57,8 +54,8 @@ export function foldPendingCall(
     update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });
   };
   if (message.type === 'pd-request') {
-    const asker = active?.at === at ? active : backoffs.find(({ until }) => until === at);
-    if (message.call.type === 'get-region' && asker !== undefined) add(asker.op, null);
+    const caller = active?.at === at ? active : backoffs.find(({ until }) => until === at);
+    if (message.call.type === 'get-region' && caller !== undefined) add(caller.op, null);
     return;
   }
   const [op] = routedAt(client, at);

@@ -49,7 +49,7 @@ export function foldProgram(
     const program = Object.assign(ownProgram(world), { client: node, newest });
     own(world, program, 'open').push(newest);
     begin(world, at, node, newest);
-    for (const step of eventsOnSend(world, newest)) report(world, at, node, step);
+    for (const each of eventsOnSend(world, newest)) report(world, at, node, each);
     return;
   }
   const place = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
@@ -59,7 +59,7 @@ export function foldProgram(
   if (sent === undefined) return;
   const ended = endedBy(sent, event, at);
   if (program.newest.op === ended.op) program.newest = ended;
-  for (const step of eventsOnAnswer(world, ended)) report(world, at, node, step);
+  for (const each of eventsOnAnswer(world, ended)) report(world, at, node, each);
   logRead(world, node, ended);
 }
 
@@ -150,35 +150,31 @@ function eventsOnAnswer(world: World, exchange: ProgramRpc): ClientEvent[] {
   const startTs = requestStartTs(message);
   const answer = txnAnswerIn(exchange);
   if (startTs === null || answer === null) return [];
-  const steps = keyErrorsIn(exchange).flatMap((error): ClientEvent[] => {
+  const events = keyErrorsIn(exchange).flatMap((error): ClientEvent[] => {
     if (error.kind !== 'KeyIsLocked') return [];
     const { key, primary, lockVersion } = error;
     return [{ type: 'client/lock-met', op, startTs, key, primary, lockTs: Number(lockVersion) }];
   });
-  // Return early for reads. A read-only transaction is never listed, so looking it up would scan the whole list for
-  // nothing.
-  if (message.type === 'txn-request' && isReadOnly(message.request)) return steps;
+  // Return early for reads. A read-only transaction is never listed, so a lookup would scan the whole list in vain.
+  if (message.type === 'txn-request' && isReadOnly(message.request)) return events;
   const txn = txnOf(world, startTs);
-  if (txn === null) return steps;
+  if (txn === null) return events;
   const met = txn.met.at(-1);
   if (answer.type === 'check-txn-status' && met !== undefined) {
     const status = answer.minCommitTsPushed ? 'pushed' : SETTLED[answer.status];
     const commitTs = status === 'committed' ? Number(answer.commitTs) : null;
     const lock = { op: met.op, key: met.key, lockTs: startTs };
-    steps.push({ type: 'client/lock-settled', ...lock, startTs: 0, status, commitTs });
+    events.push({ type: 'client/lock-settled', ...lock, startTs: 0, status, commitTs });
   }
   const end = isDecided(txn) ? null : endOf(exchange);
   if (end !== null && end.status !== txn.phase)
-    steps.push({ type: 'client/txn-ended', op, name: txn.name, startTs, path: null, ...end });
-  return steps;
+    events.push({ type: 'client/txn-ended', op, name: txn.name, startTs, path: null, ...end });
+  return events;
 }
 
 type End = Pick<EventOfType<'client/txn-ended'>, 'status' | 'commitTs'>;
 
-/**
- * Returns how an RPC ended its transaction, or null if it did not. If the program has died, another client's
- * CheckTxnStatus can end the transaction.
- */
+/** How an RPC ended its transaction, or null. If the program has died, another client's CheckTxnStatus can end it. */
 function endOf(exchange: ProgramRpc): End | null {
   const answer = txnAnswerIn(exchange);
   const committed = (ts: number | 'max'): End => ({ status: 'committed', commitTs: Number(ts) });

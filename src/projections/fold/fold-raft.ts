@@ -1,5 +1,4 @@
-// Applies Raft events to each replica's state: its role, votes, election timer, log and disk, and a leader's progress for
-// each peer.
+// Applies Raft events to each replica: its role, votes, election timer, log and disk, and its peers' progress.
 
 import { mapped } from '../../base/lists.ts';
 import { ensureSorted } from '../../base/sorted.ts';
@@ -117,10 +116,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
   updateTermSpan(world, { region: region.id, term, at });
 }
 
-/**
- * Returns the in-memory Raft state to keep when a peer starts from its first snapshot. The peer reports its on-disk
- * state, which may be older.
- */
+/** The in-memory Raft state to keep when a peer starts from its first snapshot, as its state on disk may be older. */
 function inMemory(old: Replica, { region, lastIndex, commit }: PeerStarted): Partial<Replica> {
   const { role, term, vote, leaderId, timer, heardAt } = old;
   return {
@@ -197,17 +193,16 @@ const EMPTY = { type: 'empty' } as const;
 
 function foldLog(world: World, replica: Writable<Replica>, at: Micros, event: RaftEvent): void {
   switch (event.type) {
-    case 'raft/appended':
-      return appendEntries(
-        world,
-        own(world, replica, 'log'),
-        mapped(event.entries, ({ index, term, digest }) => ({
-          index,
-          term,
-          digest,
-          content: EMPTY,
-        })),
-      );
+    case 'raft/appended': {
+      const log = own(world, replica, 'log');
+      const entries = mapped(event.entries, ({ index, term, digest }) => ({
+        index,
+        term,
+        digest,
+        content: EMPTY,
+      }));
+      return appendEntries(world, log, entries);
+    }
     // Treat a snapshot as a truncation, because it replaces the whole log, even entries beyond its own index.
     case 'raft/snapshot-restored':
     case 'raft/truncated': {
@@ -287,10 +282,8 @@ function campaign(
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
   const voters = votersIn(replica.members);
-  return ensureSorted(
-    known.filter(({ id }) => voters.includes(id)),
-    (a, b) => a.storeId - b.storeId,
-  );
+  const peers = known.filter(({ id }) => voters.includes(id));
+  return ensureSorted(peers, (a, b) => a.storeId - b.storeId);
 }
 
 function countVote(

@@ -22,7 +22,7 @@ const READS: readonly ClientRequest['type'][] = [
 export const isFollowed = ({ op, request }: Operation): boolean =>
   READS.includes(request.type) && !isLoadOp(op);
 
-const asksFor = (keys: readonly Bytes[], call: ReadCall): boolean =>
+const readsAny = (keys: readonly Bytes[], call: ReadCall): boolean =>
   call.keys.some((key) => keys.includes(key));
 
 /** Appends a call. For each store and set of keys, only the first and last calls are kept, so retries do not grow the list. */
@@ -35,10 +35,7 @@ export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[]
 
 type ServedBy = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
 
-/**
- * Works out which stores served a successful read. A read retries until it has every key, so the last call for each key
- * is the one used.
- */
+/** Finds which stores served a successful read. A read retries until it has every key, so each key's last call counts. */
 export function creditFor(world: World, operation: Operation): ServedBy {
   const { reads = [] } = operation;
   const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
@@ -66,11 +63,11 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFal
   if (!read || !('store' in read)) return null;
 
   const calls = reads.filter(
-    (each) => each.region === region && asksFor(used.keys, each) && !isOutdated(each),
+    (each) => each.region === region && readsAny(used.keys, each) && !isOutdated(each),
   );
   const asked = read.store === null ? (calls[0] ?? used).store : storeNode(read.store);
   if (asked === store && (path === read.type || read.type === 'replica')) return null;
-  const there = calls.find((each) => each.store === asked);
+  const askedCall = calls.find((each) => each.store === asked);
   const because = (why: ReadFallback['why']): ReadFallback => ({
     store,
     region,
@@ -78,15 +75,14 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFal
     why,
     ...(path === read.type && { isSamePath: true }),
   });
-  // If the requested store did serve a stale read, it must be a leader that used its lease because its safe-ts was too
-  // old.
-  if (there === used) return used.isStale ? because('not-ready') : null;
-  if (there?.error?.type === 'DataIsNotReady') return because('not-ready');
-  if (there?.hasMetLock) return because('locked');
-  const state = there?.state ?? (world.replicas[asked]?.[region] ? null : 'absent');
+  // If the requested store did serve a stale read, it is a leader that used its lease because its safe-ts was too old.
+  if (askedCall === used) return used.isStale ? because('not-ready') : null;
+  if (askedCall?.error?.type === 'DataIsNotReady') return because('not-ready');
+  if (askedCall?.hasMetLock) return because('locked');
+  const state = askedCall?.state ?? (world.replicas[asked]?.[region] ? null : 'absent');
   if (state === 'starting' || state === 'empty') return because(state);
   if (state === 'absent') return because('no-replica');
   const known = world.clients[operation.client]?.cache[region]?.region.peers;
-  const isUnknown = !there && known?.every(({ storeId }) => storeNode(storeId) !== asked);
+  const isUnknown = !askedCall && known?.every(({ storeId }) => storeNode(storeId) !== asked);
   return because(isUnknown ? 'uncached' : 'unavailable');
 }

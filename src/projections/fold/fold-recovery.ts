@@ -1,5 +1,4 @@
-// Applies an unsafe recovery to the `World`. Forcing a leader or recreating a Region reverts its keys to the surviving
-// data.
+// Applies an unsafe recovery to the `World`. Forcing a leader or recreating a Region reverts its keys to what survived.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -130,16 +129,15 @@ function revertToSurvivor(
 ): void {
   const known = world.regions[region.id];
   const survivor = survivorIn(event);
-  // A merge source's entries are not lost, whatever their version, because the surviving replica's CommitMerge carries
-  // them.
+  // A merge source's entries are never lost, whatever their version, because the survivor's CommitMerge carries them.
   const isCarried = ({ region: of }: AppliedEntry): boolean =>
     event.type === 'raftstore/leader-forced' &&
     of.id !== region.id &&
     sources.some((each) => regionsOverlap(each, of) && of.epoch.version <= each.epoch.version);
   const isLost = (entry: AppliedEntry) => lacksWithin(region, survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
-  const isComplete = !Object.values(world.recovery.dropped).some((place) =>
-    lacksWithin(region, survivor, place),
+  const isComplete = !Object.values(world.recovery.dropped).some((entry) =>
+    lacksWithin(region, survivor, entry),
   );
   // Match by ID as well as by range. After a lost merge and split, the Region with this ID may not overlap the survivor.
   const parts = Object.values(world.regions).filter(
@@ -188,10 +186,8 @@ function revertToSurvivor(
       covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
     return isDone ? [] : [{ ...entry, before }];
   });
-  if (lost.length > 0)
-    recovery.losses = [...recovery.losses, { at: world.at, keys: region, entries: lost }].slice(
-      -LOSSES_KEPT,
-    );
+  const loss = { at: world.at, keys: region, entries: lost };
+  if (lost.length > 0) recovery.losses = [...recovery.losses, loss].slice(-LOSSES_KEPT);
   const { run } = recovery;
   if (run !== null) recovery.run = { ...run, lost: [...run.lost, ...except(lost, run.lost)] };
 }

@@ -1,5 +1,4 @@
-// Tracks a replica's lifecycle in the `World`: creation, log compaction, snapshots, membership changes, splits, leases
-// and removal.
+// Tracks a replica's life: creation, log compaction, snapshots, membership changes, splits, leases and removal.
 
 import { isSplitByLoad } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -80,7 +79,6 @@ export function forgetReplicas(world: World, store: NodeId, known: readonly Regi
     if (!known.includes(region)) destroyReplica(world, store, region);
 }
 
-/** Applies an event to an existing replica. */
 export function foldReplica(
   world: World,
   at: Micros,

@@ -1,5 +1,4 @@
-// Tracks the sample keys that Loom puts in a new cluster, by following the commands that write them and convert them from
-// raw to transactional keys.
+// Tracks the sample keys that Loom puts in a new cluster, and their conversion from raw to transactional keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
@@ -22,10 +21,7 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
     samples.converted = withKeys(samples.converted, [request.key]);
 }
 
-/**
- * Marks sample keys as converted only once their raw copies are deleted, so that a conversion interrupted by a page
- * reload can be finished later.
- */
+/** Marks sample keys as converted once their raw copies are deleted, so a conversion cut short by a reload can resume. */
 export function foldConverted(world: World, client: NodeId): void {
   const request = world.clients[client]?.ended.at(-1)?.request;
   if (request?.type !== 'batch-delete') return;
@@ -35,10 +31,7 @@ export function foldConverted(world: World, client: NodeId): void {
   samples.converted = withKeys(samples.converted, keys);
 }
 
-/**
- * Stops treating a key as converted after a raw write to it, so that the cluster diagram shows both the raw and the
- * transactional copy.
- */
+/** Unmarks a converted key after a raw write, so that the cluster picture shows both its raw and transactional copies. */
 export function foldRawDuplicates(world: World, request: ClientRequest): void {
   const { converted } = world.samples;
   if (converted.length === 0) return;

@@ -70,8 +70,7 @@ export function foldGenerated(
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
   const { at, snapshots, regions, replicas } = world;
-  // If there are too many snapshots, drop one from the middle, because a hung store resumes with one of the oldest or
-  // newest.
+  // If there are too many snapshots, drop one from the middle, because a hung store resumes with an old or a new one.
   const earlier = snapshots.filter((each) => each.to === to);
   const evicted = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(
@@ -130,8 +129,7 @@ export function foldRestarted(
   for (let i = changes.length - 1; i >= 0; i--) {
     const change = changes[i]!;
     if (change.peer === peer && change.index <= applied) return;
-    // Also revert changes that newer Regions made to these keys, because a disk that fakes its syncs can lose a split or
-    // a merge.
+    // Also revert newer Regions' changes to these keys, because a disk that fakes its syncs can lose a split or a merge.
     const isLater =
       change.region.epoch.version > region.epoch.version &&
       regionHolds(region, boundOfRow(change.before));

@@ -24,7 +24,7 @@ import { statusInCluster } from '../topics/cluster/store-status.ts';
 type SplitEvent = EventOfType<'raftstore/region-split'>;
 type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 
-const marksOf = <Name extends Marks>(world: World, name: Name): Writable<Timeline[Name]> =>
+const ownMarks = <Name extends Marks>(world: World, name: Name): Writable<Timeline[Name]> =>
   own(world, own(world, world, 'timeline'), name);
 
 /** Applies `change` to a term's span, creating the span if no replica has reached that term before. */
@@ -34,15 +34,15 @@ export function updateTermSpan(
   change: (span: TermSpan) => TermSpan = (span) => span,
 ): void {
   const spans = world.timeline.terms[region] ?? [];
-  const place = spans.findLastIndex((span) => span.term <= term);
-  const known = spans[place];
+  const index = spans.findLastIndex((span) => span.term <= term);
+  const known = spans[index];
   const put = (changed: readonly TermSpan[]): void => {
     own(world, own(world, world, 'timeline'), 'terms')[region] = changed;
   };
   if (known?.term === term) {
     const changed = change(known);
-    if (changed !== known) put(spans.with(place, changed));
-  } else if (place === spans.length - 1) {
+    if (changed !== known) put(spans.with(index, changed));
+  } else if (index === spans.length - 1) {
     const longer = [...spans];
     addMark(longer, change({ term, from: at, leader: null, leaderFrom: null, leaderTo: null }));
     put(longer);
@@ -56,9 +56,8 @@ export function beginLeadership(
   inherited: number,
 ): void {
   const { region, term, store } = replica;
-  updateTermSpan(world, { region, term, at }, (span) => {
-    return { ...span, leader: store, leaderFrom: at, leaderTo: null, inherited };
-  });
+  const leadership = { leader: store, leaderFrom: at, leaderTo: null, inherited };
+  updateTermSpan(world, { region, term, at }, (span) => ({ ...span, ...leadership }));
 }
 
 export function endLeadership(world: World, replica: Replica, at: Micros): void {
@@ -72,20 +71,20 @@ export function markCampaign(world: World, replica: Replica, at: Micros): void {
   const { campaign, region, store } = replica;
   if (campaign === null) return;
   const { kind, term } = campaign;
-  addMark(marksOf(world, 'campaigns'), { at, region, store, kind, term, won: null });
+  addMark(ownMarks(world, 'campaigns'), { at, region, store, kind, term, won: null });
 }
 
 /** Marks the replica's open campaign as won or lost. */
 export function endCampaign(world: World, replica: Replica, won: boolean): void {
   const { region, store } = replica;
   const { campaigns } = world.timeline;
-  const place = campaigns.findLastIndex((each) => each.region === region && each.store === store);
-  const mark = campaigns[place];
-  if (mark?.won === null) marksOf(world, 'campaigns')[place] = { ...mark, won };
+  const index = campaigns.findLastIndex((each) => each.region === region && each.store === store);
+  const mark = campaigns[index];
+  if (mark?.won === null) ownMarks(world, 'campaigns')[index] = { ...mark, won };
 }
 
 export function markWrite(world: World, write: WriteMark): void {
-  addMark(marksOf(world, 'writes'), write);
+  addMark(ownMarks(world, 'writes'), write);
 }
 
 /** Records the outcome of an operation's write. */
@@ -95,15 +94,15 @@ export function endWrite(
   end: Pick<WriteMark, 'endedAt' | 'outcome'>,
 ): void {
   const { writes } = world.timeline;
-  const place = writes.findLastIndex((write) => write.op === op);
-  const mark = writes[place];
-  if (mark !== undefined) marksOf(world, 'writes')[place] = { ...mark, ...end };
+  const index = writes.findLastIndex((write) => write.op === op);
+  const mark = writes[index];
+  if (mark !== undefined) ownMarks(world, 'writes')[index] = { ...mark, ...end };
 }
 
 export function markFault(world: World, at: Micros, command: Command, mark?: Mark): void {
   if (command.type === 'request' || command.type === 'continue-commit' || isSetup({ mark })) return;
   const continues = mark?.continues && world.timeline.faults.at(-1)?.at === at;
-  addMark(marksOf(world, 'faults'), {
+  addMark(ownMarks(world, 'faults'), {
     at,
     command,
     ...(continues && { continues }),
@@ -111,10 +110,7 @@ export function markFault(world: World, at: Micros, command: Command, mark?: Mar
   });
 }
 
-/**
- * Records each store's state on the timeline after a node or link changes. Several changes at the same instant leave one
- * mark.
- */
+/** Records each store's state after a node or link changes. Several changes at the same instant leave one mark. */
 export function markStores(world: World, at: Micros): void {
   const stores = storesOf(world);
   const isolated = stores.filter((store) => statusInCluster(world, store).kind === 'cut-off');
@@ -147,15 +143,7 @@ export function markSplit(world: World, at: Micros, event: SplitEvent, byLoad: b
     const key = mapped(part).from;
     if (left === undefined || key === null) continue;
     const parts = [left, part] as const;
-    addMark(marksOf(world, 'splits'), {
-      at,
-      region,
-      made: left.id,
-      key,
-      index,
-      before,
-      parts,
-      ...(byLoad && { byLoad }),
-    });
+    const mark = { at, region, made: left.id, key, index, before, parts };
+    addMark(ownMarks(world, 'splits'), { ...mark, ...(byLoad && { byLoad }) });
   }
 }

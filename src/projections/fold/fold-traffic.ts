@@ -160,10 +160,7 @@ export function countRetry(world: World, { op, error }: EventOfType<'client/back
   if (isLoadOp(op) && error.type === 'timed-out') ownCounts(world).timedOut += 1;
 }
 
-/**
- * Records the latency or the failure of a raw operation that a workload generator sent. Call it after `foldClient`,
- * which moves the operation to the client's `ended` list.
- */
+/** Records the latency or failure of a workload's raw operation. Call after `foldClient` has moved it to `ended`. */
 export function countOperation(
   world: World,
   at: Micros,
@@ -180,7 +177,7 @@ export function countOperation(
   }
   const times = own(world, counts, 'times');
   const time = at - ended.startedAt;
-  const place = countWhile(times, (each) => each < time);
-  if (place === times.length) counts.slowest = op;
-  times.splice(place, 0, time);
+  const index = countWhile(times, (each) => each < time);
+  if (index === times.length) counts.slowest = op;
+  times.splice(index, 0, time);
 }

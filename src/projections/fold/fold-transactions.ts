@@ -39,8 +39,8 @@ function ownNewest(
   world: World,
   matches: (txn: TrackedTxn) => boolean,
 ): Writable<TrackedTxn> | undefined {
-  const place = world.transactions.list.findLastIndex(matches);
-  return place < 0 ? undefined : ownEntry(world, ownList(world), place);
+  const index = world.transactions.list.findLastIndex(matches);
+  return index < 0 ? undefined : ownEntry(world, ownList(world), index);
 }
 
 /** Applies a client's transaction events. */
@@ -48,7 +48,7 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
   if (event.type === 'client/op-started' || event.type === 'client/op-ended')
     startNextStatement(world, node, event.request);
   if (event.type === 'client/op-ended') {
-    grant(world, node, event);
+    noteGranted(world, node, event);
     return foldAnswered(world, at, node, event.request);
   }
   if (!('startTs' in event)) return;
@@ -68,13 +68,13 @@ const isStatement = (request: ClientRequest): boolean =>
 /** Links a transaction to its next statement. A client runs statements in order, so the oldest open one is the current one. */
 function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
-  const place = world.transactions.list.findLastIndex((each) => each.client === client);
-  const txn = world.transactions.list[place];
+  const index = world.transactions.list.findLastIndex((each) => each.client === client);
+  const txn = world.transactions.list[index];
   if (txn?.endedAt !== null || txn.move !== null) return;
   const next = world.clients[client]?.open.find(
     (each) => each.op >= txn.lastOp && isStatement(each.request),
   );
-  const owned = next && ownEntry(world, ownList(world), place);
+  const owned = next && ownEntry(world, ownList(world), index);
   if (owned === undefined || next === undefined) return;
   owned.lastOp = next.op;
   foldStatement(world, client, next.op, txn.startTs);
@@ -82,21 +82,18 @@ function startNextStatement(world: World, client: NodeId, request: ClientRequest
 
 type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
-/**
- * Records that a client ran into a lock. This is stored on the lock's holder, because the client may be reading outside a
- * transaction.
- */
+/** Records that a client ran into a lock. The holder keeps this, since the client may be reading outside a transaction. */
 function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;
   const { op, key } = event;
-  const place = holder.met.findLastIndex((each) => each.op === op && each.key === key);
+  const index = holder.met.findLastIndex((each) => each.op === op && each.key === key);
   const status = event.type === 'client/lock-settled' ? event.status : null;
-  const before = holder.met[place];
+  const before = holder.met[index];
   if (before === undefined)
     holder.met = [...holder.met, { client, op, key, at, status }].slice(-ENCOUNTERS_KEPT);
   else if (status !== null && status !== before.status)
-    holder.met = holder.met.with(place, { ...before, status, at });
+    holder.met = holder.met.with(index, { ...before, status, at });
 }
 
 function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
@@ -153,10 +150,10 @@ function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): 
     }
     case 'client/txn-locking':
       txn.primary = event.primary;
-      ask(txn, at, event.keys);
+      noteAsked(txn, at, event.keys);
       return;
     case 'client/txn-prewriting':
-      ask(txn, at, event.keys);
+      noteAsked(txn, at, event.keys);
       Object.assign(txn, { phase: 'prewriting', primary: event.primary, path: event.path });
       return;
     case 'client/read-ts-chosen':
@@ -176,7 +173,7 @@ function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): 
       txn.path = event.to;
       return;
     case 'client/lock-met':
-      wait(txn, at, event);
+      startWait(txn, at, event);
       return;
     case 'client/lock-settled':
       if (event.status !== 'alive') endWait(txn, at);
@@ -198,12 +195,12 @@ function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): 
   }
 }
 
-function ask(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): void {
+function noteAsked(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): void {
   txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
 }
 
 /** Starts a lock wait, unless the transaction is already waiting for this lock and is just retrying. */
-function wait(
+function startWait(
   txn: Writable<TrackedTxn>,
   at: Micros,
   { key, lockTs }: { readonly key: Bytes; readonly lockTs: number | 'max' },
@@ -221,7 +218,7 @@ function endWait(txn: Writable<TrackedTxn>, at: Micros): void {
 }
 
 /** Notes the keys that a statement of a pessimistic transaction has locked. */
-function grant(
+function noteGranted(
   world: World,
   client: NodeId,
   { request, outcome }: EventOfType<'client/op-ended'>,
@@ -274,8 +271,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
       noteChecked(txn, event.keys);
-      // Each Region reports only its own keys. The first result other than `locked` decides the outcome, so keep that
-      // one.
+      // Each Region reports only its own keys. The first result other than `locked` decides the outcome.
       if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
         txn.checked = CHECKED[event.status] ?? 'locked';
       return;
@@ -315,7 +311,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     }
     case 'txn/lock-wait-started': {
       const txn = ownTxn(world, event.startTs);
-      if (txn !== undefined) wait(txn, at, event);
+      if (txn !== undefined) startWait(txn, at, event);
       return;
     }
     case 'txn/lock-wait-ended': {
@@ -350,8 +346,8 @@ export const appliesFirst = (world: World, store: NodeId, region: RegionId): boo
 
 function noteChecked(txn: Writable<TrackedTxn> | undefined, keys: readonly Bytes[]): void {
   if (txn === undefined) return;
-  const followed = keys.filter((key) => isFollowed(txn, key));
-  txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...followed])];
+  const tracked = keys.filter((key) => isTracked(txn, key));
+  txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...tracked])];
 }
 
 const CHECKED: Readonly<Record<string, TrackedTxn['checked']>> = {
@@ -416,10 +412,7 @@ function conflictIn({
   return null;
 }
 
-/**
- * Records that a store removed a transaction's lock, whatever the outcome. `region` is unset if the removal bypassed the
- * Raft log.
- */
+/** Records that a store removed a transaction's lock. `region` is unset if the removal bypassed the Raft log. */
 export function foldUnlocked(
   world: World,
   at: Micros,
@@ -451,10 +444,10 @@ export function foldTxnRequest(world: Writable<World>, { id: call, request }: Tx
   if (txn === undefined) return;
   const does = request.type;
   const asked = request.type === 'commit' ? request.keys : request.mutations.map(({ key }) => key);
-  const keys = asked.filter((key) => isFollowed(txn, key));
+  const keys = asked.filter((key) => isTracked(txn, key));
   if (keys.length === 0) return;
   const replaced = new Set(keys);
-  const stays = (key: Bytes): boolean => !replaced.has(key) && isFollowed(txn, key);
+  const stays = (key: Bytes): boolean => !replaced.has(key) && isTracked(txn, key);
   const earlier = txn.calls
     .map((each) => (each.does === does ? { ...each, keys: each.keys.filter(stays) } : each))
     .filter((each) => each.keys.length > 0);
@@ -471,10 +464,10 @@ export function foldTxnAnswer(
   const does = result.ok ? result.response.type : null;
   if (does !== 'prewrite' && does !== 'commit') return;
   const matches = (each: TxnCall) => each.call === id && each.does === does;
-  const asker = world.transactions.list.findLast(
+  const sender = world.transactions.list.findLast(
     (txn) => txn.client === client && txn.calls.some(matches),
   );
-  const txn = asker && ownTxn(world, asker.startTs);
+  const txn = sender && ownTxn(world, sender.startTs);
   if (txn === undefined) return;
   txn.calls = txn.calls.map((each) => (matches(each) ? { ...each, hasSucceeded: true } : each));
   world.changes += 1;
@@ -487,24 +480,24 @@ const keyOf = ({ keys }: Pick<TrackedTxn, 'keys'>, key: Bytes): TxnKey | undefin
  * Checks whether to track a key. An external program's transaction can have any number of keys, so beyond the limit only
  * its primary and buffered keys are added.
  */
-function isFollowed(txn: TrackedTxn, key: Bytes): boolean {
+function isTracked(txn: TrackedTxn, key: Bytes): boolean {
   const { keys, primary, buffer } = txn;
   if (keys.length < KEYS_KEPT || key === primary || keyOf(txn, key) !== undefined) return true;
   return buffer[countWhile(buffer, ([each]) => each < key)]?.[0] === key;
 }
 
 function put(world: World, txn: Writable<TrackedTxn> | undefined, row: TxnKey): void {
-  if (txn !== undefined && isFollowed(txn, row.key)) setRow(own(world, txn, 'keys'), row);
+  if (txn !== undefined && isTracked(txn, row.key)) setRow(own(world, txn, 'keys'), row);
 }
 
 /** Marks a dead client's transactions as abandoned. */
 export function foldAbandoned(world: World, at: Micros, node: NodeId): void {
-  const isLeft = (txn: TrackedTxn) =>
+  const isUnfinished = (txn: TrackedTxn) =>
     txn.client === node && (txn.endedAt === null || Boolean(txn.heldAt));
   const { list } = world.transactions;
-  if (!list.some(isLeft)) return;
-  list.forEach((each, place) => {
-    const txn = isLeft(each) ? ownEntry(world, ownList(world), place) : undefined;
+  if (!list.some(isUnfinished)) return;
+  list.forEach((each, index) => {
+    const txn = isUnfinished(each) ? ownEntry(world, ownList(world), index) : undefined;
     if (txn === undefined) return;
     endWait(txn, at);
     if (txn.heldAt) txn.heldAt = null;

@@ -79,8 +79,8 @@ export function noteRepair(world: Writable<World>, since: Micros, command: Comma
     index: applied,
   }));
   const stores = storesOf(world);
-  const back = stores.filter((store) => !isStart || fault.nodes.includes(store));
-  const behind = back.flatMap((store): ReturningStore | [] => {
+  const returned = stores.filter((store) => !isStart || fault.nodes.includes(store));
+  const behind = returned.flatMap((store): ReturningStore | [] => {
     // After a partition, count an entry as missed only if no store on this side has applied it.
     const isMissed = ({ region, index }: ReturningStore['lacks'][number]): boolean =>
       isStart ||
@@ -118,19 +118,17 @@ export function noteReceived(
 export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId): void {
   const found = world.returning.find((each) => each.store === store);
   if (found === undefined) return;
-  const { lacks, ...got } = found;
+  const { lacks, ...received } = found;
   if (stillLacking(world, store, lacks).length > 0) return;
   world.returning = world.returning.filter((each) => each !== found);
-  if (got.entries + got.snapshots > 0) putActivity(world, at, { type: 'caught-up', ...got });
+  if (received.entries + received.snapshots > 0)
+    putActivity(world, at, { type: 'caught-up', ...received });
 }
 
-const isUserOp = ({ deeds: actions }: World, op: number): boolean =>
-  actions.list.some((issued) => issued.op === op);
+const isUserOp = ({ deeds }: World, op: number): boolean =>
+  deeds.list.some((issued) => issued.op === op);
 
-/**
- * Lists a transaction's prewrite locks, once they are in the `World`. Skips pessimistic locks, which their requests
- * already report.
- */
+/** Lists a transaction's prewrite locks once they are in the `World`. Pessimistic locks are reported by their requests. */
 export function noteLocked(world: World, at: Micros, startTs: number): void {
   const txn = txnOf(world, startTs);
   if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;
@@ -142,10 +140,7 @@ export function noteLocked(world: World, at: Micros, startTs: number): void {
     putActivity(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
 }
 
-/**
- * Lists a rejected prewrite, unless it came from a generated workload. A blocked client retries, so only its newest
- * rejection is kept.
- */
+/** Lists a rejected prewrite, unless a workload sent it. A blocked client retries, so only its newest one is kept. */
 export function noteRejectedPrewrite(
   world: World,
   at: Micros,

@@ -26,7 +26,7 @@ export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 /** Old entries are dropped in batches of this size, because each removal shifts the rest of the array. */
 const TRIM_BATCH = 100;
 /** The maximum number of old entries that are kept for open transactions. */
-const SPARED_MAX = 400;
+const MAX_SPARED = 400;
 
 export function log(world: World, node: NodeId, event: LoggedEvent): void {
   const entries = own(world, own(world, world, 'transactions'), 'log');
@@ -36,7 +36,7 @@ export function log(world: World, node: NodeId, event: LoggedEvent): void {
 
 /** Drops old entries, except those of open transactions, no matter how much a workload has logged since. */
 function trim(world: World, entries: TxnLogEntry[]): void {
-  const old = entries.slice(0, TRIM_BATCH + SPARED_MAX);
+  const old = entries.slice(0, TRIM_BATCH + MAX_SPARED);
   const open = old.flatMap(({ node, event }) => {
     if (event.type !== 'client/txn-begun') return [];
     return txnOf(world, event.startTs)?.endedAt === null ? { ...event, node } : [];
@@ -49,7 +49,7 @@ function trim(world: World, entries: TxnLogEntry[]): void {
     );
   const spared = old.filter(isSpared);
   const others = old.filter((entry) => !isSpared(entry));
-  const gone = new Set((spared.length > SPARED_MAX ? old : others).slice(0, TRIM_BATCH));
+  const gone = new Set((spared.length > MAX_SPARED ? old : others).slice(0, TRIM_BATCH));
   entries.splice(0, old.length, ...old.filter((entry) => !gone.has(entry)));
 }
 
@@ -175,13 +175,8 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Ty
       rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
     if (isRewritten) return;
     const startTs = Number(event.startTs);
-    log(world, node, {
-      type: 'key/committed',
-      key,
-      startTs,
-      commitTs,
-      ...valueIn(world, node, event),
-    });
+    const value = valueIn(world, node, event);
+    log(world, node, { type: 'key/committed', key, startTs, commitTs, ...value });
   },
   'mvcc/lock-removed': (world, node, { key, region }) => {
     const lock = appliesFirst(world, node, region) ? rowsOn(world, node, key)?.lock : null;
@@ -197,10 +192,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Ty
   },
 };
 
-/**
- * Fills in which client resolved a lock. The store's event does not name the client, but the response sent right after it
- * does.
- */
+/** Fills in which client resolved a lock. The store's event does not say, but the response right after it does. */
 export function logAnswer(
   world: World,
   store: NodeId,
@@ -209,15 +201,15 @@ export function logAnswer(
 ): void {
   const entries = world.transactions.log;
   if (entries.at(-1)?.at !== world.at || !result.ok || result.response.type === 'refused') return;
-  const place = entries.findLastIndex(({ event }) => event.type !== 'txn/lock-wait-ended');
-  const last = entries[place];
+  const index = entries.findLastIndex(({ event }) => event.type !== 'txn/lock-wait-ended');
+  const last = entries[index];
   if (
     last?.event.type === 'resolved' &&
     last.node === store &&
     last.at === world.at &&
     last.event.by === null
   )
-    own(world, own(world, world, 'transactions'), 'log').splice(place, 1, {
+    own(world, own(world, world, 'transactions'), 'log').splice(index, 1, {
       ...last,
       event: { ...last.event, by: client },
     });

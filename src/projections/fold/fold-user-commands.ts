@@ -37,16 +37,15 @@ export function foldProposed(
   { client, request, region, index, term }: EventOfType<'raftstore/proposed'>,
 ): void {
   const clientOp = world.clients[client]?.open.find(({ calls }) => calls.includes(request));
+  const entry = { region, index, term };
   if (clientOp !== undefined && isSetupOp(world, clientOp.op)) {
     const samples = own(world, world, 'samples');
-    samples.setupEntries = [...samples.setupEntries, { region, index, term }].slice(
-      -SETUP_OPS_KEPT,
-    );
+    samples.setupEntries = [...samples.setupEntries, entry].slice(-SETUP_OPS_KEPT);
   }
   const issued = world.deeds.list.find(({ op }) => op === clientOp?.op);
   if (issued === undefined) return;
   const earlier = [issued.earlier ?? [], issued.entry ?? []].flat().slice(-CALLS_KEPT);
-  amend(world, issued, { entry: { region, index, term }, earlier });
+  amend(world, issued, { entry, earlier });
 }
 
 export function foldQueued(world: Writable<World>, event: CpuEvent): void {

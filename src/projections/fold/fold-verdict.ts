@@ -12,11 +12,8 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { slowParts } from '../topics/traffic/slow-parts.ts';
 import { putActivity } from './fold-activity.ts';
 
-/**
- * The displayed diagnosis (`held`) is replaced once measurements have disagreed with it for this many seconds in a row.
- * `doubts` counts those seconds.
- */
-const DOUBTS_MAX = 4;
+/** The displayed diagnosis (`held`) is replaced after measurements disagree with it for this many seconds in a row. */
+const MAX_DISAGREEMENTS = 4;
 /** A rate within this fraction of the displayed one does not count as a change. */
 const DRIFT = 0.1;
 
@@ -62,7 +59,7 @@ export function foldVerdict(world: Writable<World>): void {
       equalPlain(comparedParts(world, held), comparedParts(world, next)) &&
       Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : current.doubts + 1;
-    if (doubts < DOUBTS_MAX && !isOutdated)
+    if (doubts < MAX_DISAGREEMENTS && !isOutdated)
       return void (world.verdict = { ...current, doubts, outageAt });
   }
   const last = old?.last ?? null;
@@ -85,8 +82,7 @@ function noteChangeOfLimit(world: World, { at, limit: { type }, full, stores }: 
   const isBehind = type !== 'keeps-up';
   const isAll = full.length === stores.length;
   const earlier = newestItem(world.history, 'traffic');
-  // While the cluster is still overloaded, report a new bottleneck only if the user has changed something since the last
-  // report.
+  // While the cluster stays overloaded, report a new bottleneck only if the user acted since the last report.
   const hasChanged =
     isBehind !== (earlier?.isBehind ?? false) ||
     (isBehind &&

@@ -133,7 +133,7 @@ function foldSent(
 }
 
 /** Handles the events in which a node dies and loses its in-memory state. */
-const inLostNode: Fold<EventOfType<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
+const onNodeLost: Fold<EventOfType<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
   world,
   at,
   _node,
@@ -155,47 +155,47 @@ const inLostNode: Fold<EventOfType<'node/killed' | 'node/destroyed' | 'node/pani
   else if (type === 'node/killed') foldPdKilled(world, at);
 };
 
-const inDisk: Fold<EventOfType<`disk/${string}`>> = (world, at, node, event) => {
+const onDisk: Fold<EventOfType<`disk/${string}`>> = (world, at, node, event) => {
   foldDisk(world, at, node, event);
   foldDestroyWrite(world, at, node, event);
   if (node === PD_NODE) foldPdDisk(world, event);
 };
 
-const inVote: Fold<EventOfType<`raft/${string}`>> = (world, at, node, event) => {
+const onVote: Fold<EventOfType<`raft/${string}`>> = (world, at, node, event) => {
   foldRaft(world, at, node, event);
   noteTie(world, at, node, event.region);
 };
 
 /** Handles the events that change a replica's state and may also affect a Region merge. */
-const inMerge: Fold<EventOfType<`raftstore/${string}`>> = (world, at, node, event) => {
+const onMerge: Fold<EventOfType<`raftstore/${string}`>> = (world, at, node, event) => {
   foldMerge(world, at, node, event);
   foldRaftstore(world, at, node, event);
 };
 
-const inRecovery: Fold<
+const onRecovery: Fold<
   EventOfType<`raftstore/${'region-recreated' | 'region-salvaged' | 'members-edited'}`>
 > = (world, _at, node, event) => {
   foldLoss(world, node, event);
   if (event.type !== 'raftstore/members-edited') foldRecovered(world, node, event);
 };
 
-const inLoad: Fold<ClientEvent> = (world, at, node, event) => {
+const onLoad: Fold<ClientEvent> = (world, at, node, event) => {
   foldClient(world, at, node, event);
   foldDemand(world, at);
 };
 
-const inProcessor: Fold<EventOfType<`cpu/${string}`>> = (world, at, node, event) => {
+const onCpu: Fold<EventOfType<`cpu/${string}`>> = (world, at, node, event) => {
   foldProcessor(world, at, node, event);
   foldQueued(world, event);
   followQueue(world, at, event);
 };
 
-const inKeys: Fold<EventOfType<`${'mvcc' | 'txn'}/${string}`>> = (world, at, node, event) => {
+const onKeys: Fold<EventOfType<`${'mvcc' | 'txn'}/${string}`>> = (world, at, node, event) => {
   foldTxnKeys(world, at, node, event);
   foldVersions(world, at, node, event);
 };
 
-const inPd: Fold<EventOfType<`pd/${string}`>> = (world, at, node, event) => {
+const onPd: Fold<EventOfType<`pd/${string}`>> = (world, at, node, event) => {
   notePd(world, at, node, event);
   foldMergeOrder(world, at, event);
   foldPd(world, at, event);
@@ -228,19 +228,19 @@ const FOLDS: {
     foldNode(world, at, node, event);
     if (isPdNode(event.node) && !isPdGroup(world)) foldPdDown(world);
   },
-  'node/killed': inLostNode,
-  'node/destroyed': inLostNode,
-  'node/panicked': inLostNode,
+  'node/killed': onNodeLost,
+  'node/destroyed': onNodeLost,
+  'node/panicked': onNodeLost,
   'node/rule-asked': (world, _at, _node, { said, tikvSays }) => {
     world.hasStrayed ||= said !== tikvSays;
   },
-  'cpu/queued': inProcessor,
-  'cpu/served': inProcessor,
-  'cpu/dropped': inProcessor,
-  'cpu/copied': inProcessor,
-  'disk/write-started': inDisk,
-  'disk/durable': inDisk,
-  'disk/fault-set': inDisk,
+  'cpu/queued': onCpu,
+  'cpu/served': onCpu,
+  'cpu/dropped': onCpu,
+  'cpu/copied': onCpu,
+  'disk/write-started': onDisk,
+  'disk/durable': onDisk,
+  'disk/fault-set': onDisk,
 
   'raft/became-leader': (world, at, node, event) => {
     noteElection(world, at, node, event);
@@ -248,10 +248,10 @@ const FOLDS: {
   },
   'raft/became-follower': foldRaft,
   'raft/became-pre-candidate': foldRaft,
-  'raft/became-candidate': inVote,
+  'raft/became-candidate': onVote,
   'raft/voted': (world, at, node, event) => {
     noteRefusedVote(world, at, node, event);
-    inVote(world, at, node, event);
+    onVote(world, at, node, event);
   },
   'raft/vote-received': foldRaft,
   'raft/timeout-set': foldRaft,
@@ -295,17 +295,17 @@ const FOLDS: {
   'raftstore/snapshot-receiving': foldRaftstore,
   'raftstore/snapshot-broken': foldRaftstore,
   'raftstore/snapshot-installing': foldRaftstore,
-  'raftstore/store-started': inMerge,
-  'raftstore/peer-started': inMerge,
-  'raftstore/admin-proposed': inMerge,
-  'raftstore/merge-prepared': inMerge,
+  'raftstore/store-started': onMerge,
+  'raftstore/peer-started': onMerge,
+  'raftstore/admin-proposed': onMerge,
+  'raftstore/merge-prepared': onMerge,
   'raftstore/merge-rolled-back': (world, at, node, event) => {
     noteMerge(world, at, event);
-    inMerge(world, at, node, event);
+    onMerge(world, at, node, event);
   },
   'raftstore/region-merged': (world, at, node, event) => {
     noteMerge(world, at, event);
-    inMerge(world, at, node, event);
+    onMerge(world, at, node, event);
     foldMergedVersions(world, node, event);
   },
   'raftstore/region-split': (world, at, node, event) => {
@@ -337,9 +337,9 @@ const FOLDS: {
     foldLoss(world, node, event);
     foldForced(world, node, event.region);
   },
-  'raftstore/region-recreated': inRecovery,
-  'raftstore/region-salvaged': inRecovery,
-  'raftstore/members-edited': inRecovery,
+  'raftstore/region-recreated': onRecovery,
+  'raftstore/region-salvaged': onRecovery,
+  'raftstore/members-edited': onRecovery,
   'raftstore/safe-ts-changed': foldSafeTs,
   'resolved-ts/resolved': foldSafeTs,
   'resolved-ts/stalled': foldSafeTs,
@@ -349,8 +349,8 @@ const FOLDS: {
   'client/outside-unanswered': foldProgram,
   'client/region-cached': foldClient,
   'client/region-invalidated': foldClient,
-  'client/load-started': inLoad,
-  'client/load-ended': inLoad,
+  'client/load-started': onLoad,
+  'client/load-ended': onLoad,
   'client/trap-set': foldClient,
   'client/op-started': (world, at, node, event) => {
     foldClient(world, at, node, event);
@@ -401,65 +401,62 @@ const FOLDS: {
   },
 
   'mvcc/lock-written': (world, at, node, event) => {
-    inKeys(world, at, node, event);
+    onKeys(world, at, node, event);
     noteLocked(world, at, Number(event.startTs));
   },
-  'mvcc/lock-removed': inKeys,
-  'mvcc/write-written': inKeys,
-  'mvcc/write-removed': inKeys,
-  'mvcc/value-written': inKeys,
-  'mvcc/value-removed': inKeys,
-  'mvcc/range-deleted': inKeys,
+  'mvcc/lock-removed': onKeys,
+  'mvcc/write-written': onKeys,
+  'mvcc/write-removed': onKeys,
+  'mvcc/value-written': onKeys,
+  'mvcc/value-removed': onKeys,
+  'mvcc/range-deleted': onKeys,
   'raftstore/range-destroyed': foldRangeDestroyed,
-  'mvcc/key-read': inKeys,
-  'txn/status-checked': inKeys,
-  'txn/locks-resolved': inKeys,
-  'txn/secondaries-checked': inKeys,
+  'mvcc/key-read': onKeys,
+  'txn/status-checked': onKeys,
+  'txn/locks-resolved': onKeys,
+  'txn/secondaries-checked': onKeys,
   'txn/lock-wait-started': (world, at, node, event) => {
-    inKeys(world, at, node, event);
+    onKeys(world, at, node, event);
     foldLockQueued(world, at, event);
   },
-  'txn/lock-wait-ended': inKeys,
-  'txn/deadlock-found': inKeys,
+  'txn/lock-wait-ended': onKeys,
+  'txn/deadlock-found': onKeys,
   'txn/prewrite-rejected': (world, at, node, event) => {
-    inKeys(world, at, node, event);
+    onKeys(world, at, node, event);
     noteRejectedPrewrite(world, at, node, event);
   },
 
-  'pd/bootstrapped': inPd,
+  'pd/bootstrapped': onPd,
   'pd/store-changed': (world, at, node, event) => {
-    inPd(world, at, node, event);
+    onPd(world, at, node, event);
     foldGeography(world, withStore(world.geography, event.store));
   },
-  'pd/store-measured': inPd,
-  'pd/region-learned': inPd,
-  'pd/region-measured': inPd,
-  'pd/recovery-stage': inPd,
-  'pd/regions-forgotten': inPd,
-  'pd/regions-replaced': inPd,
-  'pd/schedulers-changed': inPd,
-  'pd/config-changed': inPd,
-  'pd/command-refused': inPd,
-  'pd/tso-bound-saved': inPd,
-  'pd/tso-given': inPd,
-  'pd/resolved-ts-reported': inPd,
-  'pd/safe-point-moved': inPd,
-  'pd/operator-created': inPd,
-  'pd/operator-started': inPd,
-  'pd/operator-step-finished': inPd,
-  'pd/operator-ended': inPd,
-  'pd/member-changed': inPd,
-  'pd/lease-awaited': inPd,
-  'pd/became-leader': inPd,
-  'pd/stepped-down': inPd,
-  'pd/state-loaded': inPd,
+  'pd/store-measured': onPd,
+  'pd/region-learned': onPd,
+  'pd/region-measured': onPd,
+  'pd/recovery-stage': onPd,
+  'pd/regions-forgotten': onPd,
+  'pd/regions-replaced': onPd,
+  'pd/schedulers-changed': onPd,
+  'pd/config-changed': onPd,
+  'pd/command-refused': onPd,
+  'pd/tso-bound-saved': onPd,
+  'pd/tso-given': onPd,
+  'pd/resolved-ts-reported': onPd,
+  'pd/safe-point-moved': onPd,
+  'pd/operator-created': onPd,
+  'pd/operator-started': onPd,
+  'pd/operator-step-finished': onPd,
+  'pd/operator-ended': onPd,
+  'pd/member-changed': onPd,
+  'pd/lease-awaited': onPd,
+  'pd/became-leader': onPd,
+  'pd/stepped-down': onPd,
+  'pd/state-loaded': onPd,
   'pd/region-answered': (world, at, _node, { to }) => foldLookup(world, at, to),
 };
 
-/**
- * `FOLDS` as a map, with `LOGGERS` added. The cast is needed because the compiler cannot tell that a handler looked up by an event's type
- * accepts that event.
- */
+/** `FOLDS` as a map, with `LOGGERS` added. The compiler cannot tell that each handler accepts its event, hence the cast. */
 const BY_TYPE = new Map(Object.entries(FOLDS)) as Map<string, Fold<LoomEvent>>;
 
 for (const [type, log] of Object.entries(LOGGERS) as [string, Logger<LoomEvent>][]) {

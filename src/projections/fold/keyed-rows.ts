@@ -7,13 +7,13 @@ interface Keyed {
   readonly key: Bytes;
 }
 
-/** The length at which a list gets an index. Shorter lists are cheaper to scan. */
-const INDEXED_FROM = 16;
+/** Shorter lists are cheaper to scan than to index. */
+const MIN_INDEXED = 16;
 
 const indexes = new WeakMap<readonly Keyed[], Map<Bytes, Keyed>>();
 
 export function rowByKey<Row extends Keyed>(rows: readonly Row[], key: Bytes): Row | undefined {
-  if (rows.length < INDEXED_FROM) return rows.find((row) => row.key === key);
+  if (rows.length < MIN_INDEXED) return rows.find((row) => row.key === key);
   let index = indexes.get(rows);
   if (index === undefined) {
     index = new Map(rows.map((row) => [row.key, row]));

@@ -75,15 +75,15 @@ function storeVersions(world: World, store: NodeId, row: KeyVersions): StoredRow
 function storeRaw(world: World, store: NodeId, row: RawRow): StoredRow {
   const { key } = row;
   const pages = own(world, ownStored(world, store), 'raw');
-  const number = pageOf(pages, key);
-  const old = pages[number] ?? [];
-  const place = countWhile(old, (each) => each.key < key);
-  const count = Number(old[place]?.key === key);
-  const page = row.value === null ? old.toSpliced(place, count) : old.toSpliced(place, count, row);
-  pages[number] = page;
-  if (page.length === 0) pages.splice(number, 1);
-  if (page.length > PAGE_MAX) pages.splice(number + 1, 0, page.splice(PAGE_MAX / 2));
-  return count === 0 ? noValue(key) : old[place]!;
+  const pageIndex = pageOf(pages, key);
+  const old = pages[pageIndex] ?? [];
+  const index = countWhile(old, (each) => each.key < key);
+  const count = Number(old[index]?.key === key);
+  const page = row.value === null ? old.toSpliced(index, count) : old.toSpliced(index, count, row);
+  pages[pageIndex] = page;
+  if (page.length === 0) pages.splice(pageIndex, 1);
+  if (page.length > PAGE_MAX) pages.splice(pageIndex + 1, 0, page.splice(PAGE_MAX / 2));
+  return count === 0 ? noValue(key) : old[index]!;
 }
 
 /** Saves a row's previous value, so that it can be restored if the replica restarts with an applied index below `index`. */

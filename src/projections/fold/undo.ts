@@ -11,8 +11,7 @@ import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 
-/** The maximum number of undo steps. */
-const STEPS_KEPT = 50;
+const MAX_UNDO_STEPS = 50;
 
 /** Updates the undo stack for a new command. `world` is the state before the command. */
 export function foldUndo(world: World, command: Command): void {
@@ -25,7 +24,7 @@ export function foldUndo(world: World, command: Command): void {
         )
       : 0;
   const undoneIndex = world.undo.findIndex(
-    ({ back, done }, place) => place >= first && equalPlain(back[done], command),
+    ({ back, done }, index) => index >= first && equalPlain(back[done], command),
   );
   const step = world.undo[undoneIndex];
   if (step !== undefined) {
@@ -42,25 +41,25 @@ export function foldUndo(world: World, command: Command): void {
   if (why === null && back.length === 0) return;
   const steps = own(world, world, 'undo');
   steps.push({ n, at: world.at, command, back, done: 0, why });
-  if (steps.length > STEPS_KEPT) steps.shift();
+  if (steps.length > MAX_UNDO_STEPS) steps.shift();
 }
 
 /** Changes the inverse of a `kill-at` command to a restart, once the command has actually killed the client. */
 export function foldTrapMet(world: World, node: NodeId): void {
-  const place = world.undo.findLastIndex(
+  const index = world.undo.findLastIndex(
     ({ command }) => command.type === 'kill-at' && command.node === node,
   );
-  const step = world.undo[place];
+  const step = world.undo[index];
   if (step === undefined) return;
-  own(world, world, 'undo')[place] = { ...step, back: [{ type: 'restart', node }], done: 0 };
+  own(world, world, 'undo')[index] = { ...step, back: [{ type: 'restart', node }], done: 0 };
 }
 
 /** Removes a command that PD rejected from the undo stack, so that it does not block undoing the previous step. */
 export function foldPdRefusal(world: World, refused: PdCommand): void {
-  const place = world.undo.findLastIndex(
+  const index = world.undo.findLastIndex(
     ({ command }) => command.type === 'pd' && equalPlain(command.request, refused),
   );
-  if (place >= 0) own(world, world, 'undo').splice(place, 1);
+  if (index >= 0) own(world, world, 'undo').splice(index, 1);
 }
 
 /** The step that Undo would reverse now, or null if there is none. */

@@ -1,6 +1,5 @@
-// Reconstructs the `World` (the UI's model of the cluster) as it was after any retained journal record. A cheap copy,
-// called a keyframe, is saved periodically. A past state is rebuilt by replaying records from the last keyframe before
-// it.
+// Rebuilds the `World` (the UI's model of the cluster) as it was after any retained journal record, by replaying
+// records from the nearest earlier keyframe. A keyframe is a cheap copy of the world, saved periodically.
 
 import { countWhile } from '../../base/sorted.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -49,8 +48,9 @@ export class WorldHistory {
 
   /** Drops the keyframes from before record `first`, since the records needed to replay from them are gone. */
   forgetBefore(first: number): void {
-    const gone = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
-    if (gone !== 0) this.#keyframes.splice(0, gone < 0 ? this.#keyframes.length : gone);
+    const firstKept = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
+    if (firstKept !== 0)
+      this.#keyframes.splice(0, firstKept < 0 ? this.#keyframes.length : firstKept);
   }
 
   /**
@@ -59,8 +59,8 @@ export class WorldHistory {
    */
   worldAfter(records: RetainedRecords, count: number, from: World | null = null): World {
     const keyframe = this.#keyframes.findLast((each) => each.records <= count);
-    const near = keyframe?.records ?? 0;
-    const canReuse = from !== null && from.records <= count && from.records >= near;
+    const start = keyframe?.records ?? 0;
+    const canReuse = from !== null && from.records <= count && from.records >= start;
     const world = canReuse ? from : keyframe === undefined ? newWorld() : keepWorld(keyframe);
     const first = records[0]?.n ?? 0;
     assert(world.records >= first, `record ${world.records} is kept: ${first} is the first`);

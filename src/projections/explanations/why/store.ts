@@ -160,16 +160,16 @@ function leaderTopic(query: Query, replica: Replica): WhyTopic {
   const store = nodeName(replica.store);
   const now = present(query);
   const won = newest(query, 'raft/became-leader', having({ region, term }, replica.store));
-  const lately = withReferencePeriod(query, now);
-  const unanswered = noMajority(query, replica, lately, 'answers');
-  const short =
-    unanswered.length > 0 ? unanswered : noMajority(query, replica, lately, { index: commit + 1 });
+  const recent = withReferencePeriod(query, now);
+  const unanswered = noMajority(query, replica, recent, 'answers');
+  const noQuorum =
+    unanswered.length > 0 ? unanswered : noMajority(query, replica, recent, { index: commit + 1 });
   const paused = outages(query, replica.store, now);
   const blockers = [
     ...paused,
     ...regionWaits(query, region, now),
     ...recoveryOf(query, region, now),
-    ...short,
+    ...noQuorum,
     ...(replica.mergingInto === undefined ? [] : freezeOf(query, region)),
   ];
   const sentence = paragraph([victoryWords(query, replica, won), outdatedWords(query, replica)]);
@@ -187,10 +187,10 @@ function leaderTopic(query: Query, replica: Replica): WhyTopic {
     return { question: leads, answer: root, claims, until: won?.at, isWell: true };
   const question = t('Why is {store} held up in Region {region}?', { store, region });
   // Don't cite the election rule, because the election is not what is blocking the leader.
-  const held = { ...root, decision: null };
-  const topic = { question, answer: held, claims, causes: blockers, grounds: blockers };
+  const blocked = { ...root, decision: null };
+  const topic = { question, answer: blocked, claims, causes: blockers, grounds: blockers };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
-  if (first !== short[0]) return topic;
+  if (first !== noQuorum[0]) return topic;
   const idle = t('{store} has nothing to commit, but the next write would wait for a majority', {
     store,
   });
@@ -235,14 +235,14 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
   const role = stateIn(world, replica);
   const state = followerState(query, replica);
   const leader = leaderOf(world, region);
-  const unled = t('Why does {store} hear from no leader?', { store });
+  const whyNoLeader = t('Why does {store} hear from no leader?', { store });
   if (leader === null) {
     const vacancy = leaderlessTopic(query, region);
-    return { ...vacancy, question: unled, answer: withCauses(state, vacancy.answer.because) };
+    return { ...vacancy, question: whyNoLeader, answer: withCauses(state, vacancy.answer.because) };
   }
   const direction = { from: leader.store, to: replica.store };
   const wait = { ...withReferencePeriod(query, now), awaited: messagesFor(region, 'answers') };
-  const unheard = [...outages(query, leader.store, now), ...linkFaults(query, direction, wait)];
+  const silence = [...outages(query, leader.store, now), ...linkFaults(query, direction, wait)];
   const full = diskFaults(query, replica.store, now, ['full']);
   const blockers = [
     ...diskWaits(query, replica, now),
@@ -261,7 +261,7 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
     ({ record }) => role !== 'follower' || record.n > (won?.n ?? -1),
   );
   const causes = added.length > 0 ? added : elected;
-  const root = withCauses(state, () => [...blockers, ...unheard, ...causes]);
+  const root = withCauses(state, () => [...blockers, ...silence, ...causes]);
   if (blockers.length > 0) {
     const question = t('Why is {store} held up?', { store });
     return { question, answer: root, causes: blockers, grounds: blockers };
@@ -270,7 +270,7 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
   // is slow or loses only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
-    (unheard.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);
+    (silence.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);
   const question = t(
     'Why is {store} {role, select, empty {waiting for its data} learner {a learner} other {a follower}}?',
     {
@@ -280,7 +280,7 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
   );
   if (!isCutOff) return { question, answer: root, causes, isWell: true };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
-  return { question: unled, answer: root, causes: unheard, grounds: unheard, effect };
+  return { question: whyNoLeader, answer: root, causes: silence, grounds: silence, effect };
 }
 
 function followerState(query: Query, replica: Replica): AnswerRoot {
@@ -336,8 +336,8 @@ function victoryWords(query: Query, replica: Replica, won: ElectionWin | null): 
       { store, term, time },
     );
   // Use the membership at the time of the election, because it may have changed since.
-  const then = regionAt(query, replica, won.at);
-  const needed = neededWords(majoritiesOf(then === undefined ? replica.members : membersOf(then)));
+  const past = regionAt(query, replica, won.at);
+  const needed = neededWords(majoritiesOf(past === undefined ? replica.members : membersOf(past)));
   return t(
     '{store} has been the leader of term {term} since {time}: it got {votes, plural, one {# vote, its own} other {# votes, its own included}}, and needed {needed}.',
     { store, term, time, votes: 1 + votersOf(query, won).length, needed },

@@ -23,8 +23,7 @@ import {
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
   const fresh = bottleneckOf(world);
-  // Use the diagnosis currently on screen instead of the latest measurement, so that the explanation matches the
-  // headline.
+  // Use the diagnosis on screen, not the latest measurement, so that the explanation matches the headline.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
   const shown = verdict && load ? verdict.held : fresh;

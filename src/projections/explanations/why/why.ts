@@ -58,7 +58,7 @@ export interface WhyAnswer {
   readonly claims: readonly WhyClaim[];
 }
 
-const SUBJECTS: ByType<WhySubject, Explanation, [asked: Query]> = {
+const SUBJECTS: ByType<WhySubject, Explanation, [query: Query]> = {
   store: (subject, query) => whyStore(query, subject),
   vote: (subject, query) => whyVote(query, subject),
   'safe-ts': (subject, query) => whySafeTs(query, subject) ?? whyStore(query, subject),
@@ -81,22 +81,22 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Query]> = {
 
 /** Answers a “Why?” question about `subject`. The answer is never empty. */
 export function why(question: Query, subject: WhySubject): WhyAnswer {
-  const asked = atNow(question);
+  const query = atNow(question);
   const involvesRules = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);
-  const { brief, roots: subjectRoots, grounds, claims } = byType(SUBJECTS, subject, asked);
+  const { brief, roots: subjectRoots, grounds, claims } = byType(SUBJECTS, subject, query);
   const roots = [
     ...subjectRoots,
-    ...(involvesRules ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
+    ...(involvesRules ? writtenAnswers(query, 'store' in subject ? subject.store : null) : []),
   ];
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
   const causes = roots.toReversed().flatMap((root) => root.because());
-  const chain = chainOf(asked, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
-  const mainRule = blamedDecision(asked, brief) ?? nearestDecision(grounds ?? roots);
+  const chain = chainOf(query, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
+  const mainRule = blamedDecision(query, brief) ?? nearestDecision(grounds ?? roots);
   const isAboutClient = ['client', 'operation', 'transaction'].includes(subject.type);
   return {
-    brief: isAboutClient ? withTransactionNames(asked, brief, chain.steps) : brief,
+    brief: isAboutClient ? withTransactionNames(query, brief, chain.steps) : brief,
     main: mainRule?.decision
-      ? { decision: mainRule.decision, heading: headingOf(asked, mainRule) }
+      ? { decision: mainRule.decision, heading: headingOf(query, mainRule) }
       : null,
     reasons: roots
       .filter(({ sentence, decision }) => sentence !== '' || decision)
@@ -107,7 +107,7 @@ export function why(question: Query, subject: WhySubject): WhyAnswer {
           sentence,
           rule: decision?.override === null ? decision.rule : null,
           decision,
-          heading: headingOf(asked, root),
+          heading: headingOf(query, root),
           record: record?.id ?? null,
           at: record?.at ?? null,
         };
@@ -143,13 +143,13 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
     main !== null && decision?.rule === main.decision.rule;
   const isCited = reasons.some(isMain);
   const overridden = main?.decision.override && !isCited ? citationLines(main.decision) : [];
-  const ruled =
+  const citing =
     isCited || overridden.length > 0
       ? undefined
       : chain.toSorted((a, b) => a.depth - b.depth).find(isMain);
   const steps = chain.flatMap((step) => {
     const { depth, at, sentence, decision } = step;
-    const origin = step === ruled && decision !== null ? originLines(decision) : [];
+    const origin = step === citing && decision !== null ? originLines(decision) : [];
     return [`${clock(at)}  ${sentence}`, ...origin].map((line) => '  '.repeat(depth + 1) + line);
   });
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];

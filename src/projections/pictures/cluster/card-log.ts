@@ -21,7 +21,7 @@ const isHousekeeping = ({ content }: LogEntry): boolean =>
   content.type === 'admin' && HOUSEKEEPING.includes(content.command);
 
 /** Chooses the log indexes to show. All replicas of a Region get the same ones, so that entries line up across cards. */
-function indexesShown(
+function shownIndexes(
   world: World,
   group: readonly Replica[],
   cells: number,
@@ -59,7 +59,7 @@ export function cardLog(
   group: readonly Replica[],
   { cells, isBrief }: { readonly cells: number; readonly isBrief: boolean },
 ): LogCell[] {
-  return indexesShown(world, group, cells, isBrief).map((index) => {
+  return shownIndexes(world, group, cells, isBrief).map((index) => {
     const state = entryState(world, replica, index);
     const entry = state === 'missing' ? null : entryAt(replica.log, index);
     if (entry === null) return { index, state, label: '', isDoomed: false };

@@ -141,10 +141,7 @@ export interface CardOptions {
   readonly marksNews?: boolean;
   /** Hides the warnings on writes that will be lost, because they would reveal the answer to a later question in the lesson. */
   readonly hidesDoom?: boolean;
-  /**
-   * Shows only the replica's state, without notes or conclusions. It is set while a lesson asks a question that was
-   * written for another picture.
-   */
+  /** Shows only the replica's state, with no notes. Set while a lesson asks a question written for another picture. */
   readonly isBare?: boolean;
 }
 
@@ -171,7 +168,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
-        return tonedDown({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
+        return subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
       });
       const part = { row: row.startKey, tiles };
       const at = cards.findLastIndex((card) => card.store === store);
@@ -198,7 +195,7 @@ function listedKeys(world: World, row: RangeRow, { tiles, detail, chosen }: Card
   return [...held, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
 }
 
-function tonedDown(tile: TileModel, options: CardOptions): TileModel {
+function subdued(tile: TileModel, options: CardOptions): TileModel {
   const { marksNews = true, hidesDoom, isBare } = options;
   const { state, outcome, lock } = tile;
   if (isBare) return { ...tile, outcome: null, news: [], role: [], isNextRead: false };
@@ -220,9 +217,9 @@ function splitKeys(world: World, region: RegionId): readonly Bytes[] {
 function keysThatFit(
   all: readonly ListedKey[],
   cuts: readonly Bytes[],
-  { tiles: room, perCut = 0, chosen, inUse }: CardOptions,
+  { tiles: capacity, perCut = 0, chosen, inUse }: CardOptions,
 ): readonly ListedKey[] {
-  const tiles = Math.max(Math.min(2, room), room - perCut * cuts.length);
+  const tiles = Math.max(Math.min(2, capacity), capacity - perCut * cuts.length);
   if (all.length <= tiles) return all;
   const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
   const ranked = all.map((key, place) => {
@@ -352,10 +349,7 @@ function rangeNote(world: World, { described, region }: Replica): string | false
   return !covers(described, newest) && t('not merged yet');
 }
 
-/**
- * Returns the label for a replica's role. An uninitialized replica does not know its role, so look it up in the Region's
- * peers.
- */
+/** The label for a replica's role. An uninitialized replica does not know its role, so use the Region's peers. */
 function roleWord(world: World, replica: Replica, detail: CardDetail): string {
   const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
   const isNewLearner = !replica.initialized && peer?.role === 'Learner';

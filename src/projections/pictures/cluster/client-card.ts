@@ -1,5 +1,4 @@
-// Builds the content of a client's card in the cluster picture: its request, the steps of its transaction, and what it is
-// waiting for.
+// Builds a client's card in the cluster picture: its request, its transaction's steps, and what it is waiting for.
 
 import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
@@ -41,8 +40,8 @@ const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 const RESULT_SHOWN_FOR: Micros = 3_000_000;
 /** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
 const LATE_AFTER: Micros = 3_000_000;
-const LONGEST_CAPTION = 44;
-const LONGEST_ANSWER = 32;
+const MAX_CAPTION = 44;
+const MAX_ANSWER = 32;
 
 export function clientCard(world: World, node: NodeId, now: Micros): ClientCard {
   const status = world.nodes[node]?.status ?? 'down';
@@ -66,7 +65,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     status,
     waits,
     isLate,
-    doing: clippedToLetters(doing, LONGEST_CAPTION),
+    doing: clippedToLetters(doing, MAX_CAPTION),
   };
 }
 
@@ -75,8 +74,8 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
  * line drawn from the client to that store could otherwise jump in every frame.
  */
 function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
-  const counts = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
-  const last = open.findLast(counts) ?? (load ? undefined : ended.findLast(counts));
+  const isRelevant = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
+  const last = open.findLast(isRelevant) ?? (load ? undefined : ended.findLast(isRelevant));
   return last?.to && last.region !== null ? { store: last.to, region: last.region } : undefined;
 }
 
@@ -117,10 +116,7 @@ function workOf(
     : requestWork(world, operation);
 }
 
-/**
- * Whether this is a finished read of a key that a later transaction writes. The card hides such a read, because its
- * result would be mistaken for the current value.
- */
+/** Whether this is a finished read of a key that a later transaction writes. Its result would look current. */
 const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
   request.type === 'read' &&
   transactions.list.some(
@@ -128,10 +124,7 @@ const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): b
       begunAt > (endedAt ?? Infinity) && buffer.some(([key]) => request.keys.includes(key)),
   );
 
-/**
- * Returns the card's status for a running workload: how long its oldest open request has waited. The time is in whole
- * seconds, so that the card does not change on every frame.
- */
+/** How long a workload's oldest open request has waited. Whole seconds keep the card from changing on every frame. */
 function loadStep([oldest]: readonly Operation[], now: Micros): ClientStep {
   const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
   if (seconds < 1) return clientStep(t('waiting less than 1 s'), 'done', t('under 1 s'));
@@ -154,15 +147,12 @@ function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: TrackedT
   return op === txn.lastOp || (abandoned && endedAt === txn.endedAt);
 }
 
-/**
- * Builds the card's content for an external program. It shows a single RPC, because Loom sees only the program's
- * individual calls.
- */
+/** Shows an external program's RPC. Loom sees only the program's individual calls, so the card shows one at a time. */
 export function programWork(world: World, call: ProgramRpc): ClientWork {
   const outcome = requestStatusOf(call);
   const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
   if (outcome === 'open') return { ...work, steps: [waitingStep(call.to)] };
-  const words = clippedToLetters(programAnswerWords(world, call), LONGEST_ANSWER);
+  const words = clippedToLetters(programAnswerWords(world, call), MAX_ANSWER);
   const step = outcome === 'ok' ? clientStep(t('done'), 'done') : clientStep(t('failed'), 'failed');
   return { ...work, steps: [{ ...step, words }] };
 }
@@ -183,14 +173,10 @@ function requestWork(world: World, operation: Operation): ClientWork {
   if (endedAt !== null) return work;
   const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
-    const steps = [
-      clientStep(t('waits for {txn}’s lock', { txn: lock.holder.name }), 'blocked', t('waiting')),
-    ];
-    return {
-      ...work,
-      steps,
-      waits: [{ kind: 'waits', words: t('waits'), step: 0, ...lock.place }],
-    };
+    const words = t('waits for {txn}’s lock', { txn: lock.holder.name });
+    const steps = [clientStep(words, 'blocked', t('waiting'))];
+    const wait = { kind: 'waits', words: t('waits'), step: 0, ...lock.place } as const;
+    return { ...work, steps, waits: [wait] };
   }
   const node = silentNode(world, operation);
   if (node === null) return work;
@@ -253,12 +239,10 @@ function requestStep(operation: Operation): ClientStep {
       return clientStep(t('waiting for PD'), 'running', t('waiting'));
     case 'waiting':
       return waitingStep(status.store);
-    case 'retrying':
-      return clientStep(
-        backOffShort(status.backoff.kind, status.backoff.error),
-        'blocked',
-        t('waiting'),
-      );
+    case 'retrying': {
+      const { kind, error } = status.backoff;
+      return clientStep(backOffShort(kind, error), 'blocked', t('waiting'));
+    }
     case 'abandoned':
     case 'unknown':
       return clientStep(t('outcome unknown'), 'blocked', t('unknown'));
@@ -266,22 +250,18 @@ function requestStep(operation: Operation): ClientStep {
       return clientStep(failureNote(status.outcome), 'failed', t('failed'));
     case 'ok': {
       const { result } = status.outcome;
-      const words = clippedToLetters(answerWords(status.outcome), LONGEST_ANSWER);
+      const words = clippedToLetters(answerWords(status.outcome), MAX_ANSWER);
       if (result.type === 'cas' && !result.succeeded)
         return clientStep(words, 'failed', t('no swap'));
       if (isWrite(operation.request)) return clientStep(words, 'committed', t('done'));
-      if (result.type === 'get' && result.value !== null)
-        return clientStep(
-          t('= {value}', { value: words }),
-          'done',
-          t('= {value}', { value: clipBytes(result.value) }),
-        );
-      if (result.type === 'read' && result.pairs.length === 2)
-        return {
-          words,
-          shortWords: listed(result.pairs.map(([, it]) => clipBytes(it))),
-          state: 'done',
-        };
+      if (result.type === 'get' && result.value !== null) {
+        const equals = (value: string): string => t('= {value}', { value });
+        return clientStep(equals(words), 'done', equals(clipBytes(result.value)));
+      }
+      if (result.type === 'read' && result.pairs.length === 2) {
+        const values = result.pairs.map(([, value]) => clipBytes(value));
+        return { words, shortWords: listed(values), state: 'done' };
+      }
       // Avoid `clientStep`, which would capitalize the key or value that the answer begins with.
       return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
     }

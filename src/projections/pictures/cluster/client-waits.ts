@@ -84,8 +84,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
     return 'node' in status.backoff.error ? status.backoff.error.node : null;
   if (status.kind === 'asking-pd')
     return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
-  // Several calls may be outstanding at once, because calls to different Regions run in parallel. For each key, only the
-  // newest call counts.
+  // Calls to different Regions run in parallel, so several may be outstanding. Only each key's newest call counts.
   const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
   const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
     if (failure !== undefined) return false;

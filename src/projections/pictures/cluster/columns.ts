@@ -16,10 +16,7 @@ import { replicasOn } from './rows.ts';
 import { commitQuorum } from '../../../tikv/raft/replication-rules.ts';
 import { holds } from '../../../tikv/rules/decide.ts';
 
-/**
- * A sample input for the commit rule, in which only the leader has the entry. If the rule accepts this input, it has
- * been changed to no longer require a majority.
- */
+/** An input in which only the leader has the entry. A commit rule that accepts it no longer requires a majority. */
 const LEADER_ALONE = { holders: 1, voters: 3, leaderHasIt: true };
 
 export interface ColumnHeader {
@@ -35,10 +32,7 @@ export interface StoreGroup {
   readonly stores: readonly NodeId[];
   /** Alternative captions for the group, from longest to shortest. */
   readonly captions: readonly string[];
-  /**
-   * A label, in long and short versions, that says whether this side of a partition can still serve reads and writes. It
-   * is set only if the picture shows a single Region.
-   */
+  /** Says whether this side of a partition can serve reads and writes, long and short. Set only for a single Region. */
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
   /** The clients and PD members that can reach this side of a partition, or that are located in this zone. */
   readonly actors?: readonly NodeId[];
@@ -113,20 +107,21 @@ function sideOf(
   const regions = only === null ? mapRegions(world).map(({ id }) => id) : [only];
   const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
-  const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
-  const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
+  const partial = t('a majority in {count} of {all} Regions', { count, all: regions.length });
+  const majority =
+    count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : partial;
   // A majority is counted among a Region's voters, so a store count next to it could mislead. Show the count only if
   // every store is a voter in every Region and all stores on this side can serve.
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
-  const allCount = isOnAll && stores.every((store) => canServe(world, store));
+  const showsCount = isOnAll && stores.every((store) => canServe(world, store));
   const side = {
     stores,
     ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
     actors: reachableActors(world, stores),
-    captions: allCount ? [`${size} · ${can}`, can, size] : [can, size],
+    captions: showsCount ? [`${size} · ${majority}`, majority, size] : [majority, size],
   };
-  const everyone = Object.keys(world.nodes).length - storesOf(world).length;
-  if (groupsOf(world).every((each) => reachableActors(world, each).length === everyone))
+  const actorCount = Object.keys(world.nodes).length - storesOf(world).length;
+  if (groupsOf(world).every((each) => reachableActors(world, each).length === actorCount))
     return side;
   const nodes = namesIn(world, side.actors);
   return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
@@ -186,14 +181,14 @@ export function faultsOf(
 }
 
 function faultWords(world: World, links: readonly LinkState[], usual: Micros): string {
-  const said = links.map((link) => {
+  const labels = links.map((link) => {
     const delay = link.latency === usual ? [] : [duration(link.latency)];
     return link.cut ? t('cut') : series([...delay, ...faultRateWords(link)]);
   });
-  if (said[0] === said[1]) return said[0] ?? '';
+  if (labels[0] === labels[1]) return labels[0] ?? '';
   return series(
     links.flatMap(({ from, to }, i) =>
-      said[i] === '' ? [] : `${nameIn(world, from)} → ${nameIn(world, to)} ${said[i]}`,
+      labels[i] === '' ? [] : `${nameIn(world, from)} → ${nameIn(world, to)} ${labels[i]}`,
     ),
   );
 }

@@ -4,10 +4,7 @@
 import { withTiles, type CardModel, type OpenRows, type TileModel } from './cards.ts';
 import type { Overview } from './stores-overview.ts';
 
-/**
- * De-emphasizes a follower's key tile. It keeps its value and lock, but of its notes only those that say why it differs
- * from the leader.
- */
+/** De-emphasizes a follower's tile. It keeps its value, its lock, and any notes on why it differs from the leader. */
 const weak = (tile: TileModel): TileModel => ({
   ...tile,
   emphasis: 'weak',
@@ -19,7 +16,8 @@ const strong = (tile: TileModel): TileModel => ({ ...tile, emphasis: 'strong' })
 
 export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
   const isCopy = ({ status, region }: CardModel): boolean =>
-    status === 'follower' && cards.some((it) => it.region === region && it.status === 'leader');
+    status === 'follower' &&
+    cards.some((each) => each.region === region && each.status === 'leader');
   return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
 }
 

@@ -11,12 +11,13 @@ import type { LogEntry } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
-const LONGEST_KEY = 9;
+const MAX_KEY = 9;
 
-const clipped = (bytes: Bytes, most: number): string => clippedToLetters(shown(bytes), most);
+const clipped = (bytes: Bytes, maxLength: number): string =>
+  clippedToLetters(shown(bytes), maxLength);
 
 /** Clips a key or a value, so that a long one leaves space for the words around it. */
-export const clipBytes = (bytes: Bytes): string => clipped(bytes, LONGEST_KEY);
+export const clipBytes = (bytes: Bytes): string => clipped(bytes, MAX_KEY);
 
 /** Returns the name of a single key, or the count of several. */
 export const keysLabel = (keys: readonly Bytes[]): string =>
@@ -44,11 +45,11 @@ const TXN_STEPS = {
   unlock: () => t('unlock (context: a log entry)'),
 };
 
-const LABELS: ByType<EntryContent, string, [most: number]> = {
+const LABELS: ByType<EntryContent, string, [maxLength: number]> = {
   empty: () => t('no-op'),
-  put: ({ key, value }, most) => `${clipped(key, most)} = ${clipped(value, most)}`,
-  delete: ({ key }, most) => t('delete {keys}', { keys: clipped(key, most) }),
-  cas: ({ key }, most) => t('swap {key}', { key: clipped(key, most) }),
+  put: ({ key, value }, maxLength) => `${clipped(key, maxLength)} = ${clipped(value, maxLength)}`,
+  delete: ({ key }, maxLength) => t('delete {keys}', { keys: clipped(key, maxLength) }),
+  cas: ({ key }, maxLength) => t('swap {key}', { key: clipped(key, maxLength) }),
   batch: ({ writes }) =>
     writes.every(([, value]) => value === null)
       ? t('delete {keys}', { keys: keysLabel(writes.map(([key]) => key)) })
@@ -62,9 +63,9 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
-/** Returns a label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are clipped to `most` characters. */
-export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
-  byType(LABELS, content, most);
+/** A label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are clipped to `maxLength`. */
+export const entryLabel = (content: EntryContent, maxLength: number = MAX_KEY): string =>
+  byType(LABELS, content, maxLength);
 
 export const setupLabel = (): string => t('setup');
 
@@ -74,16 +75,13 @@ export interface EntryDisplay {
   readonly isSetup?: true;
 }
 
-/**
- * Returns an entry's label. Entries that Loom wrote to prepare the cluster are labeled “setup”, so that they are not
- * mistaken for the user's own.
- */
+/** An entry's label. Loom's own preparatory entries read “setup”, so that they are not mistaken for the user's. */
 export const entryDisplay = (
   world: World,
   region: RegionId,
   entry: Omit<LogEntry, 'digest'>,
-  most?: number,
+  maxLength?: number,
 ): EntryDisplay =>
   isSetupEntry(world, region, entry)
     ? { label: setupLabel(), isSetup: true }
-    : { label: entryLabel(entry.content, most) };
+    : { label: entryLabel(entry.content, maxLength) };

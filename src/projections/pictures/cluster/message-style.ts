@@ -18,10 +18,7 @@ import type { MessageStyle, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/selectors.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
-/**
- * Checks whether a message is too routine to label: heartbeats, empty appends, periodic PD calls, CheckLeader, and their
- * responses.
- */
+/** Whether a message is too routine to label: a heartbeat, empty append, periodic PD call, CheckLeader, or a reply to one. */
 export function isRoutine({ message }: Flight): boolean {
   if (isBackground(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
@@ -112,11 +109,10 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   const sent = entries.length === 1 ? entries[0] : undefined;
   const entry = log && sent && entryAt(log, sent.index);
   // Fall back to a count if there are several entries, or if the sender has since replaced the entry in its log.
-  if (!entry || entry.term !== sent?.term)
-    return styleOf(
-      t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
-      'replication',
-    );
+  if (!entry || entry.term !== sent?.term) {
+    const count = entries.length;
+    return styleOf(t('{count, plural, one {# entry} other {# entries}}', { count }), 'replication');
+  }
   if (isSetupEntry(world, flight.region ?? 0, entry)) return styleOf(setupLabel());
   const { content } = entry;
   if (content.type === 'put') return pairStyle(content);
@@ -160,10 +156,7 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
   Deadlock: () => t('deadlock'),
 };
 
-/**
- * Labels a NotLeader error that names no leader. The sender may itself be the leader, rejecting writes, or it may be
- * answering a replica read.
- */
+/** Labels a NotLeader error that names no leader. It can come from a leader that rejects writes, or from a replica read. */
 function leaderlessStyle(
   world: World,
   { from, sentAt }: Flight,

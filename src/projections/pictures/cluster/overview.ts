@@ -20,7 +20,7 @@ export type { VisibleNodes, Overview };
 /** Lists the replica moves to draw. A finished move stays visible briefly, so that the old replica does not just vanish. */
 function movesAt({ pd }: World, now: Micros): ReplicaMove[] {
   const done = pd.ended.filter(
-    (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,
+    (each) => each.status === 'SUCCESS' && now < (each.endedAt ?? 0) + FRESH_FOR,
   );
   return [...done, ...Object.values(pd.operators)].flatMap(({ plan }) => {
     const { added, removed } = movesOf(plan);

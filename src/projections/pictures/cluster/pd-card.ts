@@ -19,7 +19,6 @@ import { movesOf, storesAwaitingSpace, type OperatorState } from '../../state/pd
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
-/** How long PD's card shows a command rejection. */
 const REFUSAL_SHOWN_FOR: Micros = 3_000_000;
 
 export function pdCard(world: World, now: Micros): PdCard {
@@ -89,13 +88,9 @@ function planLabel(plan: OperatorPlan): string {
   if (last?.type !== 'TransferLeader')
     return t('changes the voters of Region {region}', { region });
   // If there are several candidates, don't name a target, because the current leader picks one.
-  return (last.toStores?.length ?? 1) > 1
-    ? t('asks {store} to hand over Region {region}', {
-        region,
-        store: nodeName(storeNode(last.fromStore)),
-      })
-    : t('wants {store} to lead Region {region}', {
-        region,
-        store: nodeName(storeNode(last.toStore)),
-      });
+  const hasChoice = (last.toStores?.length ?? 1) > 1;
+  const store = nodeName(storeNode(hasChoice ? last.fromStore : last.toStore));
+  return hasChoice
+    ? t('asks {store} to hand over Region {region}', { region, store })
+    : t('wants {store} to lead Region {region}', { region, store });
 }

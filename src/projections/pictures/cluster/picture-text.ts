@@ -56,22 +56,14 @@ export function linkLines(
     const { stores = [], actors = [] } = groups[group] ?? {};
     return series([...stores, ...actors].map(nodeName));
   };
+  const line = (a: string, b: string, words: string): string =>
+    t('Link between {a} and {b}: {words}', { a, b, words });
   return [
     ...(groupedBy === 'side' ? [t('The network is split: {sides}', { sides })] : []),
     ...zoneLinks.map(({ from, to, delay, isCut }) =>
-      t('Link between {a} and {b}: {words}', {
-        a: members(from),
-        b: members(to),
-        words: isCut ? t('cut') : duration(delay),
-      }),
+      line(members(from), members(to), isCut ? t('cut') : duration(delay)),
     ),
-    ...faults.map(({ from, to, words }) =>
-      t('Link between {a} and {b}: {words}', {
-        a: nameIn(world, from),
-        b: nameIn(world, to),
-        words,
-      }),
-    ),
+    ...faults.map(({ from, to, words }) => line(nameIn(world, from), nameIn(world, to), words)),
   ];
 }
 

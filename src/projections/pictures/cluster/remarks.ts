@@ -42,7 +42,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
   };
   const plans = new Map(Object.values(world.pd.operators).map(({ plan }) => [plan.regionId, plan]));
   const { noSpare, reduced } = shortfallsOf(world);
-  const short = new Map([...noSpare, ...reduced].map((each) => [each.region.id, each]));
+  const shortfalls = new Map([...noSpare, ...reduced].map((each) => [each.region.id, each]));
   const fresh = new Set(
     world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
   );
@@ -58,7 +58,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
       leadRemark(status) ??
       changeRemark(leader, plans.get(id)) ??
       (showsHeat ? heatRemark(world, id) : null) ??
-      missingVotersRemark(world, short.get(id), memoize) ??
+      missingVotersRemark(world, shortfalls.get(id), memoize) ??
       (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
       (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
       fillRemark(world, id, memoize);
@@ -98,9 +98,9 @@ function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): R
     return remark('splitting', t('splitting'), 'replication');
   if (plan === undefined) return null;
   const { added, removed } = movesOf(plan);
-  const named = added[0] ?? removed[0];
-  if (named === undefined) return null;
-  const store = nodeName(named);
+  const target = added[0] ?? removed[0];
+  if (target === undefined) return null;
+  const store = nodeName(target);
   if (added.length === 0) return remark('moving', t('leaving {store}', { store }), 'replication');
   const words =
     removed.length > 0 ? t('moving to {store}', { store }) : t('copying to {store}', { store });
@@ -113,10 +113,7 @@ const hasSplitToApply = ({ log, applied }: Replica): boolean =>
     .slice(applied - log.lastIndex)
     .some(({ content }) => content.type === 'admin' && content.command === 'batch-split');
 
-/**
- * Returns the “hot” label for a Region. Its meter shows the Region's share of all bytes read and written, as last
- * reported to PD.
- */
+/** The “hot” label. Its meter shows the Region's share of all bytes read and written, as last reported to PD. */
 function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
   if (pd.flow[id]?.hot !== true) return null;
   const rateOf = (each: RegionId): number =>
@@ -128,24 +125,21 @@ function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
 
 function missingVotersRemark(
   world: World,
-  short: Availability | undefined,
+  shortfall: Availability | undefined,
   memoize: Memoize,
 ): RegionRemark | null {
-  if (short === undefined) return null;
-  const count = short.working.length;
-  const voters = short.voters.length;
+  if (shortfall === undefined) return null;
+  const count = shortfall.working.length;
+  const voters = shortfall.voters.length;
   // Say “up” only if all missing voters are down. A voter that is cut off or has a full disk is up but not working.
   const isAllDown =
-    short.voters.filter((store) => world.nodes[store]?.status === 'up').length === count;
-  return memoize(`${count}/${voters}/${isAllDown}`, () =>
-    remark(
-      'short',
-      isAllDown
-        ? t('{count} of {voters} are up', { count, voters })
-        : t('{count} of {voters} working', { count, voters }),
-      'lock',
-    ),
-  );
+    shortfall.voters.filter((store) => world.nodes[store]?.status === 'up').length === count;
+  return memoize(`${count}/${voters}/${isAllDown}`, () => {
+    const words = isAllDown
+      ? t('{count} of {voters} are up', { count, voters })
+      : t('{count} of {voters} working', { count, voters });
+    return remark('short', words, 'lock');
+  });
 }
 
 function fillRemark(
@@ -168,8 +162,7 @@ function fillRemark(
   );
   const share = Math.max(keys / most, isCurrent ? measured : 0);
   if (share < METER_FROM) return null;
-  // Show a key count only for raw keys. TiKV counts every version of a transactional key, which would not match the keys
-  // on screen.
+  // Count only raw keys. TiKV counts every version of a transactional key, which would not match the keys on screen.
   if (share === keys / most && keys <= most)
     return memoize(-keys, () =>
       remark('filling', t('{keys, number} of {most, number} keys', { keys, most }), 'plain', share),
@@ -197,12 +190,12 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
     return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
   if (kind === 'down') return remark(kind, t('down'), 'fault');
   if (kind === 'paused') return remark(kind, t('paused'), 'lock');
-  const apart = isolationRemark(world, store);
+  const isolation = isolationRemark(world, store);
   const disk = node.diskFault.type === 'none' ? null : DISKS[node.diskFault.type]();
   // If the store is isolated and also has a disk fault, show both, because fixing just one would not bring it back.
-  if (kind === 'disk-trouble' && apart && disk)
-    return remark(apart.kind, series([apart.words, disk.words]), 'fault');
-  if (apart || disk) return apart ?? disk;
+  if (kind === 'disk-trouble' && isolation && disk)
+    return remark(isolation.kind, series([isolation.words, disk.words]), 'fault');
+  if (isolation || disk) return isolation ?? disk;
   if (evictedStores(world).has(node.number)) return remark('evicted', t('evicted'), 'lock');
   return clockRemark(node) ?? spaceRemark(world, node);
 }
@@ -234,10 +227,6 @@ function spaceRemark({ pd }: World, { number }: NodeState): StoreRemark | null {
   const { capacityBytes = 0, availableBytes = 0 } = pd.stats[number] ?? {};
   const share = capacityBytes > 0 ? 1 - availableBytes / capacityBytes : 0;
   if (share < METER_FROM) return null;
-  return remark(
-    'disk',
-    t('disk {percent}% full', { percent: Math.floor(share * 100) }),
-    'lock',
-    share,
-  );
+  const percent = Math.floor(share * 100);
+  return remark('disk', t('disk {percent}% full', { percent }), 'lock', share);
 }

@@ -51,10 +51,7 @@ const holdersIn = (world: World, range: Bounds): Holder[] =>
     ),
   );
 
-/**
- * Checks whether a replica's data is unknown, because it restarted from a state older than the retained change history
- * and has not caught up yet.
- */
+/** Whether a replica's data is unknown: it restarted from before the retained changes, and has not caught up yet. */
 const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
   applied < (stored[store]?.forgotten[region] ?? 0);
 
@@ -119,19 +116,19 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   const { converted } = world.samples;
   const listed = raw.filter(({ key }) => !converted.includes(key)).concat(txn);
   for (const holder of holders) {
-    const add = (more: Listed, isNew: boolean): void => {
-      const { bound } = more;
-      if (more.space === 'raw' && converted.includes(more.key)) return;
+    const add = (listing: Listed, isNew: boolean): void => {
+      const { bound } = listing;
+      if (listing.space === 'raw' && converted.includes(listing.key)) return;
       if (!regionHolds(range, bound) || !regionHolds(holder.described, bound)) return;
       const place = countWhile(listed, (each) => each.bound < bound);
       const known = listed[place];
       if (known?.bound === bound)
         listed[place] = {
           ...known,
-          isChanging: known.isChanging || more.isChanging,
-          changedAt: Math.max(known.changedAt, more.changedAt),
+          isChanging: known.isChanging || listing.isChanging,
+          changedAt: Math.max(known.changedAt, listing.changedAt),
         };
-      else if (isNew) listed.splice(place, 0, more);
+      else if (isNew) listed.splice(place, 0, listing);
     };
     for (const key of converted) {
       const row = rowOn(world, holder.store, { space: 'raw', key });
@@ -227,24 +224,16 @@ function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Mi
     !(versions?.dropped || world.stored[store]!.gaps.some((gap) => regionHolds(gap, bound)));
   if (versions?.lock) {
     const next = pendingValueIn(versions);
-    const lock = {
-      startTs: Number(versions.lock.startTs),
-      isPrimary: versions.lock.primary === key,
-    };
-    return {
-      state: isKept ? 'locked' : 'not-kept',
-      value,
-      lock,
-      ...(next !== undefined && { next }),
-    };
+    const { startTs, primary } = versions.lock;
+    const lock = { startTs: Number(startTs), isPrimary: primary === key };
+    const state = isKept ? 'locked' : 'not-kept';
+    return { state, value, lock, ...(next !== undefined && { next }) };
   }
   if (!isKept) return { state: 'not-kept', value };
   const pending = pendingOn(world, replica)[space].get(key);
   if (pending !== undefined) {
-    const state =
-      pending.entry.index > Math.min(replica.persistedIndex, replica.disk.lastIndex)
-        ? 'memory'
-        : 'disk';
+    const persisted = Math.min(replica.persistedIndex, replica.disk.lastIndex);
+    const state = pending.entry.index > persisted ? 'memory' : 'disk';
     if (state === 'disk' || isAlive(world, store)) return { state, value, next: pending.value };
   }
   const isFresh =
@@ -335,10 +324,7 @@ export const lockedRegions = untilChange(
     ),
 );
 
-/**
- * Whether any raw keys exist, and whether any transactional keys do. A converted sample key counts as transactional, even
- * on a lagging store.
- */
+/** Which kinds of keys exist. A converted sample key counts as transactional, even on a lagging store. */
 export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
   raw: Object.entries(world.stored).some(
     ([store, { raw }]) =>

@@ -18,37 +18,34 @@ import type { StableWorld, World } from '../../state/world.ts';
 export const FRESH_FOR: Micros = 2_000_000;
 
 /** Like `untilChange`, but caches one result for each subject. */
-function forEachUntilChange<Subject, Answer>(
-  work: (world: StableWorld, subject: Subject) => Answer,
-): (world: StableWorld, subject: Subject) => Answer {
-  const answersOf = untilChange(() => new Map<Subject, Answer>());
+function forEachUntilChange<Subject, Result>(
+  compute: (world: StableWorld, subject: Subject) => Result,
+): (world: StableWorld, subject: Subject) => Result {
+  const resultsOf = untilChange(() => new Map<Subject, Result>());
   return (world, subject) => {
-    const answers = answersOf(world);
-    if (!answers.has(subject)) answers.set(subject, work(world, subject));
-    return answers.get(subject)!;
+    const results = resultsOf(world);
+    if (!results.has(subject)) results.set(subject, compute(world, subject));
+    return results.get(subject)!;
   };
 }
 
-const ANSWERS_KEPT = 64;
+const MAX_CACHED = 64;
 
-/**
- * Memoizes by the identity of the inputs. Rows are replaced and never mutated, so a result is valid for any world with
- * the same rows.
- */
-export function untilInputsChange<Answer>(): (
+/** Memoizes by the identity of the inputs. Rows are never mutated, so a result holds for any world with the same rows. */
+export function untilInputsChange<Result>(): (
   name: string,
   inputs: readonly unknown[],
-  work: () => Answer,
-) => Answer {
-  const cache = new Map<string, readonly [readonly unknown[], Answer]>();
-  return (name, inputs, work) => {
+  compute: () => Result,
+) => Result {
+  const cache = new Map<string, readonly [readonly unknown[], Result]>();
+  return (name, inputs, compute) => {
     const known = cache.get(name);
     if (known?.[0].length === inputs.length && known[0].every((each, i) => each === inputs[i]))
       return known[1];
-    if (cache.size > ANSWERS_KEPT) cache.clear();
-    const answer = work();
-    cache.set(name, [inputs.slice(), answer]);
-    return answer;
+    if (cache.size > MAX_CACHED) cache.clear();
+    const result = compute();
+    cache.set(name, [inputs.slice(), result]);
+    return result;
   };
 }
 
@@ -62,10 +59,8 @@ export const versionsOf = forEachUntilChange(({ transactions }, store: NodeId) =
 
 export function rowOn(world: World, store: NodeId, { space, key }: MapKey): StoredRow | undefined {
   const pages = world.stored[store]?.raw ?? [];
-  return rowAt<StoredRow>(
-    space === 'txn' ? versionsOf(world, store) : (pages[pageOf(pages, key)] ?? []),
-    key,
-  );
+  const rows = space === 'txn' ? versionsOf(world, store) : (pages[pageOf(pages, key)] ?? []);
+  return rowAt<StoredRow>(rows, key);
 }
 
 export const valueIn = (row: StoredRow): Bytes | null =>
@@ -78,7 +73,7 @@ export function pendingValueIn({ lock, values }: KeyVersions): Bytes | null | un
 }
 
 /** The items of a time-ordered list that are within `span` of its last item. */
-function tailOf<Each extends { readonly at: Micros }>(list: readonly Each[], span: Micros): Each[] {
+function tailOf<Item extends { readonly at: Micros }>(list: readonly Item[], span: Micros): Item[] {
   return list.slice(countWhile(list, ({ at }) => at < list.at(-1)!.at - span));
 }
 
@@ -113,7 +108,7 @@ export const isFreshChange = (
   at < first.at + FRESH_FOR &&
   first.at >= (world.nodes[store]?.bootedAt ?? 0);
 
-type BySpace<Each> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Each>>>;
+type BySpace<Item> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Item>>>;
 
 /** The newest write to each key that is in the replica's log but not yet applied. */
 export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<LoggedWrite> => {
@@ -143,15 +138,10 @@ const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
     if (!('lock' in before) || !isFreshChange(world, store, at, rollback.get(before.key))) continue;
     const value = pendingValueIn(before);
     const row = rowAt(versionsOf(world, store), before.key);
-    const isUnchanged =
-      row?.lock === null &&
-      row.writes.find(isVersion)?.startTs === before.writes.find(isVersion)?.startTs;
-    if (
-      value !== undefined &&
-      isUnchanged &&
-      row.writes.find(isVersion)?.startTs !== before.lock?.startTs
-    )
-      undone.set(before.key, { value, at });
+    if (value === undefined || row?.lock !== null) continue;
+    const newest = row.writes.find(isVersion)?.startTs;
+    const isUnchanged = newest === before.writes.find(isVersion)?.startTs;
+    if (isUnchanged && newest !== before.lock?.startTs) undone.set(before.key, { value, at });
   }
   return undone;
 });

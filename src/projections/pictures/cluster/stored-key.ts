@@ -18,10 +18,7 @@ export interface StoredKey extends Pick<KeyVersions, 'lock' | 'writes'> {
   readonly value: Bytes | null;
 }
 
-/**
- * Reads the key from a fully caught-up replica, preferring the leader. Returns null if there is none, or if the world has
- * dropped the key's row.
- */
+/** Reads the key from a caught-up replica, preferring the leader. Null if there is none, or its row was dropped. */
 export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey | null {
   const region = regionAt(mapRegions(world), boundOf(space, key));
   if (region === null) return null;

@@ -44,19 +44,9 @@ export function tileLine(tile: TileModel): string {
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-/**
- * Picks the main value for a key's tile and the smaller one beside it. Once a write is certain to commit, its value
- * becomes the main one.
- */
-export function valuesOf({
-  state,
-  value,
-  next,
-  instead,
-  outcome,
-  isNextRead,
-  isCalm,
-}: TileModel): Record<'before' | 'main' | 'after', string> {
+/** Picks a tile's main value and the smaller one beside it. A write that is sure to commit supplies the main value. */
+export function valuesOf(tile: TileModel): Record<'before' | 'main' | 'after', string> {
+  const { state, value, next, instead, outcome, isNextRead, isCalm } = tile;
   if (outcome === 'decided' || isNextRead)
     return {
       before: value === null || isCalm ? '' : `${shown(value)}→`,

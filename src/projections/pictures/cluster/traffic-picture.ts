@@ -81,20 +81,11 @@ function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []):
   const { served = 0, copied = 0, refused = 0, replicas = {} } = measure ?? {};
   const busy = Math.round(100 * (measure?.busy ?? 0));
   const serving = Math.round(100 * (measure?.serving ?? 0));
+  const copying = busy - serving;
   const waiting = world.traffic.queues[store]?.length ?? 0;
   const [first = null] = keys;
   const keyWaits = { count: keys.length, key: keys.every((key) => key === first) ? first : null };
-  return {
-    waiting,
-    keyWaits,
-    served,
-    copied,
-    refused,
-    serving,
-    copying: busy - serving,
-    busy,
-    replicas,
-  };
+  return { waiting, keyWaits, served, copied, refused, serving, copying, busy, replicas };
 }
 
 /** Picks the workload to show: a `traffic` workload, because it has on-screen controls, or else the fastest one. */
@@ -114,8 +105,7 @@ function senderOf(world: World): TrafficSender | null {
 
 function skippedRate(world: World): number {
   const loads = Object.values(world.clients).flatMap(({ load }) => load ?? []);
-  // Report 0 right after a workload starts, so that the previous workload's skipped requests are not shown beside the new
-  // rate.
+  // Report 0 right after a workload starts, so that the previous one's skipped requests do not appear with the new rate.
   if (loads.some(({ since }) => since > (world.traffic.current.second - 1) * SECOND)) return 0;
   const { skipped } = measureTraffic(world, 1);
   // Allow one missing request per workload, because a request can start just after the second in which it was due.

@@ -1,5 +1,4 @@
-// Builds the notes on a large key tile, which describe the key's transaction based on that replica's own lock and
-// versions.
+// Builds the notes on a large key tile, which describe the key's transaction from that replica's lock and versions.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -50,11 +49,8 @@ export function txnNotes(
     const { key, lock } = row;
     const isPrimary = lock.primary === key;
     if (outcome !== null) return { ...NO_NOTES, news: [t('about to unlock'), t('unlocking')] };
-    return {
-      decides: isPrimary,
-      role: lockRole(lock, isPrimary),
-      ...lockStatus(world, now, row, lock),
-    };
+    const role = lockRole(lock, isPrimary);
+    return { decides: isPrimary, role, ...lockStatus(world, now, row, lock) };
   }
   if (state === 'undone') return { ...NO_NOTES, news: [t('rolled back')] };
   if (state === 'memory' || state === 'disk') return pendingNotes(world, replica, row.key);
@@ -65,13 +61,9 @@ export function txnNotes(
 function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
   const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
-  return path === undefined || path === '1pc'
-    ? { ...NO_NOTES, news: [t('not applied yet')] }
-    : {
-        ...NO_NOTES,
-        isLockLogged: true,
-        news: [t('has the lock in its log'), t('lock in the log')],
-      };
+  if (path === undefined || path === '1pc') return { ...NO_NOTES, news: [t('not applied yet')] };
+  const news = [t('has the lock in its log'), t('lock in the log')];
+  return { ...NO_NOTES, isLockLogged: true, news };
 }
 
 const decidingRole = (): string[] => [
@@ -97,12 +89,12 @@ function lockStatus(
   const txn = txnLabel(world, Number(lock.startTs));
   const owner = txnOf(world, lock.startTs);
   const locked = t('locked by {txn}', { txn });
-  const isLeft =
+  const isAbandoned =
     owner === null ||
     !isAlive(world, owner.client) ||
     ['abandoned', 'undetermined'].includes(owner.phase);
   const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
-  if (seconds > 0 && !isLeft) return { news: [locked] };
+  if (seconds > 0 && !isAbandoned) return { news: [locked] };
   // Readers never see a lock that remains only on a lagging replica.
   const isVisible = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
   // Past the commit point, a reader commits the key immediately, so the TTL no longer matters.
@@ -114,9 +106,9 @@ function lockStatus(
     const counts = t('counts as {value}', { value: clipBytes(read) });
     return { news: [`${locked} · ${counts}`, counts], isNextRead: true };
   }
-  const life = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
+  const expiry = seconds > 0 ? t('expires in {seconds} s', { seconds }) : t('expired');
   const short = seconds > 0 ? [t('{seconds} s left', { seconds })] : [];
-  return { news: [`${locked} · ${life}`, life, ...short] };
+  return { news: [`${locked} · ${expiry}`, expiry, ...short] };
 }
 
 function commitNotes(world: World, { key, writes }: KeyVersions, state: KeyState): TxnNotes {

@@ -86,12 +86,10 @@ export function txnWork(world: World, txn: TrackedTxn): ClientWork {
   return workOf(world, { client, move, txn, operation }, txnStages(world, txn));
 }
 
-export const startingWork = (world: World, operation: Operation, move: MoveRequest): ClientWork =>
-  workOf(
-    world,
-    { client: operation.client, move, txn: null, operation },
-    moveStages(world, move, null),
-  );
+export function startingWork(world: World, operation: Operation, move: MoveRequest): ClientWork {
+  const subject = { client: operation.client, move, txn: null, operation };
+  return workOf(world, subject, moveStages(world, move, null));
+}
 
 const takesLocks = ({ kind }: TxnStage): boolean => kind === 'lock' || kind === 'prewrite';
 
@@ -111,7 +109,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
     const { state, note }: Progress = lock
       ? { state: 'blocked', note: t('waits for {holder}', { holder: lock.holder.name }) }
       : progressOf(world, subject, stage);
-    steps[step] = clientStep(noted(name.words, note), state, name.shortWords);
+    steps[step] = clientStep(withNote(name.words, note), state, name.shortWords);
     if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
     // After a deadlock, keep showing the wait that would have completed the cycle, until the client moves on.
     const cycle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
@@ -120,11 +118,12 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   }
   const silent = waits.length === 0 ? silentIn(world, subject) : null;
   if (silent !== null && stages.length > 0) {
-    // Attach the “no answer” line to the previous step if a store has finished that stage but its response has not
-    // arrived.
+    // If a store has finished the previous stage but its response has not arrived, attach the line to that step.
     const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
-    const words = isPdNode(silent) ? t('no answer') : noted(names[at]?.words ?? '', t('no answer'));
+    const words = isPdNode(silent)
+      ? t('no answer')
+      : withNote(names[at]?.words ?? '', t('no answer'));
     waits.push({ kind: 'no-answer', words, step: at, node: silent });
   }
   for (const { holder, key, place } of locks) {
@@ -148,10 +147,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
-/**
- * Returns the lines to draw from a dead client's card to the locks that it left behind. There are at most two, because
- * more would cover the locks.
- */
+/** The lines from a dead client's card to the locks that it left behind. More than two would cover the locks. */
 const leftLocks = (world: World, txn: TrackedTxn, step: number): WaitLine[] =>
   lockedKeys(txn)
     .slice(0, 2)
@@ -187,28 +183,22 @@ function outcomeOf(
     const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
     const client = met?.client ?? txn.client;
     if (client === txn.client) return null;
-    return clientStep(
-      t('{step}: {client} helped', { step: words, client }),
-      state,
-      t('{client} helped', { client }),
-    );
+    const helped = t('{step}: {client} helped', { step: words, client });
+    return clientStep(helped, state, t('{client} helped', { client }));
   }
   // Show the values only for a finished read of at most two keys, because more would not fit in the step's label.
   if (kind !== 'read' || state !== 'done' || keys.length > 2) return null;
-  const got = [...valuesRead(world, txn)].map(
+  const pairs = [...valuesRead(world, txn)].map(
     ([key, value]) => [clipBytes(key), clipBytes(value)] as const,
   );
-  if (got.length === 0 || got.length !== keys.length) return null;
+  if (pairs.length === 0 || pairs.length !== keys.length) return null;
   const read = (values: readonly string[]): string =>
     t('read {values}', { values: listed(values) });
-  return clientStep(
-    read(got.map((pair) => pair.join(' = '))),
-    state,
-    read(got.map(([, it]) => it)),
-  );
+  const long = read(pairs.map((pair) => pair.join(' = ')));
+  return clientStep(long, state, read(pairs.map(([, value]) => value)));
 }
 
-const noted = (step: string, note?: string): string =>
+const withNote = (step: string, note?: string): string =>
   note === undefined ? step : t('{step}: {note}', { step, note });
 
 /**
@@ -257,10 +247,7 @@ function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
   return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
-/**
- * Returns the caption for a bank transfer. It includes the transaction's name once there is one, because locks and waits
- * use that name.
- */
+/** The caption for a bank transfer. It names the transaction once there is one, because locks and waits use that name. */
 function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
   const amount = move.amount;
   const from = clipBytes(move.from);

@@ -16,8 +16,8 @@ function needsPd(command: Command): boolean {
 }
 
 export function visibleNodesOf(world: World): VisibleNodes {
-  const { clients, deeds: actions, links, nodes, pd, regions, transactions } = world;
-  const commands = actions.list.map(({ command }) => command);
+  const { clients, deeds, links, nodes, pd, regions, transactions } = world;
+  const commands = deeds.list.map(({ command }) => command);
   const touched: NodeId[] = [
     ...commands.flatMap((command) => ('node' in command && command.node) || []),
     ...Object.values(nodes).flatMap(({ id, status }) => (status === 'up' ? [] : id)),

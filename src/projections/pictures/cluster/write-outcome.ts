@@ -29,15 +29,11 @@ export function writeOutcomeOf(
   if (leader === null || leader.applied < index || entryAt(leader.log, index)?.term !== term)
     return null;
   // The replica learns of the commit only if both stores are working and connected.
-  if (
-    ![replica, leader].every(({ store }) => canServe(world, store)) ||
-    !canTalk(world, replica.store, leader.store)
-  )
-    return null;
+  const areServing = [replica, leader].every(({ store }) => canServe(world, store));
+  if (!areServing || !canTalk(world, replica.store, leader.store)) return null;
   // Committing a prewrite entry only places a lock, so it does not decide the key's value.
   if (content.type === 'txn' && !keyState.lock) return null;
-  // Check the leader's actual value, because a committed entry can still be rejected on apply or overwritten by a later
-  // one.
+  // Check the leader's value, because a committed entry can still be rejected on apply or overwritten by a later one.
   const { value, lock, state } = replicaKey(world, leader, keyState, world.at);
   if (state === 'not-kept' || value === null || lock) return null;
   if (content.type === 'txn' && content.does === 'rollback') return 'doomed';
@@ -61,10 +57,7 @@ function waitingEntry(
   );
 }
 
-/**
- * Checks whether a replica's committed log rules out an entry, by having a different entry at that index or one from a
- * newer term before it.
- */
+/** Whether a replica's committed log rules out an entry: it has another at that index, or a newer term before it. */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
   return index <= commit ? committed !== term : committed > term;

@@ -39,9 +39,9 @@ function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
   const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
   const isUnambiguous = places.length < all.length && places.flat().length === all.length;
   // Infer locations only if every link's latency was changed. A single fast or slow link is a fault, not geography.
-  const isMapped = (a: NodeId): boolean =>
+  const isConfigured = (a: NodeId): boolean =>
     all.every((b) => linksBetween(world, a, b).every(({ changed }) => changed));
-  return isUnambiguous && all.every(isMapped) ? places : [all];
+  return isUnambiguous && all.every(isConfigured) ? places : [all];
 }
 
 /** Checks whether a link differs from the default only in latency: it is not cut, loses nothing, and is symmetric. */
@@ -75,27 +75,21 @@ function captionsOf({ geography }: World, zone: string): string[] {
     : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
 }
 
-/**
- * Returns the links to draw between neighboring zones. With three zones, the outer two are linked too if their latency
- * was set or their link was cut.
- */
+/** The links between neighboring zones. Of three zones, the outer two are linked too if their link was set or cut. */
 function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   const named = groups.filter(({ zone }) => zone).length;
   return groups.flatMap(({ zone: b = null, stores }, to) =>
     groups.slice(0, to).flatMap(({ zone: a = null, stores: others }, from): ZoneLink | [] => {
-      const set = zoneTiming(world.geography, a, b);
+      const timing = zoneTiming(world.geography, a, b);
       const isCut = areCutApart(world, a, b);
-      if (to - from > 1 && (Math.max(named, to + 1) > 3 || (set === null && !isCut))) return [];
-      const delay = set?.latency ?? delayBetween(world, others, stores);
+      if (to - from > 1 && (Math.max(named, to + 1) > 3 || (timing === null && !isCut))) return [];
+      const delay = timing?.latency ?? delayBetween(world, others, stores);
       return { from, to, isCut, delay: delay ?? defaultTiming(world).latency };
     }),
   );
 }
 
-/**
- * Groups the columns by zone. Returns null if there are no zones, or if a partition cuts across zones, in which case
- * grouping by partition side is more informative.
- */
+/** Groups the columns by zone. Null if there are no zones, or if a partition crosses them and its sides say more. */
 export function zoneColumns(
   world: World,
   { sides = [] }: StoreColumns,
@@ -119,7 +113,9 @@ export function zoneColumns(
     );
     const some = groups[a]?.stores ?? [];
     const others = groups[b]?.stores ?? [];
-    const isJoined = zoneLinks.some((it) => it.from === Math.min(a, b) && it.to === Math.max(a, b));
+    const isJoined = zoneLinks.some(
+      (link) => link.from === Math.min(a, b) && link.to === Math.max(a, b),
+    );
     // If no link is drawn between two zones, label the link between their first stores to stand in for all the others.
     if (!isJoined && from === (some[0] ?? from) && to === (others[0] ?? to)) return null;
     if (isApart(from, to)) return 'all';

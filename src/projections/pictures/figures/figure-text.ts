@@ -6,18 +6,15 @@ import { FIGURES } from './all.ts';
 import type { FigureOptions } from './kit/figure.ts';
 import type { FigureRun } from './kit/run.ts';
 
-/**
- * Returns the figure's description, starting with its summary line. With `isSecret`, the summary is left out because it
- * would answer a pending question.
- */
+/** Describes a figure, starting with its summary line unless that would answer a pending question (`isSecret`). */
 export function figureText(
   name: FigureName,
   run: FigureRun,
-  ask: FigureOptions,
+  options: FigureOptions,
   isSecret: boolean,
 ): string[] {
   const figure = FIGURES[name];
-  const facts = figure.facts(run, ask);
+  const facts = figure.facts(run, options);
   const lines = figure.text(facts, isSecret);
   return isSecret ? lines : [textOfParts(figure.verdict(facts).parts), ...lines];
 }

@@ -41,15 +41,11 @@ export function insideRow(world: World, cf: Cf, row: DiskRow): InsideRow {
   const { ts, ...decoded } = DECODERS[cf](world, row);
   const bound = ts === undefined ? key : truncateTs(key);
   const stored = [hexOf(key), hexOf(value)] as const;
+  const prefix = key.startsWith(TXN_PREFIX) ? t('x: a transactional key') : t('r: a raw key');
+  const padded = t('{key}, padded. Every ninth byte is a marker.', { key: shown(decoded.userKey) });
   const parts: [string, string][] = [
-    [
-      hexOf(key.slice(0, 1)),
-      key.startsWith(TXN_PREFIX) ? t('x: a transactional key') : t('r: a raw key'),
-    ],
-    [
-      hexOf(bound.slice(1)),
-      t('{key}, padded. Every ninth byte is a marker.', { key: shown(decoded.userKey) }),
-    ],
+    [hexOf(key.slice(0, 1)), prefix],
+    [hexOf(bound.slice(1)), padded],
   ];
   if (ts !== undefined)
     parts.push([

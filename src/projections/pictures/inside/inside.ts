@@ -77,13 +77,13 @@ export const storeToOpen = (world: World, region: RegionId): NodeId =>
  * Region of the first highlighted key or lock.
  */
 export function replicaHighlighted(world: World, highlight: readonly string[], region: RegionId) {
-  const first = (form: RegExp): string | undefined =>
-    highlight.map((ref) => form.exec(ref)?.[1]).find(Boolean);
+  const first = (pattern: RegExp): string | undefined =>
+    highlight.map((ref) => pattern.exec(ref)?.[1]).find(Boolean);
   const key = first(/^(?:lock|key):(.+)$/);
-  const home = key === undefined ? null : regionOfKey(world, bytesOf(key));
+  const keyRegion = key === undefined ? null : regionOfKey(world, bytesOf(key));
   return {
     store: first(/^(?:store|log|timer):(s\d+)$/) ?? null,
-    region: Number(first(/^region:r(\d+)$/) ?? home ?? region),
+    region: Number(first(/^region:r(\d+)$/) ?? keyRegion ?? region),
   };
 }
 
@@ -116,8 +116,7 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
       (commit === applied
         ? t('committed and applied up to {applied}', { applied })
         : t('committed up to {commit}, applied up to {applied}', { commit, applied })),
-    // Add no cell for earlier entries if the log is new, because a new log starts at an index with no real entries before
-    // it.
+    // A new log starts at an index with no real entries before it, so it gets no cell for earlier entries.
     before:
       before <= RAFT_INIT_LOG_INDEX
         ? null
@@ -181,13 +180,13 @@ function downWords(world: World, { store, region, applyState, log }: ReplicaDisk
   if (before === undefined || applyState === null) return null;
   const applied = applyState.appliedIndex;
   const last = Math.max(applied, log.at(-1)?.index ?? 0);
-  const ofLog =
+  const logLoss =
     before.log.lastIndex > last
       ? t('It lost the unsynced end of its log, after entry {last}.', { last })
       : null;
-  if (last === applied) return ofLog;
+  if (last === applied) return logLoss;
   return paragraph([
-    ofLog,
+    logLoss,
     before.applied > applied
       ? t('It lost what it had applied after entry {applied}.', { applied })
       : t('Its rows end at entry {applied}.', { applied }),
@@ -272,9 +271,8 @@ export function insideSections(inside: ReplicaInside): InsideSection[] {
   const rowLine = (row: InsideRow): string => {
     const from = row.entry === null ? null : t('entry {index}', { index: row.entry });
     const facts = known(durabilityWords(row), from);
-    return known(`${row.name} = ${row.says}`, facts.length > 0 ? `(${series(facts)})` : null).join(
-      ' ',
-    );
+    const suffix = facts.length > 0 ? ` (${series(facts)})` : '';
+    return `${row.name} = ${row.says}${suffix}`;
   };
   return [
     [title, series(known(t('Region {region}', { region }), keys)), []],

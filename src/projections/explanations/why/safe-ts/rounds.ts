@@ -39,20 +39,17 @@ const INTERVAL = 'resolved-ts.advance-ts-interval';
 const ROUNDS = ['resolved-ts/resolved', 'resolved-ts/stalled'] as const;
 type Round = RecordOf<(typeof ROUNDS)[number]>;
 
-/**
- * A cause that kept a replica's safe-ts from advancing. Its `effect` text is in the past tense, so that it can also
- * explain a read that happened earlier.
- */
+/** Something that held back a replica's safe-ts. `effect` is in the past tense, so it can explain an earlier read too. */
 export type SafeTsBlocker = Cause & { readonly hold: HoldKind };
 
 export const safeTsBlocker = (
-  hold: HoldKind,
+  kind: HoldKind,
   record: Cause['record'],
   effect: string,
   causes: readonly Cause[] = [],
-): SafeTsBlocker => ({ ...effectCause(['fact', hold], record, effect, () => causes), hold });
+): SafeTsBlocker => ({ ...effectCause(['fact', kind], record, effect, () => causes), hold: kind });
 
-/** Returns the interval at which leaders advance their resolved timestamps, and the longest healthy round-trip time. */
+/** The time between resolved-ts rounds, and the longest healthy round-trip time. */
 export const roundTimingAt = (query: Query, at: Micros) => ({
   interval: microsOf(settingAt(query, INTERVAL, at)),
   trip: 2 * maxLatency(withZonesAt(query, at)),
@@ -121,10 +118,7 @@ export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeT
     : null;
 }
 
-/**
- * Finds a fault that slowed down a round, which is one attempt by the leader to advance its resolved timestamp. Over
- * slow links, rounds still start on time, but the timestamp is already old when the round finishes.
- */
+/** Finds a fault that slowed a round. Over slow links, rounds start on time but finish with an old timestamp. */
 export function slowRound(
   query: Query,
   { region, from, to }: ReplicaRef & Interval,
@@ -132,11 +126,11 @@ export function slowRound(
   const round = lastRound(query, region, from) ?? lastRound(query, region, to);
   if (round === null) return null;
   const store = round.id.node;
-  const holds = [
+  const blockers = [
     majorityBlocker(query, { store, region }, round, to),
     pdBlocker(query, store, round, to),
   ];
-  return holds.find((hold) => hold.because().length > 0) ?? null;
+  return blockers.find((blocker) => blocker.because().length > 0) ?? null;
 }
 
 function majorityBlocker(
@@ -172,10 +166,7 @@ function pdBlocker(query: Query, store: NodeId, since: Cause['record'], to: Micr
   return safeTsBlocker('pd', since, effect, [...causes, ...clock]);
 }
 
-/**
- * Explains why this attempt to advance the resolved timestamp stalled or was limited by a lock. Returns null if the
- * attempt reached the timestamp from PD.
- */
+/** Explains why a round stalled or was limited by a lock. Returns null if it reached PD's timestamp. */
 export function roundBlocker(query: Query, round: Round): SafeTsBlocker | null {
   const { id, at, event } = round;
   if (event.type === 'resolved-ts/stalled') return stallBlocker(query, round, event.why);
@@ -218,8 +209,10 @@ function stallBlocker(query: Query, round: Round, why: Stall): SafeTsBlocker {
       changed: () => [],
       'new-leader': () => [...noMajority(query, member, now), ...whyLeader(query, region, at)],
     };
-    const hold = safeTsBlocker(why.type, round, effect, causes[why.type]());
-    return why.type === 'changed' ? hold : withClaims({ ...hold, decision }, ledClaim(member, at));
+    const blocker = safeTsBlocker(why.type, round, effect, causes[why.type]());
+    return why.type === 'changed'
+      ? blocker
+      : withClaims({ ...blocker, decision }, ledClaim(member, at));
   }
   const from = lastCheck(query, member, round)?.at ?? at;
   const wait = { from, to: at, awaited: messagesFor(region, 'confirmations') };
@@ -234,11 +227,11 @@ function stallBlocker(query: Query, round: Round, why: Stall): SafeTsBlocker {
     ...dissents.map(({ clause }) => clause),
   ]);
   const effect = t('no majority confirmed {leader} as the leader: {voters}', { leader, voters });
-  const hold = safeTsBlocker(why.type, round, effect, [
+  const blocker = safeTsBlocker(why.type, round, effect, [
     ...(isIntervalTooShort ? whySet(query, at, INTERVAL) : causes),
     ...dissents.flatMap((each) => each.causes),
   ]);
-  return withClaims({ ...hold, decision }, ledClaim(member, from));
+  return withClaims({ ...blocker, decision }, ledClaim(member, from));
 }
 
 /**

@@ -61,8 +61,8 @@ import { mayAdvise } from '../../../topics/wording/advice.ts';
 import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
-/** The maximum number of keys in the read command that is suggested for clearing a transaction's locks. */
-const KEYS_NAMED = 8;
+/** The most keys to list in the read command that is suggested for clearing a transaction's locks. */
+const MAX_KEYS = 8;
 
 /** How far a replica's safe-ts lags. PD issued `safeTs` at time `from`, and the replica still had it at time `to`. */
 interface Lag extends ReplicaRef, Interval {
@@ -138,26 +138,26 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
   }
   const isFor = (sent: SendRecord): boolean =>
     sent.event.to === store && !!leaderInfoIn(sent, region);
-  const life = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
-  const checks = during(query, 'network/sent', life, isFor);
-  const arrivals = during(query, 'network/delivered', life, having({ to: store }));
+  const uptime = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
+  const checks = during(query, 'network/sent', uptime, isFor);
+  const arrivals = during(query, 'network/delivered', uptime, having({ to: store }));
   const arrived = new Set(arrivals.map(({ event: { sent } }) => idText(sent)));
-  const heard = checks.filter(({ id }) => arrived.has(idText(id)));
+  const received = checks.filter(({ id }) => arrived.has(idText(id)));
   const { interval, trip } = roundTimingAt(query, to);
   // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
   // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.
-  const fed = [heard.at(-1), checks.at(-1)].find(
+  const source = [received.at(-1), checks.at(-1)].find(
     (sent) => sent && !lag.isLeader && to - sent.at <= interval + trip,
   );
   return (
-    unapplied(query, lag, heard) ??
+    unapplied(query, lag, received) ??
     undelivered(
       query,
       lag,
-      checks.filter(({ n }) => n > (heard.at(-1)?.n ?? -1)),
+      checks.filter(({ n }) => n > (received.at(-1)?.n ?? -1)),
     ) ??
     (safeTs === 0 ? freshStart(query, lag) : null) ??
-    leaderBlocker(query, region, fed?.at ?? to) ??
+    leaderBlocker(query, region, source?.at ?? to) ??
     (lag.isLate ? (freshStart(query, lag) ?? slowRound(query, lag)) : null)
   );
 }
@@ -180,9 +180,9 @@ function newerStateIn(sent: SendRecord, { region, safeTs }: Lag) {
   return state !== null && state.ts > safeTs ? state : null;
 }
 
-function unapplied(query: Query, lag: Lag, heard: readonly SendRecord[]): SafeTsBlocker | null {
+function unapplied(query: Query, lag: Lag, received: readonly SendRecord[]): SafeTsBlocker | null {
   const applied = appliedAt(query, lag, lag.to);
-  const sent = heard.find((each) => (newerStateIn(each, lag)?.index ?? 0) > applied);
+  const sent = received.find((each) => (newerStateIn(each, lag)?.index ?? 0) > applied);
   if (sent === undefined) return null;
   const effect = t('{store} had not applied entry {index}, which a newer safe-ts requires', {
     store: nodeName(lag.store),
@@ -205,10 +205,7 @@ function undelivered(query: Query, lag: Lag, missing: readonly SendRecord[]): Sa
   return causes.length === 0 ? null : safeTsBlocker('link', first, effect, causes);
 }
 
-/**
- * Finds a recent event, such as a restart or a merge, that explains the lag. After such an event, even a healthy
- * replica needs one or two resolved-ts rounds to catch up.
- */
+/** Finds a recent event, such as a restart or a merge, after which even a healthy replica lags for a round or two. */
 function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
   const { store, region, to, started } = lag;
   const configChange = changeOf(query, RESOLVED_TS_ENABLE, to);
@@ -255,7 +252,7 @@ function lockRemarks(query: Query, { event, id, at }: JournalRecord): string[] {
   const running = Object.keys(clients).filter((node) => nodes[node]?.status === 'up');
   const client = running.find((node) => node !== begun?.id.node) ?? running[0];
   const keys = [...new Set([key, ...(begun?.event.keys ?? [])])]
-    .slice(0, KEYS_NAMED)
+    .slice(0, MAX_KEYS)
     .map(wordOf)
     .join(' ');
   // Untranslated: this is a console line. It suggests a stale read, because a plain read of one key would skip a primary
@@ -282,8 +279,8 @@ function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | n
   const isOn = settingAt(query, RESOLVED_TS_ENABLE, to);
   const { interval } = roundTimingAt(query, to);
   const rounds = (isLeader ? 1 : 2) * interval;
-  // If the lag is within the normal range, only a lock can be blamed. Even the lock is not blamed if the read asked for a
-  // time after the resolved-ts round that it blocked, because that read would have been too recent anyway.
+  // If the lag is normal, only a lock can be blamed, and only if the read asked for a time before the round that the
+  // lock limited. A later read would have been too recent anyway.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
@@ -321,8 +318,8 @@ function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | n
   const reason = commandBlame
     ? { ...commandBlame.reason, effect: statement, because }
     : simpleReason;
-  const own = answer(null, wanted === null ? reasonSentence(simpleReason) : '', () => causes);
-  const roots: AnswerRoot[] = [{ ...own, isInBrief: true }];
+  const root = answer(null, wanted === null ? reasonSentence(simpleReason) : '', () => causes);
+  const roots: AnswerRoot[] = [{ ...root, isInBrief: true }];
   return {
     reason,
     remarks,
@@ -372,10 +369,7 @@ export function whySafeTs(query: Query, member: ReplicaRef): Explanation | null 
   return { brief: { question, reason, remarks, trace: null, ...chosen }, roots, claims };
 }
 
-/**
- * Explains a stale read that was newer than the safe-ts, so that a replica rejected it or a leader had to use its
- * lease. Returns null for any other operation.
- */
+/** Explains a stale read newer than the safe-ts, which a replica refused or a leader served under its lease. Else null. */
 export function missedSafeTs(query: Query, journey: TracedOp) {
   const { op, client, trace, started } = journey;
   if (!isStaleRead(started.event.request)) return null;
@@ -402,7 +396,7 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
   const isKept = changed !== null && changed.n > (lastStart(query, member, at)?.n ?? -1);
   const refusal = 'error' in event && 'safeTs' in event.error ? event.error : null;
   const lag = lagOf(query, member, miss, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
-  const short = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
+  const shortfall = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
   const store = nodeName(id.node);
   const statement = t(
     '{store} {isRefused, select, true {refused the stale read} other {needed its lease for the stale read}}',
@@ -413,7 +407,7 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
   const finding =
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
       ? shiftFinding(query, shift, statement)
-      : findingOf(query, lag, statement, lag.from + short);
+      : findingOf(query, lag, statement, lag.from + shortfall);
   const gap =
     lag.safeTs === 0
       ? t('{store} had no safe-ts.', { store })
@@ -421,7 +415,7 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
           store,
           time: duration(at - lag.from),
         });
-  const again = during(query, 'client/stale-ts-chosen', trace, having({ op }))
+  const retries = during(query, 'client/stale-ts-chosen', trace, having({ op }))
     .filter(({ n }) => n > chosen.n)
     .map(() =>
       t('PD had not issued that timestamp yet, so {client} chose an earlier one.', {
@@ -430,7 +424,7 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
     );
   return {
     ...finding,
-    remarks: [gap, ...again, ...finding.remarks],
+    remarks: [gap, ...retries, ...finding.remarks],
     symptom: stepAt(miss, asSentence(statement)),
   };
 }

@@ -22,7 +22,7 @@ interface CostliestDelay {
   /** The longest single wait of the costliest kind. `time` is the total for all waits of that kind. */
   readonly delay: Delay;
   readonly time: Micros;
-  /** The disruptive commands behind the waits, such as faults, costliest first. Empty if no such command explains `delay`. */
+  /** The faults and other disruptive commands behind the waits, costliest first. Empty if none explains `delay`. */
   readonly suspects: readonly Suspect[];
 }
 
@@ -51,12 +51,12 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Cost
 function suspectsOf(delay: Delay): Suspect[] {
   // When this operation waited for another request, ignore a non-fault command unless it delayed that request for at
   // least half of the wait. The same test applies at each level of a chain of waits.
-  const isSlight = ({ path, cause }: Suspect): boolean =>
+  const isMinor = ({ path, cause }: Suspect): boolean =>
     !isFault(commandOfCause(cause)) &&
     path.some(({ took = Infinity }, i) =>
       path.slice(0, i).some((outer) => 2 * took < (outer.took ?? 0)),
     );
-  const all = disturbances(treeOf([delay.cause]).filter((each) => !isSlight(each)));
+  const all = disturbances(treeOf([delay.cause]).filter((each) => !isMinor(each)));
   const isOwn = ({ path, cause }: Suspect): boolean =>
     path.length === 1 &&
     nodesNamed(commandOfCause(cause)).some((node) => delay.nodes.includes(node));
@@ -77,7 +77,7 @@ export function costliestDelay(
   const region = delay.gap?.region ?? calledRegion;
   if (suspect)
     return { ...costliest, blame: blameOn(query, suspect, others, region), fault: suspect };
-  const { rivals, ...narrowed } = ofOneRival(query, delays, costliest, region);
+  const { rivals, ...narrowed } = narrowToRival(query, delays, costliest, region);
   const found = ordinaryBlame(query, narrowed.delay.cause, region);
   const blame = found && {
     ...found,
@@ -92,7 +92,7 @@ export function costliestDelay(
  * Keeps only the lock or conflict waits caused by the costliest competing command, and counts the other commands as
  * `rivals`. An operation can lose to several transactions in turn, or wait for several holders of one key.
  */
-function ofOneRival(
+function narrowToRival(
   query: Query,
   delays: readonly Delay[],
   costliest: CostliestDelay,

@@ -24,9 +24,7 @@ export function gapEffect(query: Query, gap: LeaderGap): string {
   );
 }
 
-/**
- * The phrase that completes "waited for …", by kind of wait. Kinds that are not listed use their label in the trace.
- */
+/** Completes "waited for …" for each kind of wait. Unlisted kinds use their label in the trace. */
 const AWAITED: Readonly<Partial<Record<SpanCost, (name: string) => string>>> = {
   network: () => t('the network'),
   disk: () => t('a disk write'),
@@ -91,9 +89,7 @@ export function delayEffect({ world }: Query, segment: PathSegment, time: string
   });
 }
 
-/**
- * Returns a sentence about one delay in an operation's trace. For a slow message or write, it names the link or disk.
- */
+/** Describes one delay in a trace as a sentence. For a slow message or write, it names the link or disk. */
 export function segmentWords(query: Query, segment: PathSegment): string {
   const { cost, isOpen } = segment;
   const time = duration(lengthOf(segment));

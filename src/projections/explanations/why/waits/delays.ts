@@ -87,7 +87,7 @@ export interface Delay extends PathSegment {
 /** A client operation, together with its trace and the explanations of its delays. */
 export interface TracedOp extends OpLifetime {
   readonly trace: Trace;
-  /** The calls on the critical path, which are those that the client had to wait for. */
+  /** The calls on the critical path: those that the client had to wait for. */
   readonly calls: readonly TraceSpan[];
   readonly delays: readonly Delay[];
   /** The operation's other notable events, such as redirects and its commit. */
@@ -103,7 +103,7 @@ export function journeyOf(query: Query, op: number): TracedOp | null {
   journeyCache.set(query, journeys);
   if (!journeys.has(op)) {
     const lifetime = lifetimeOf(query, op);
-    journeys.set(op, lifetime && explained(query, lifetime));
+    journeys.set(op, lifetime && traceOp(query, lifetime));
   }
   return journeys.get(op) ?? null;
 }
@@ -139,13 +139,12 @@ export function delaysIn(
   return pathSegmentsOf(trace, calls).flatMap((each) => delayOf(query, op, each, calls) ?? []);
 }
 
-function explained(query: Query, lifetime: OpLifetime): TracedOp {
+function traceOp(query: Query, lifetime: OpLifetime): TracedOp {
   const { op, client, death } = lifetime;
   const trace = traceOf(query, lifetime);
   const calls = callsIn(trace);
   const delays = delaysIn(query, op, trace);
-  // Collect the rejections that are not already part of a delay. Only those that reached the client affected the
-  // operation.
+  // Collect the rejections that are not part of a delay. Only those that reached the client affected the operation.
   const redirects = calls
     .filter(
       ({ facts, from }) =>
@@ -248,8 +247,7 @@ function reasonsFor(
       if (own.length === 0) return [];
       if (nodes.includes(client)) return withDetour(query, calls, own);
       if (facts.region === undefined) return own;
-      // Also explain what delayed the other followers, because a slow link to one follower matters only if none was
-      // faster.
+      // Also explain what delayed the other followers, since one slow follower matters only if none was faster.
       return [...own, ...noMajority(query, { store, region }, span, need)];
     }
     case 'held':
@@ -260,7 +258,7 @@ function reasonsFor(
       // Include all delays of the request ahead in the queue, even those from before this request arrived, because each
       // made it finish later.
       return [
-        ...faultsOf(query, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
+        ...mainDelays(query, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
         ...requestOf(query, facts.op ?? 0),
       ];
     case 'busy':
@@ -356,17 +354,15 @@ function withDetour(query: Query, calls: readonly TraceSpan[], own: Cause[]): Ca
   return [cause('fact', route, sentence, () => cut)];
 }
 
-/**
- * Prunes a tree of causes. It removes commands issued at or after `to`, and old faults that are related only because PD
- * later rebalanced the cluster.
- */
+/** Removes commands issued at or after `to`, and old faults that matter only because PD later rebalanced the cluster. */
 export function pruneCauses(causes: readonly Cause[], to: Micros): Cause[] {
   return causes.flatMap((each) => {
     const { kind, record, act } = each;
     if (kind === 'action' && record.at >= to) return [];
-    const balances = act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
-    const counts = (one: Cause): boolean => !balances || !isFault(commandOfCause(one));
-    return { ...each, because: () => pruneCauses(each.because().filter(counts), to) };
+    const isRebalance =
+      act?.type === 'operator' && ['leaders', 'size'].includes(act.plan.reason.type);
+    const isRelevant = (one: Cause): boolean => !isRebalance || !isFault(commandOfCause(one));
+    return { ...each, because: () => pruneCauses(each.because().filter(isRelevant), to) };
   });
 }
 
@@ -397,14 +393,11 @@ function whyLatched(
   calls: readonly TraceSpan[],
 ): Cause[] {
   const [sent = null] = requestsOf(query, calls);
-  const line = latchQueue(query, sent, query.records.numbered(segment.n));
-  return line.length > 0 ? line : latchHolder(query, store, segment);
+  const queue = latchQueue(query, sent, query.records.numbered(segment.n));
+  return queue.length > 0 ? queue : latchHolder(query, store, segment);
 }
 
-/**
- * Finds the request that held the latch. A store releases a latch when it answers the holder, so this looks for a
- * single response sent just as the wait ended.
- */
+/** Finds the latch's holder. A store releases a latch as it responds, so look for a lone response as the wait ended. */
 function latchHolder(query: Query, store: NodeId, { to, facts, isOpen }: PathSegment): Cause[] {
   const isAnswer = ({ event: { from, message } }: SendRecord): boolean =>
     from === store && 'result' in message && regionOf(message) === facts.region;
@@ -481,7 +474,7 @@ export function deathOf(query: Query, node: NodeId, span: Interval): Cause[] {
  * Returns the significant delays of `ops` during `span`, for an operation that waited for them. A kind of delay is
  * significant if it totals at least a quarter of `wait` and at least half as much as the longest kind.
  */
-function faultsOf(query: Query, ops: readonly number[], span: Interval, wait: Micros): Cause[] {
+function mainDelays(query: Query, ops: readonly number[], span: Interval, wait: Micros): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(query, op)?.delays ?? [])
     .filter(({ from, to }) => from <= span.to && to >= span.from)
@@ -498,10 +491,7 @@ function faultsOf(query: Query, ops: readonly number[], span: Interval, wait: Mi
   return significant.filter((each) => longest.has(each)).map((each) => each.cause);
 }
 
-/**
- * Finds faults that delayed a transaction's background lock cleanup. The transaction itself does not wait for the
- * cleanup, but other transactions may.
- */
+/** Finds faults that delayed a transaction's background lock cleanup, which only other transactions wait for. */
 function stuckCleanups(query: Query, ops: readonly number[], span: Interval): Cause[] {
   const trace = journeyOf(query, ops.at(-1) ?? 0)?.trace;
   const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
@@ -552,7 +542,7 @@ export function whyLocked(
   if (blockers.length === 0)
     blockers.push(
       ...outages(query, client, span),
-      ...faultsOf(query, ops, span, lengthOf(span)),
+      ...mainDelays(query, ops, span, lengthOf(span)),
       ...stuckCleanups(query, ops, span),
     );
   const sentence = t('{client} set out to take the lock, and was later held up.', {

@@ -1,5 +1,4 @@
-// Detects when killed stores left a Region without a majority, so that the “Why?” explanation reports that instead of the
-// resulting leaderless period.
+// Detects when killed stores cost a Region its majority, so that “Why?” blames that instead of the missing leader.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';

@@ -1,5 +1,4 @@
-// Adapts the cluster diagram for lessons about the responses that clients get. Each client shows its newest response in
-// large type.
+// Adapts the cluster picture for lessons about what clients get back. Each shows its newest response in large type.
 
 import { t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -58,10 +57,11 @@ export const ANSWERS: PictureTopic = {
   overview: (world, usual) => ({
     ...usual,
     remarks: {},
-    // Drop the “cut off” label when a partition is drawn. It would be redundant, and a narrow card needs the space for
-    // its role.
-    heads: usual.heads.map((it) =>
-      it.remark?.kind === 'cut-off' && usual.groupedBy === 'side' ? { ...it, remark: null } : it,
+    // Drop the “cut off” label when a partition is drawn. It is redundant, and a narrow card needs the space for its role.
+    heads: usual.heads.map((head) =>
+      head.remark?.kind === 'cut-off' && usual.groupedBy === 'side'
+        ? { ...head, remark: null }
+        : head,
     ),
     clients: usual.clients.map((card) => ({
       ...withAnswer(world, card),

@@ -20,7 +20,7 @@ import { versionsOf } from '../store-keys.ts';
 import { clientStep } from '../txn-work.ts';
 import type { PictureTopic } from './topic.ts';
 
-const MOST_KEYS = 6;
+const MAX_KEYS = 6;
 
 const newestWriter = ({ transactions }: World): TrackedTxn | undefined =>
   transactions.list.findLast(({ asked }) => asked.length > 0);
@@ -29,7 +29,7 @@ const keysOf = ({ buffer, keys }: TrackedTxn): Bytes[] =>
   [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
 
 /** The `min_commit_ts` of each lock in an async commit, in key order. */
-const minimumsOf = ({ keys }: TrackedTxn): PlainTs[] =>
+const minCommitsOf = ({ keys }: TrackedTxn): PlainTs[] =>
   keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
 
 function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
@@ -63,10 +63,8 @@ function captionOf(
       now >= (trackedKey?.expiresAt ?? Infinity)
         ? pointer.map((lock) => t('expired · {lock}', { lock }))
         : [];
-    return {
-      kind: 'lock',
-      lines: [[...expired, ...pointer], ...(fields.length > 0 ? [fields] : [])],
-    };
+    const lines = [[...expired, ...pointer], ...(fields.length > 0 ? [fields] : [])];
+    return { kind: 'lock', lines };
   }
   const write = row?.writes.find(({ startTs }) => startTs === txn.startTs);
   if (write === undefined) {
@@ -87,12 +85,10 @@ function captionOf(
   const purpose = wasLocked ? [] : [[t('a late prewrite will fail'), t('prewrites fail')]];
   // Untranslated: this is TiKV’s identifier.
   const isRollback = write.writeType === 'Rollback';
-  if (isRollback)
-    return {
-      kind: 'rollback',
-      wasMissing: !wasLocked,
-      lines: [[t('Rollback record')], ...purpose],
-    };
+  if (isRollback) {
+    const lines = [[t('Rollback record')], ...purpose];
+    return { kind: 'rollback', wasMissing: !wasLocked, lines };
+  }
   // Untranslated: this is TiKV’s identifier.
   const field = `commit_ts ${tsWord(world, write.commitTs)}`;
   // Untranslated: this is TiKV’s identifier.
@@ -100,13 +96,10 @@ function captionOf(
   return { kind: 'commit', lines: [[t('Commit record')], [both, field]] };
 }
 
-function checkOf(
-  { checkedKeys, met: encounter, path, checked, keys }: TrackedTxn,
-  key: Bytes,
-): string | null {
-  const checker = checkedKeys?.includes(key) === true ? encounter.at(-1)?.client : undefined;
-  // Show nothing while an async commit is undecided. A reader also checks an unexpired primary lock, which settles
-  // nothing.
+function checkOf(txn: TrackedTxn, key: Bytes): string | null {
+  const { checkedKeys, met, path, checked, keys } = txn;
+  const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
+  // Show nothing while an async commit is undecided. A reader's check of an unexpired primary lock settles nothing.
   if (checker === undefined || (path === 'async' && checked === null)) return null;
   if (checked === 'committed') return t('{checker} found a decision', { checker });
   return keys.some((each) => each.key === key && each.lockedAt !== null)
@@ -118,7 +111,7 @@ function checkOf(
  * Adapts a client's card to lock resolution: a dead writer shows how far it got, and a reader shows what it found. No
  * lines are drawn, because each key already shows who checked its lock.
  */
-function inRecovery(world: World, usual: ClientCard): ClientCard {
+function withResolution(world: World, usual: ClientCard): ClientCard {
   const card = { ...usual, waits: [] };
   const txn = newestWriter(world);
   if (txn === undefined) return card;
@@ -147,11 +140,8 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
   return { ...card, doing, steps };
 }
 
-/**
- * Adds `start_ts` as a transaction's first step. For an async commit, also adds the point at which the client reported
- * success.
- */
-function withMoments(world: World, card: ClientCard): ClientCard {
+/** Adds `start_ts` as a transaction's first step and, for an async commit, the step at which success was reported. */
+function withMilestones(world: World, card: ClientCard): ClientCard {
   const txn = card.startTs === null ? null : txnOf(world, card.startTs);
   if (txn === null) return card;
   // Untranslated: this is TiKV’s identifier.
@@ -170,8 +160,8 @@ export const LOCKS: PictureTopic = {
     const { client, path } = txn;
     const all = keysOf(txn);
     const keys =
-      all.length > MOST_KEYS ? t('{count} keys', { count: all.length }) : listed(all.map(shown));
-    const between = minimumsOf(txn)
+      all.length > MAX_KEYS ? t('{count} keys', { count: all.length }) : listed(all.map(shown));
+    const between = minCommitsOf(txn)
       .map((ts) => tsWord(world, ts))
       .find((ts) => ts.endsWith('½'));
     return {
@@ -187,7 +177,7 @@ export const LOCKS: PictureTopic = {
   },
   keys(world) {
     const txn = newestWriter(world);
-    return (txn ? keysOf(txn) : []).slice(0, MOST_KEYS).map((key) => boundOf('txn', key));
+    return (txn ? keysOf(txn) : []).slice(0, MAX_KEYS).map((key) => boundOf('txn', key));
   },
   overview: (world, usual) => ({
     ...usual,
@@ -195,13 +185,13 @@ export const LOCKS: PictureTopic = {
     faults: usual.faults.filter(
       ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
     ),
-    clients: usual.clients.map((card) => inRecovery(world, withMoments(world, card))),
+    clients: usual.clients.map((card) => withResolution(world, withMilestones(world, card))),
   }),
   rows(world, now, { rows, cards }) {
     const txn = newestWriter(world);
     if (txn === undefined) return { rows, cards };
     const keys = keysOf(txn);
-    const printed = ({ store, region }: CardModel, tile: TileModel): TileModel => {
+    const captioned = ({ store, region }: CardModel, tile: TileModel): TileModel => {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
       const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
@@ -212,7 +202,10 @@ export const LOCKS: PictureTopic = {
     // Hide the log, to make room for the results of the reader's lock checks.
     return {
       rows,
-      cards: cards.map((card) => ({ ...withTiles(card, (tile) => printed(card, tile)), log: [] })),
+      cards: cards.map((card) => ({
+        ...withTiles(card, (tile) => captioned(card, tile)),
+        log: [],
+      })),
     };
   },
 };

@@ -1,5 +1,4 @@
-// Adapts the cluster picture to lessons about Region sizes. It shows how full each Region is, and which boundaries each
-// store and client knows about.
+// Adapts the cluster picture to lessons about Region sizes: how full each is, and which boundaries each node knows.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -12,7 +11,7 @@ import type { ClientCard, ClientStep } from '../parts.ts';
 import { rowNames } from '../rows.ts';
 import type { PictureTopic } from './topic.ts';
 
-const MOST_CACHED = 5;
+const MAX_CACHED = 5;
 
 const limitOf = ({ settings }: World): number => settings['coprocessor.region-max-keys'];
 
@@ -28,7 +27,7 @@ const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
 function withMap(world: World, card: ClientCard): ClientCard {
   const cached = cachedBy(world, card.node);
   if (card.status !== 'up') return card;
-  const steps = cached.slice(-MOST_CACHED).map((region): ClientStep => {
+  const steps = cached.slice(-MAX_CACHED).map((region): ClientStep => {
     const { id } = region;
     return {
       words: t('Region {id}: {keys}', { id, keys: rowNames(region)[0] ?? '' }),
@@ -45,7 +44,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
 }
 
 /** Titles a replica's card with its Region instead of its role, because stores disagree about the Region during a split. */
-function named(card: CardModel): CardModel {
+function withRegionTitle(card: CardModel): CardModel {
   const { region, status, role, notes } = card;
   return {
     ...card,
@@ -69,7 +68,7 @@ export const SIZES_WITHOUT_MAPS: PictureTopic = {
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
     const counted = (tile: TileModel): TileModel | [] => (applied.has(tile.bound) ? tile : []);
-    return { rows: sized, cards: cards.map((card) => named(withTiles(card, counted))) };
+    return { rows: sized, cards: cards.map((card) => withRegionTitle(withTiles(card, counted))) };
   },
 };
 

@@ -15,8 +15,8 @@ import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { PictureTopic } from './topic.ts';
 
-/** The maximum number of rows that get a key count. Beyond that, the rows are too thin for labels. */
-const MOST_COUNTED = 24;
+/** With more rows than this, they are too thin to show a key count. */
+const MAX_ROWS = 24;
 
 function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   if (!isListComplete(world, range)) return { kind: 'keys', words: t('not kept'), tone: 'plain' };
@@ -37,11 +37,11 @@ function voteOf({ term, votedFor }: Replica): Remark {
 function withAmounts(
   world: World,
   usual: OpenRows,
-  of: (replica: Replica, card: CardModel) => Remark,
+  amountOf: (replica: Replica, card: CardModel) => Remark,
 ) {
   const cards = usual.cards.map((card) => {
     const replica = world.replicas[card.store]?.[card.region];
-    return replica?.initialized ? { ...card, amount: of(replica, card) } : card;
+    return replica?.initialized ? { ...card, amount: amountOf(replica, card) } : card;
   });
   return { ...usual, cards };
 }
@@ -50,7 +50,7 @@ export const STORES: PictureTopic = {
   name: 'stores',
   hasNoTiles: true,
   overview(world, usual) {
-    const rows = usual.rows.length > MOST_COUNTED ? [] : usual.rows;
+    const rows = usual.rows.length > MAX_ROWS ? [] : usual.rows;
     const amounts = usual.heads.map(({ node }) => [
       node,
       rows.map((row) => keysOn(world, node, row)),

@@ -13,10 +13,7 @@ export interface PictureTopic {
   readonly hasNoTiles?: true;
   /** Returns a title and a short description for the picture. If this is omitted, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
-  /**
-   * Returns a sentence that describes the current outcome. The lesson's fixed text cannot do that, because the student
-   * can change the outcome with the step's controls.
-   */
+  /** A sentence about the current outcome, which fixed text cannot give because the step's controls change it. */
   verdict?(world: World): FigureVerdict;
   /** Returns the encoded keys that the picture must always draw as tiles. */
   keys?(world: World): readonly Bytes[];

@@ -30,7 +30,7 @@ export function nearestMajority(world: World): NodeId[] {
     latencyOf(world, leader, store) + latencyOf(world, store, leader);
   const nearest: NodeId[] = [];
   for (const store of working.toSorted((a, b) => trip(a) - trip(b)))
-    if (!canDecide(world, region.id, (at) => nearest.includes(at))) nearest.push(store);
+    if (!canDecide(world, region.id, (node) => nearest.includes(node))) nearest.push(store);
   return nearest;
 }
 
@@ -45,39 +45,29 @@ function zonesVerdict(world: World): FigureVerdict {
     return verdict(rich('Writes wait for <strong>a new leader</strong>.'), 'election');
   const groups = zonesOf(world);
   const criticalZone = groups.find(
-    ({ stores }) => !canDecide(world, region.id, (at) => !stores.includes(at)),
+    ({ stores }) => !canDecide(world, region.id, (node) => !stores.includes(node)),
   );
-  if (groups.length > 1 && criticalZone !== undefined)
-    return verdict(
-      rich(
-        'One zone holds {count} of {all} replicas. <strong>Losing it stops all writes.</strong>',
-        {
-          count: voters.filter((store) => criticalZone.stores.includes(store)).length,
-          all: voters.length,
-        },
-      ),
-      'fault',
+  if (groups.length > 1 && criticalZone !== undefined) {
+    const count = voters.filter((store) => criticalZone.stores.includes(store)).length;
+    const parts = rich(
+      'One zone holds {count} of {all} replicas. <strong>Losing it stops all writes.</strong>',
+      { count, all: voters.length },
     );
+    return verdict(parts, 'fault');
+  }
   const nearest = nearestMajority(world);
   const farthest = nearest.at(-1) ?? leader;
   if (farthest === leader) return verdict(rich('The leader alone is a majority.'), 'commit');
-  return verdict(
-    rich(
-      '{stores} are the nearest majority: <strong>{there} there, a disk write, and {back} back</strong>.',
-      {
-        stores: nodeNames(nearest),
-        there: duration(latencyOf(world, leader, farthest)),
-        back: duration(latencyOf(world, farthest, leader)),
-      },
-    ),
-    working.length < voters.length ? 'lock' : 'commit',
+  const there = duration(latencyOf(world, leader, farthest));
+  const back = duration(latencyOf(world, farthest, leader));
+  const parts = rich(
+    '{stores} are the nearest majority: <strong>{there} there, a disk write, and {back} back</strong>.',
+    { stores: nodeNames(nearest), there, back },
   );
+  return verdict(parts, working.length < voters.length ? 'lock' : 'commit');
 }
 
-/**
- * Shows each zone's delay from the leader, on an arc. Labels between neighboring zones would wrongly suggest that the
- * delays add up.
- */
+/** Shows each zone's delay from the leader on an arc. Labels between zones would suggest that the delays add up. */
 function seenFromLeader(world: World, usual: Overview): Overview {
   const { groups, groupedBy, stripes, faults } = usual;
   const all = Object.keys(stripes);
@@ -86,10 +76,10 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   const needsLabels =
     world.geography.distances.length > 0 || usual.zoneLinks?.some(({ isCut }) => isCut);
   if (groupedBy !== 'zone' || needsLabels || from === undefined) return { ...usual, minor };
-  const others = faults.filter((it) => !isMereDistance(world, it));
+  const others = faults.filter((fault) => !isMereDistance(world, fault));
   const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
     const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
-    if (to === from || stores.includes(from) || others.some((it) => connects(it, from, to)))
+    if (to === from || stores.includes(from) || others.some((fault) => connects(fault, from, to)))
       return [];
     const words = duration(latencyOf(world, from, to));
     return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };

@@ -1,5 +1,4 @@
-// Decides when the cluster diagram shows request rates instead of keys. This is the only file in this folder that the
-// start page loads.
+// Decides when the cluster picture shows request rates instead of keys. The start page loads no other file from here.
 
 import type { World } from '../../../state/world.ts';
 import { isHeavy } from '../../../topics/traffic/loads.ts';

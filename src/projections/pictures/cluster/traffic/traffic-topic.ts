@@ -15,24 +15,20 @@ import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffi
 const isWorthShowing = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
-/**
- * Returns a label and a meter for each replica's request rate, grouped by store. The meters are scaled so that the
- * busiest replica's is full.
- */
+/** A label and a meter for each replica's request rate, by store. The busiest replica's meter is full. */
 function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<string, Remark[]> {
   const all = Object.values(stores).flatMap(({ replicas }) => Object.values(replicas));
-  const most = Math.max(1, ...all.map(({ served }) => served));
+  const max = Math.max(1, ...all.map(({ served }) => served));
   const amount = (rate = 0): Remark => ({
     kind: 'rate',
     words: rate > 0 ? perSecond(rate) : '',
     tone: 'plain',
-    share: rate / most,
+    share: rate / max,
   });
   return Object.fromEntries(
     Object.entries(stores).map(([store, { replicas }]) => [
       store,
-      // A Region can have both a raw and a transactional row. Workloads send raw requests, so the rate goes on the first
-      // row.
+      // A Region can have a raw and a transactional row. Workloads send raw requests, so the rate goes on the first.
       rows.map(({ region }, i) =>
         amount(rows[i - 1]?.region === region ? 0 : replicas[region]?.served),
       ),
@@ -60,10 +56,10 @@ export const TRAFFIC: PictureTopic = {
   overview(world, usual) {
     const traffic = trafficPicture(world);
     const remarks = Object.entries(usual.remarks)
-      .filter(([, it]) => isWorthShowing(it, usual.rows.length))
-      .map(([region, it]) => [
+      .filter(([, remark]) => isWorthShowing(remark, usual.rows.length))
+      .map(([region, remark]) => [
         region,
-        it.kind === 'hot' ? { ...it, words: t('hot Region {region}', { region }) } : it,
+        remark.kind === 'hot' ? { ...remark, words: t('hot Region {region}', { region }) } : remark,
       ]);
     return {
       ...usual,

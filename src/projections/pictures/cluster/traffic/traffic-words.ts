@@ -44,10 +44,7 @@ export const servesWordings = (rate: number): string[] => [
   perSecond(rate),
 ];
 
-/**
- * Returns alternative labels for the replication rate, longest first. The last is empty, because a bare number would be
- * mistaken for the rate of requests served.
- */
+/** Labels for the replication rate, longest first. The last is empty, as a bare number would look like requests served. */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
   t('copies {rate}/s', { rate }),
@@ -107,30 +104,32 @@ export const costWordings = (cost: number): string[] => [
   t('Costs are assumed. Only trends carry over to TiKV.'),
 ];
 
-export const storeWords = (store: string, traffic: StoreTraffic): string =>
-  series([
+export function storeWords(store: string, traffic: StoreTraffic): string {
+  const { busy, serving, copying, waiting, keyWaits, refused } = traffic;
+  return series([
     t('{store}: {busy}% busy ({serving}% serving, {copying}% copying)', {
       store: nodeName(store),
-      busy: traffic.busy,
-      serving: traffic.serving,
-      copying: traffic.copying,
+      busy,
+      serving,
+      copying,
     }),
-    t('{count, plural, one {# request waits} other {# requests wait}}', { count: traffic.waiting }),
-    ...(traffic.keyWaits.count > 0 ? keyWaitWordings(traffic.keyWaits).slice(0, 1) : []),
-    ...(traffic.refused > 0
-      ? [t('{rate} a second get ServerIsBusy', { rate: traffic.refused })]
-      : []),
+    t('{count, plural, one {# request waits} other {# requests wait}}', { count: waiting }),
+    ...(keyWaits.count > 0 ? keyWaitWordings(keyWaits).slice(0, 1) : []),
+    ...(refused > 0 ? [t('{rate} a second get ServerIsBusy', { rate: refused })] : []),
   ]);
+}
 
 export const trafficText = ({ sender, cost, stores }: TrafficPicture): string[] => [
   ...(sender ? [senderWords(sender)] : []),
   ...(sender?.skipped
     ? [paragraph([asSentence(skippedWordings(sender.skipped)[0]), skipReason()])]
     : []),
-  ...Object.entries(stores).flatMap(([store, it]) => {
-    if (cost > 0) return storeWords(store, it);
-    const [waits = ''] = keyWaitWordings(it.keyWaits);
-    return it.keyWaits.count > 0 ? t('{store}: {waits}', { store: nodeName(store), waits }) : [];
+  ...Object.entries(stores).flatMap(([store, traffic]) => {
+    if (cost > 0) return storeWords(store, traffic);
+    const [waits = ''] = keyWaitWordings(traffic.keyWaits);
+    return traffic.keyWaits.count > 0
+      ? t('{store}: {waits}', { store: nodeName(store), waits })
+      : [];
   }),
   ...(cost > 0 ? costWordings(cost).slice(0, 1) : []),
 ];

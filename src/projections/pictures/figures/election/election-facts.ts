@@ -15,7 +15,6 @@ import { isOpen, voteRounds, winnersOf, type VoteRound } from './vote-rounds.ts'
 
 export interface ElectionStore {
   readonly store: NodeId;
-  /** The status of the store's replica. */
   readonly standing: DetailedStatus;
   readonly knowsLeader: boolean;
   readonly term: number;
@@ -59,7 +58,7 @@ export interface ElectionFacts {
   readonly highlight: readonly string[];
 }
 
-const ROUNDS_MAX = 8;
+const MAX_ROUNDS = 8;
 /** The figure begins this long before a leader was lost, and ends this long after the last change. */
 const LEAD_IN: Micros = 300_000;
 const TAIL: Micros = 3_000_000;
@@ -70,7 +69,7 @@ const isElection = (round: VoteRound): boolean => !round.isPre && winnersOf(roun
  * Decides whether to draw a round's ballots. Lessons that have not introduced pre-vote show one only if it failed,
  * because otherwise it looks like the start of the election.
  */
-const isWorthOpening = (round: VoteRound, isPlain: boolean): boolean =>
+const isNotable = (round: VoteRound, isPlain: boolean): boolean =>
   !round.isPre ||
   !isPlain ||
   (winnersOf(round).length === 0 &&
@@ -78,12 +77,12 @@ const isWorthOpening = (round: VoteRound, isPlain: boolean): boolean =>
       round.candidacies.some(({ votes }) => votes.some(({ state }) => state === 'refused'))));
 
 function openedOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
-  const worth = rounds.filter((round) => isWorthOpening(round, isPlain));
+  const notable = rounds.filter((round) => isNotable(round, isPlain));
   // Skip a successful pre-vote unless it is the last round, because an earlier failed round is more informative.
-  const informative = worth.filter(
-    (round) => !round.isPre || winnersOf(round).length === 0 || round === worth.at(-1),
+  const informative = notable.filter(
+    (round) => !round.isPre || winnersOf(round).length === 0 || round === notable.at(-1),
   );
-  return (informative.length >= 2 ? informative : worth).slice(-2);
+  return (informative.length >= 2 ? informative : notable).slice(-2);
 }
 
 const waitsOf = (spans: readonly TimerSpan[]): TimerWait[] =>
@@ -115,7 +114,7 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   return { node: client.node, requests };
 }
 
-/** Selects the rounds that the figure shows, the election before them, and the times at which its winner ran into problems. */
+/** Selects the rounds to show, the election before them, and the times at which its winner ran into problems. */
 function relevantRounds(
   all: readonly VoteRound[],
   spans: Map<NodeId, TimerSpan[]>,
@@ -130,29 +129,27 @@ function relevantRounds(
     const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
     const problems = [former?.until, cut?.from].filter((at) => at !== undefined);
     const rounds = all.slice(won === undefined ? 0 : all.indexOf(won) + 1);
-    return { rounds, former, troubles: problems, since: won?.to ?? 0 };
+    return { rounds, former, problems, since: won?.to ?? 0 };
   };
   const elections = all.filter(isElection);
-  const since = aftermath(elections.at(-1));
-  const isQuiet = since.rounds.length === 0 && since.troubles.length === 0;
-  return isQuiet ? aftermath(elections.at(-2)) : since;
+  const latest = aftermath(elections.at(-1));
+  const isQuiet = latest.rounds.length === 0 && latest.problems.length === 0;
+  return isQuiet ? aftermath(elections.at(-2)) : latest;
 }
 
-export function electionFacts(run: FigureRun, ask: FigureOptions): ElectionFacts {
+export function electionFacts(run: FigureRun, options: FigureOptions): ElectionFacts {
   const { world, records, now } = run;
-  const { region, show, highlight } = ask;
+  const { region, show, highlight } = options;
   const replicas = replicasOf(world, region);
   const leaders = leadersOf(world, region).map(({ store, term }) => ({ store, term }));
   const spans = timerSpans(run, region, (store) =>
     leaders.some((leader) => world.links[linkKey(leader.store, store)]?.cut === false),
   );
-  const cuts = cutOffs(
-    records,
-    replicas.map(({ store }) => store),
-  );
+  const stores = replicas.map(({ store }) => store);
+  const cuts = cutOffs(records, stores);
   const episode = relevantRounds(voteRounds(run, region), spans, cuts);
-  const rounds = episode.rounds.slice(-ROUNDS_MAX);
-  const problems = rounds.length === episode.rounds.length ? episode.troubles : [];
+  const rounds = episode.rounds.slice(-MAX_ROUNDS);
+  const problems = rounds.length === episode.rounds.length ? episode.problems : [];
   const running = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
   const waits = rounds.length === 0 ? running : timersOf(rounds[0], spans);
   const starts = [

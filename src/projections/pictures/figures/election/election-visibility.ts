@@ -32,24 +32,21 @@ export const isGranted = ({ state }: Vote): boolean =>
  * rival's own stack shows that it voted for itself.
  */
 export function ballotsOf(facts: ElectionFacts, round: VoteRound, { votes }: Candidacy): Vote[] {
-  const isPointed = (mark: string) =>
+  const isMarked = (mark: string) =>
     round === facts.opened.at(-1) && facts.highlight.includes(mark);
   const isAlone = round.candidacies.length === 1;
   const isShown = ({ state, refusal, voter }: Vote): boolean => {
     if (state === 'refused') {
       const isRival = round.candidacies.some(({ store }) => store === voter);
-      return !isRival || refusal?.kind === 'old-log' || isPointed('mark:refusals');
+      return !isRival || refusal?.kind === 'old-log' || isMarked('mark:refusals');
     }
-    const isOpenEnded = state === 'asked' || state === 'silent';
-    return !isOpenEnded || isAlone || isPointed('mark:requests') || isPointed('mark:refusals');
+    const isUnanswered = state === 'asked' || state === 'silent';
+    return !isUnanswered || isAlone || isMarked('mark:requests') || isMarked('mark:refusals');
   };
   return votes.filter(isShown).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
 }
 
-/**
- * Counts the rows that a voting round needs: `above` for the stacks of votes and the majority line, and `below` for the
- * other ballots.
- */
+/** The rows that a round needs: `above` for the stacks of votes and the majority line, `below` for other ballots. */
 export function rowsOf(
   facts: ElectionFacts,
   round: VoteRound,

@@ -51,10 +51,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
       return verdict(
         rich(
           'Nobody leads, and <strong>{stores} {count, plural, one {is} other {are}} asking</strong>.',
-          {
-            stores,
-            count: outcome.stores.length,
-          },
+          { stores, count: outcome.stores.length },
         ),
         'election',
       );
@@ -106,12 +103,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
       return verdict(
         rich(
           '{store} still leads in term {term}, but <strong>{other} is in term {higher}</strong>.',
-          {
-            store,
-            term: outcome.term,
-            other: nodeName(outcome.other),
-            higher: outcome.higher,
-          },
+          { store, term: outcome.term, other: nodeName(outcome.other), higher: outcome.higher },
         ),
         'election',
       );
@@ -122,21 +114,18 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
 
 /** Returns alternative titles for a round, from longest to shortest. The round's result is in bold. */
 export function roundTitles(round: VoteRound, facts: ElectionFacts): TextPart[][] {
-  const { term, candidacies } = round;
+  const { isPre, term, candidacies } = round;
   const winners = winnersOf(round);
   const named = winners.length > 0 ? winners : candidacies.map(({ store }) => store).toSorted();
   const stores = nodeNames(named);
   const count = named.length;
-  const short = rich('{isPre, select, true {Pre-vote} other {Term {term}}}', {
-    isPre: round.isPre,
-    term,
-  });
-  const isUnnamed = facts.show.includes(round.isPre ? 'plain' : 'no-terms');
+  const short = rich('{isPre, select, true {Pre-vote} other {Term {term}}}', { isPre, term });
+  const isUnnamed = facts.show.includes(isPre ? 'plain' : 'no-terms');
   const asks = t('{count, plural, one {{stores} asks} other {# stores ask}}', {
     stores: nodeNames(candidacies.map(({ store }) => store)),
     count: candidacies.length,
   });
-  const won = round.isPre
+  const won = isPre
     ? t('{stores} could win', { stores })
     : t('{stores} {count, plural, one {wins} other {win}}', { stores, count });
   const lost = t('{count, plural, one {{stores} loses} other {nobody wins}}', { stores, count });
@@ -144,11 +133,7 @@ export function roundTitles(round: VoteRound, facts: ElectionFacts): TextPart[][
   if (isUnnamed) return [rich('<strong>{result}</strong>', { result })];
   const long = rich(
     '{isPre, select, true {Pre-vote} other {Term {term}}}: <strong>{result}</strong>',
-    {
-      isPre: round.isPre,
-      term,
-      result,
-    },
+    { isPre, term, result },
   );
   return [long, short];
 }

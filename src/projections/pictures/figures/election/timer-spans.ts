@@ -1,5 +1,4 @@
-// Computes each store's timeline for the Election figure: when it waited, asked for votes, followed, led, or was not
-// running.
+// Computes each store's timeline for the Election figure: when it waited, campaigned, followed, led or was down.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -132,8 +131,8 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
     const before: Role = role;
     role = moment.role ?? role;
     const wait: TimerWait | null = open?.kind === 'wait' ? open : null;
-    const hasAsked = moment.role === 'pre-candidate' || moment.role === 'candidate';
-    const goesOn = before === 'pre-candidate' && role === 'candidate';
+    const hasCampaigned = moment.role === 'pre-candidate' || moment.role === 'candidate';
+    const passedPreVote = before === 'pre-candidate' && role === 'candidate';
     const isSteered = moment.role === undefined && (moment.isSteered ?? timer?.isReset === false);
     let next: TimerSpan | null = null;
     if (stops !== undefined) next = stops === 'gone' ? null : { kind: stops, from: at, to: now };
@@ -141,7 +140,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
       if (open?.kind === 'leads') continue;
       next = { kind: 'leads', from: at, to: now, term: moment.term ?? 0 };
     } else if (timer === undefined) continue;
-    else if (wait !== null && (isSteered || goesOn)) {
+    else if (wait !== null && (isSteered || passedPreVote)) {
       wait.length = timer.length;
       wait.deadline = timer.deadline;
       continue;
@@ -152,12 +151,12 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
     }
     if (open !== null) open.to = at;
     if (wait !== null) {
-      const hasRunOut = hasAsked && at >= wait.deadline - tick / 2;
+      const hasRunOut = hasCampaigned && at >= wait.deadline - tick / 2;
       wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
-      const isBeat = wait.isHeard && next?.kind === 'wait' && next.isHeard;
-      if (isBeat && at - wait.from <= gap) follow(spans, wait, at);
+      const isHeartbeat = wait.isHeard && next?.kind === 'wait' && next.isHeard;
+      if (isHeartbeat && at - wait.from <= gap) follow(spans, wait, at);
       // A store that loses its election at once keeps the wait that it began as a candidate.
-      else if (before !== 'follower' && next?.kind === 'wait' && !next.isHeard && !hasAsked)
+      else if (before !== 'follower' && next?.kind === 'wait' && !next.isHeard && !hasCampaigned)
         if (at - wait.from <= 2 * tick) next = { ...next, from: spans.pop()?.from ?? at };
     }
     if (next !== null) spans.push(next);

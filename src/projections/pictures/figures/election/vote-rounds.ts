@@ -144,13 +144,13 @@ function refusalOf(tally: Tally, voter: NodeId, event: Answer): VoteRefusal | nu
   if (typeof index !== 'number' || typeof myIndex !== 'number') return { kind: 'other' };
   const log = world.replicas[voter]?.[region]?.log;
   const isSameLog = log !== undefined && entryAt(log, myIndex)?.term === myTerm;
-  const lacked = (isSameLog ? log.entries : []).findLast(
+  const missing = (isSameLog ? log.entries : []).findLast(
     (entry) => entry.index > index && entry.index <= myIndex && entry.content.type === 'put',
   )?.content;
-  return { kind: 'old-log', key: lacked?.type === 'put' ? lacked.key : null };
+  return { kind: 'old-log', key: missing?.type === 'put' ? missing.key : null };
 }
 
-function answer(tally: Tally, voter: NodeId, at: Micros, event: Answer): void {
+function recordAnswer(tally: Tally, voter: NodeId, at: Micros, event: Answer): void {
   const asked = tally.newest
     .get(storeOf(tally, event.candidate) ?? '')
     ?.find(({ round }) => round.isPre === event.pre && round.term === event.term);
@@ -188,7 +188,7 @@ function receive(
 function markInFlight({ world, region, newest }: Tally, now: Micros): void {
   for (const { round, candidacy } of [...newest.values()].flat()) {
     const request = round.isPre ? 'pre-vote' : 'vote';
-    const isFlying = (kind: string, from: NodeId, to: NodeId): boolean =>
+    const isInFlight = (kind: string, from: NodeId, to: NodeId): boolean =>
       raftFlightsOf(world, region).some(
         (each) =>
           each.kind === kind &&
@@ -202,14 +202,14 @@ function markInFlight({ world, region, newest }: Tally, now: Micros): void {
       if (
         state === 'silent' &&
         world.nodes[voter]?.status === 'up' &&
-        isFlying(request, candidacy.store, voter)
+        isInFlight(request, candidacy.store, voter)
       )
         vote.state = 'asked';
       if (state !== 'uncounted') continue;
       const isWriting =
         world.replicas[voter]?.[region]?.term === round.term &&
         (world.nodes[voter]?.hardStateWrite ?? null) !== null;
-      if (isWriting || vote.at === now || isFlying(`${request}-answer`, voter, candidacy.store))
+      if (isWriting || vote.at === now || isInFlight(`${request}-answer`, voter, candidacy.store))
         vote.state = 'on-its-way';
     }
   }
@@ -275,7 +275,7 @@ export function voteRounds({ world, records, now }: FigureRun, region: RegionId)
         break;
       case 'raft/voted':
       case 'raft/vote-ignored':
-        answer(tally, store, at, event);
+        recordAnswer(tally, store, at, event);
         break;
       case 'raft/vote-received':
         receive(tally, store, at, event);

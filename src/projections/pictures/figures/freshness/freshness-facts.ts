@@ -109,27 +109,20 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
 const keysRead = ({ request }: Pick<Operation, 'request'>): string =>
   JSON.stringify(request.type === 'read' ? request.keys.toSorted() : []);
 
-/**
- * Returns the latency of the client's newest successful read of each kind. Only reads of the same keys are compared,
- * because other keys may have another leader.
- */
+/** The latency of the client's newest successful read of each kind, for the same keys. Others may have another leader. */
 function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
   const done = reads.filter(
-    (it) =>
-      it.client === like?.client && keysRead(it) === keysRead(like) && it.outcome?.status === 'ok',
+    (each) =>
+      each.client === like?.client &&
+      keysRead(each) === keysRead(like) &&
+      each.outcome?.status === 'ok',
   );
   return (['leader', 'follower', 'stale'] as const).flatMap((kind) => {
     const read = done.findLast((each) => kindOf(each) === kind);
     if (!read?.served || read.endedAt === null) return [];
     const { client, region, startedAt } = read;
-    return {
-      kind,
-      client,
-      region,
-      startedAt,
-      store: read.served.store,
-      took: read.endedAt - startedAt,
-    };
+    const took = read.endedAt - startedAt;
+    return { kind, client, region, startedAt, store: read.served.store, took };
   });
 }
 
@@ -143,7 +136,7 @@ function detourOf(world: World, times: ReturnType<typeof timesOf>) {
   return { client: read.client, follower: read.store, leader: leader.store };
 }
 
-export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
+export function freshnessFacts(run: FigureRun, options: FigureOptions) {
   const { world, now } = run;
   const reads = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
@@ -151,17 +144,17 @@ export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
     .toSorted((a, b) => a.startedAt - b.startedAt);
   const stale = reads.findLast((each) => kindOf(each) === 'stale');
   const sinceEnd = now - (stale?.endedAt ?? now);
-  const showsTimes = ask.show.includes('times');
-  const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !ask.show.includes('no-read');
+  const showsTimes = options.show.includes('times');
+  const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !options.show.includes('no-read');
   const read = stale && hasRead ? staleReadOf(run, stale) : null;
   const held = read && sinceEnd < JUST_ENDED && read.took < HELD_FOR ? read : null;
   // If a read spans several Regions, show the one in which it fell back to the leader.
   const wanted = read?.request.type === 'read' ? read.request.keys : [];
-  const home = stale?.fallback?.region ?? stale?.region;
-  const readKey = wanted.find((each) => regionOfKey(world, each) === home) ?? wanted[0];
-  const region = (readKey === undefined ? null : regionOfKey(world, readKey)) ?? ask.region;
+  const readRegion = stale?.fallback?.region ?? stale?.region;
+  const readKey = wanted.find((each) => regionOfKey(world, each) === readRegion) ?? wanted[0];
+  const region = (readKey === undefined ? null : regionOfKey(world, readKey)) ?? options.region;
   const rows = versionsNow(world, region).toSorted((a, b) => b.changedAt - a.changedAt);
-  const marked = rows.find(({ key }) => ask.highlight.includes(`key:${shown(key)}`));
+  const marked = rows.find(({ key }) => options.highlight.includes(`key:${shown(key)}`));
   const main = readKey ?? (marked ?? rows[0])?.key;
   const [oldestLock] = rows
     .filter(isHeldBack)
@@ -173,13 +166,13 @@ export function freshnessFacts(run: FigureRun, ask: FigureOptions) {
     read,
     showsTimes,
     /** Whether the lesson step highlights the safe timestamps. If not, they are hidden while a question is pending. */
-    marksSafe: ask.highlight.includes('mark:safe'),
+    marksSafe: options.highlight.includes('mark:safe'),
     times,
     detour: showsTimes ? detourOf(world, times) : null,
     keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
       keyOf(world, key, held),
     ),
-    showsReplicas: !showsTimes && !ask.show.includes('no-replicas'),
+    showsReplicas: !showsTimes && !options.show.includes('no-replicas'),
     replicas: replicasOf(world, region).map((replica) => {
       const { store, role } = replica;
       const safeTs = held ? safeTsSeenBy(run, held, replica) : replica.safeTs;

@@ -37,30 +37,27 @@ export interface FigureOptions {
   readonly show: readonly string[];
   /** The elements to highlight, as listed in the `highlight` field of the lesson's step. */
   readonly highlight: readonly string[];
-  /**
-   * True if no lesson has chosen what to draw. The figure then includes the most recent activity, because the page's
-   * headline may refer to it.
-   */
+  /** Set if no lesson chose what to draw. The figure then shows the latest activity, which the headline may refer to. */
   readonly isUnscripted?: boolean;
 }
 
-type Described = Readonly<Record<string, () => string>>;
+type Descriptions = Readonly<Record<string, () => string>>;
 
 export interface FigureDef<Facts = unknown> {
   readonly title: () => string;
   /** The figure's optional parts, each with a description. A scene turns a part on by listing its name in `show`. */
-  readonly parts: Described;
+  readonly parts: Descriptions;
   /** The elements that a scene can highlight with `mark:name`, each with its color and description. */
   readonly marks: Readonly<Record<string, { readonly hue: Hue; readonly about: () => string }>>;
   /**
    * Describes the places where a scene can put a handle, a control that the student moves. For example, the key `clock`
    * allows a handle with `on: clock:pd2`.
    */
-  readonly handles: Described;
+  readonly handles: Descriptions;
   /** The unit of each draggable handle that sits on a time axis. */
   readonly handleUnits?: Readonly<Record<string, 'ms' | 's'>>;
   /** Computes what the figure shows, as plain data without text. It must handle any simulation run. */
-  facts(run: FigureRun, ask: FigureOptions): Facts;
+  facts(run: FigureRun, options: FigureOptions): Facts;
   verdict(facts: Facts): FigureVerdict;
   /**
    * Describes the figure in sentences, for screen readers, handouts and the console. With `isSecret`, it leaves out

@@ -1,5 +1,4 @@
-// Defines the input of a figure (a lesson's diagram): one run of a cluster up to one instant, and the journal records to
-// keep for it.
+// The input of a figure (a lesson's diagram): a cluster's run up to one instant, and the journal records that it needs.
 
 import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -25,19 +24,13 @@ const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
   'disk/durable',
 ]);
 
-/**
- * Whether figures need this message's send event. Nothing else shows PD's lease renewals or how long a MsgTimeoutNow was
- * in flight.
- */
+/** Whether figures need this send event. Nothing else shows PD's lease renewals or a MsgTimeoutNow's time in flight. */
 function isAboutLease(message: NodeMessage): boolean {
   if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';
   return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
 }
 
-/**
- * Checks whether a background message was sent but will be lost. This uses the send event, because the loss event does
- * not include the message.
- */
+/** Whether a background message was sent but will be lost. Unlike the loss event, the send event has the message. */
 export const isRoutineLoss = ({ event }: JournalRecord): boolean =>
   event.type === 'network/sent' && event.arrivesAt === null && isBackground(event.message);
 

@@ -26,14 +26,9 @@ export function storeValueOf(world: World, replica: Replica, key: Bytes | null):
   return { store: replica.store, applied: replica.applied, value: state !== 'not-kept' && value };
 }
 
-export const dataOf = (
-  world: World,
-  replicas: readonly Replica[],
-  key: Bytes | null,
-): StoreData => ({
-  key,
-  stores: replicas.map((replica) => storeValueOf(world, replica, key)),
-});
+export function dataOf(world: World, replicas: readonly Replica[], key: Bytes | null): StoreData {
+  return { key, stores: replicas.map((replica) => storeValueOf(world, replica, key)) };
+}
 
 export function dataWords({ key }: StoreData, { value, applied }: StoreValue): string {
   if (key === null || value === false) return t('as of entry {applied}', { applied });
@@ -47,14 +42,12 @@ export const distinctData = (data: StoreData): string[] => [
 export function dataVerdict(all: StoreData): FigureVerdict {
   const kinds = distinctData(all);
   const [only, other] = all.stores;
-  if (only !== undefined && other === undefined)
-    return {
-      parts: rich('{store}’s data: <strong>{data}</strong>.', {
-        store: nodeName(only.store),
-        data: dataWords(all, only),
-      }),
-      hues: [only.value === null ? 'lock' : 'commit'],
-    };
+  if (only !== undefined && other === undefined) {
+    const store = nodeName(only.store);
+    const data = dataWords(all, only);
+    const parts = rich('{store}’s data: <strong>{data}</strong>.', { store, data });
+    return { parts, hues: [only.value === null ? 'lock' : 'commit'] };
+  }
   if (kinds.length <= 1)
     return {
       parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),

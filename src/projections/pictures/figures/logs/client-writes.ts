@@ -1,5 +1,4 @@
-// Finds the clients' newest writes for the Logs figure, each with its log entry and the result that the client has
-// received.
+// Finds the clients' newest writes for the Logs figure, each with its log entry and the result that the client got.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { operationOfCall } from '../../../topics/cluster/selectors.ts';
@@ -15,20 +14,20 @@ export interface ClientWrite {
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
-/** The maximum number of writes to show, one per column of the figure. */
-const WRITES_KEPT = 5;
+/** One write for each column of the figure. */
+const MAX_WRITES = 5;
 
-const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
+const RESULTS = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
 
 function resultOf({ outcome, abandoned }: Operation): ClientWrite['heard'] {
-  if (outcome !== null) return HEARD[outcome.status];
+  if (outcome !== null) return RESULTS[outcome.status];
   return abandoned ? 'unknown' : 'waiting';
 }
 
 /** Returns the clients' recent writes, newest first. A write that was retried is listed with its last log entry. */
 export function clientWritesOf({ world, records }: FigureRun, region: RegionId): ClientWrite[] {
   const writes = new Map<number, ClientWrite>();
-  for (let i = records.length - 1, seen = 0; i >= 0 && seen < WRITES_KEPT; i--) {
+  for (let i = records.length - 1, seen = 0; i >= 0 && seen < MAX_WRITES; i--) {
     const event = records[i]?.event;
     if (event?.type !== 'raftstore/proposed' || event.region !== region) continue;
     seen += 1;

@@ -37,7 +37,7 @@ export interface EntryOutcome {
 }
 
 /** How many recently applied entries to examine. This runs on every frame, and the figure shows only the ends of the logs. */
-const APPLIED_READ = 64;
+const MAX_APPLIED = 64;
 
 export function regionLogsOf(
   world: World,
@@ -45,26 +45,20 @@ export function regionLogsOf(
   logs: readonly ReplicaLog[],
 ): RegionLogs {
   const applied = world.recovery.applied
-    .slice(-APPLIED_READ)
+    .slice(-MAX_APPLIED)
     .filter((each) => each.region.id === region)
     .map(({ index, term, content }) => ({ index, term, content }));
   return { world, region, logs, applied };
 }
 
-/**
- * Returns the Region's highest commit index. Applied entries count too, because a store's commit index can go backward
- * after a power cut.
- */
+/** The Region's highest commit index. Applied entries count too, as a commit index can go backward after a power cut. */
 export const commitIn = ({ logs, applied }: RegionLogs): number =>
   Math.max(
     applied.at(-1)?.index ?? 0,
     ...logs.map(({ replica, isDestroyed }) => (isDestroyed ? 0 : replica.commit)),
   );
 
-/**
- * Returns the terms of the entries committed at `index`. There can be two after a recovery or with a Raft rule switched
- * off, in which case the newer term wins.
- */
+/** The terms of the entries committed at `index`. A recovery or a disabled Raft rule can yield two; the newer wins. */
 function committedTerms({ logs, applied }: RegionLogs, index: number): number[] {
   const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
   return [...known, ...applied].flatMap((entry) => (entry?.index === index ? [entry.term] : []));
@@ -79,9 +73,9 @@ const recoveryLosses = ({ world, region }: RegionLogs): FigureEntry[] =>
 export function entryOutcomeOf(group: RegionLogs, entry: FigureEntry): EntryOutcome {
   const { world, region, logs } = group;
   const terms = committedTerms(group, entry.index);
-  const isTakenBack = recoveryLosses(group).some((each) => isSameEntry(each, entry));
-  const isReplaced = isTakenBack || (terms.length > 0 && Math.max(...terms) !== entry.term);
-  const wasCommitted = isTakenBack || terms.includes(entry.term);
+  const isReverted = recoveryLosses(group).some((each) => isSameEntry(each, entry));
+  const isReplaced = isReverted || (terms.length > 0 && Math.max(...terms) !== entry.term);
+  const wasCommitted = isReverted || terms.includes(entry.term);
   const holders = logs.filter((log) => holds(log, entry, wasCommitted && !isReplaced));
   const disks = holders
     .filter(({ isVoter, lastOnDisk }) => isVoter && lastOnDisk >= entry.index)
@@ -111,7 +105,7 @@ export function outcomesAt(group: RegionLogs, index: number): EntryOutcome[] {
 
 /** The newest write that was committed and then lost. */
 export function lostWriteIn(group: RegionLogs): EntryOutcome | null {
-  const writes = [...recoveryLosses(group).slice(-APPLIED_READ), ...group.applied].filter(isWrite);
+  const writes = [...recoveryLosses(group).slice(-MAX_APPLIED), ...group.applied].filter(isWrite);
   const isEverywhere = (entry: FigureEntry): boolean =>
     group.logs.every(
       (log) => isSameEntry(rememberedAt(log, entry.index), entry) && !log.isDestroyed,

@@ -1,5 +1,4 @@
-// Chooses which entries get a column in the Logs figure, and what each replica has there. The remaining entries share
-// columns.
+// Chooses which entries get their own column in the Logs figure, and what each replica has there. The rest share.
 
 import { isAlive } from '../../../topics/cluster/selectors.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
@@ -35,16 +34,18 @@ export interface ColumnOptions {
 }
 
 /** The indexes at which a column begins, most informative first. */
-function beginnings(
+function columnStarts(
   { logs }: RegionLogs,
   { start, end, focus }: ColumnOptions,
-  most: number,
+  maxColumns: number,
 ): number[] {
   const kept = logs.filter(({ last }) => last > 0);
   const shortest = Math.max(start, Math.min(end, ...kept.map(({ last }) => last)));
   const compacted = Math.max(start, ...kept.map(({ first }) => first));
   const oldest = Math.max(start, Math.min(end, ...kept.map(({ first }) => first)));
-  const newest = Array.from({ length: most }, (_, i) => end - i).filter((index) => index >= oldest);
+  const newest = Array.from({ length: maxColumns }, (_, i) => end - i).filter(
+    (index) => index >= oldest,
+  );
   return [
     ...(focus === null ? [] : [focus, focus + 1]),
     shortest,
@@ -94,19 +95,15 @@ function cellOver(log: ReplicaLog, from: number, to: number): LogsCell | null {
   return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
 }
 
-/**
- * Builds the figure's columns. Only the logs in `rows` get cells, but each entry's outcome is computed from the whole
- * Raft group.
- */
+/** Builds the columns. Only the logs in `rows` get cells, but each entry's outcome depends on the whole Raft group. */
 export function logColumnsOf(
   group: RegionLogs,
   rows: readonly ReplicaLog[],
   options: ColumnOptions,
-  most: number,
+  maxColumns: number,
 ): LogsColumn[] {
-  const starts = [...new Set(beginnings(group, options, most))]
-    .slice(0, most)
-    .toSorted((a, b) => a - b);
+  const ranked = [...new Set(columnStarts(group, options, maxColumns))];
+  const starts = ranked.slice(0, maxColumns).toSorted((a, b) => a - b);
   return starts.map((from, i) => {
     const to = (starts[i + 1] ?? options.end + 1) - 1;
     const cells = rows.map((log) =>

@@ -1,5 +1,4 @@
-// Computes the data for the Logs figure: a row for each replica, a column for each of the newest entries, and the entry
-// that the figure is about.
+// Computes the Logs figure's data: a row per replica, a column per recent entry, and the entry that it is about.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -52,10 +51,7 @@ export interface LogsFacts {
   readonly commit: number;
   readonly voters: number;
   readonly needed: number;
-  /**
-   * The entry that the figure's summary line describes: a lost write, or else the highlighted entry, or else the newest
-   * write.
-   */
+  /** The entry that the summary line describes: a lost write, else the highlighted entry, else the newest write. */
   readonly subject: EntryOutcome | null;
   /** How each voter would do as a candidate in the next election. */
   readonly prospects: readonly VoteForecast[];
@@ -99,7 +95,7 @@ function statusOf(
 function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsRow {
   const { world, region, logs } = group;
   const { store, first, last, isFromSnapshot, replica } = log;
-  const begins = logs.find((each) => each.store === leader)?.first ?? 0;
+  const leaderFirst = logs.find((each) => each.store === leader)?.first ?? 0;
   const isSent =
     (isAlive(world, store) && (replica.arriving !== null || replica.installing !== null)) ||
     world.flights.some(
@@ -109,7 +105,7 @@ function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsR
         flight.to === store &&
         flight.doomed === null,
     );
-  const isBehind = !log.isDestroyed && last + 1 < begins;
+  const isBehind = !log.isDestroyed && last + 1 < leaderFirst;
   const snapshot = isBehind ? (isSent ? 'coming' : 'needed') : null;
   return { store, status: statusOf(group, log, leader), first, last, isFromSnapshot, snapshot };
 }
@@ -165,16 +161,16 @@ function termsIn(columns: readonly LogsColumn[]): number[] {
 const keyOf = (outcome: EntryOutcome | null): Bytes | null =>
   outcome?.entry.content.type === 'put' ? outcome.entry.content.key : null;
 
-function oneOf(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
+function singleLog(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
   const marked = logs.filter(({ store }) => highlight.includes(`store:${store}`));
   return [...marked, ...logs].slice(0, 1);
 }
 
-export function logsFacts(run: FigureRun, ask: FigureOptions): LogsFacts {
+export function logsFacts(run: FigureRun, options: FigureOptions): LogsFacts {
   const { world } = run;
-  const { show, highlight } = ask;
+  const { show, highlight } = options;
   const showsRead = show.includes('read');
-  const region = (showsRead ? regionOfRead(world) : null) ?? ask.region;
+  const region = (showsRead ? regionOfRead(world) : null) ?? options.region;
   const group = regionLogsOf(world, region, logsOf(run, region, START));
   const leader = leaderOf(world, region)?.store ?? null;
   const writes = show.includes('client') && !showsRead ? clientWritesOf(run, region) : null;
@@ -198,7 +194,7 @@ export function logsFacts(run: FigureRun, ask: FigureOptions): LogsFacts {
   const showsWinners = show.includes('winners');
   const stressesTerms = show.includes('terms');
   const isAlone = show.includes('one-log');
-  const logs = isAlone ? oneOf(group.logs, highlight) : group.logs;
+  const logs = isAlone ? singleLog(group.logs, highlight) : group.logs;
   const read = showsRead ? readOf(world, logs) : null;
   const replicas = logs.map(({ replica }) => replica);
   const data =

@@ -26,7 +26,7 @@ export function statusLabel({ status }: LogsRow): string {
   return roleLabel(status === 'pre-candidate' ? 'candidate' : status);
 }
 
-const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
+const RESULTS: Readonly<Record<ClientWrite['heard'], () => string>> = {
   waiting: () => t('waiting'),
   confirmed: () => t('confirmed'),
   failed: () => t('failed'),
@@ -34,14 +34,12 @@ const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
 };
 
 /** A shorter label for narrow cells. */
-export const shortResultLabel = (write: ClientWrite): string =>
-  write.heard === 'confirmed'
-    ? t('done')
-    : write.heard === 'unknown'
-      ? t('unsure')
-      : resultLabel(write);
+export function shortResultLabel(write: ClientWrite): string {
+  if (write.heard === 'confirmed') return t('done');
+  return write.heard === 'unknown' ? t('unsure') : resultLabel(write);
+}
 
-export const resultLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
+export const resultLabel = ({ heard }: ClientWrite): string => RESULTS[heard]();
 
 const NOTES: Readonly<Record<EntryOutcome['kind'], (needed: number) => string>> = {
   committed: () => t('committed'),

@@ -22,10 +22,8 @@ import { dataText, readProgressText, readVerdict } from './read-words.ts';
  * Returns a sentence that says whether a log entry is committed, pending or lost. No sentence begins with the entry's
  * name, because that name contains a key, which must not be capitalized.
  */
-function outcomeVerdict(
-  { voters, needed }: LogsFacts,
-  { entry, kind, disks }: EntryOutcome,
-): FigureVerdict {
+function outcomeVerdict({ voters, needed }: LogsFacts, outcome: EntryOutcome): FigureVerdict {
+  const { entry, kind, disks } = outcome;
   const write = entryName(entry);
   const count = disks.length;
   switch (kind) {
@@ -107,10 +105,8 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: EntryOutcome): Figure
  * If every store is down, returns a sentence that predicts whether an uncommitted entry will survive the next election.
  * Returns null in any other situation, or if no possible leader has the entry.
  */
-function outageVerdict(
-  facts: LogsFacts,
-  { entry, kind, disks }: EntryOutcome,
-): FigureVerdict | null {
+function outageVerdict(facts: LogsFacts, outcome: EntryOutcome): FigureVerdict | null {
+  const { entry, kind, disks } = outcome;
   const isOpen = kind === 'minority' || kind === 'uncounted';
   const isAllDown = facts.rows.every(({ status }) => status === 'down');
   if (!isOpen || !isAllDown || !facts.prospects.some(({ wins, keeps }) => wins && keeps))
@@ -198,10 +194,10 @@ function cellText(cell: LogsCell, { from, to }: LogsColumn): string {
 /** Describes each store's log for screen readers. Stores with identical logs share a sentence, to avoid repetition. */
 function rowsText({ rows, columns }: LogsFacts): string[] {
   const groups = new Map<string, string[]>();
-  for (const [at, row] of rows.entries()) {
+  for (const [i, row] of rows.entries()) {
     const cells = series(
       columns.flatMap((column) => {
-        const cell = column.cells[at] ?? null;
+        const cell = column.cells[i] ?? null;
         return cell === null ? [] : [cellText(cell, column)];
       }),
     );
@@ -225,15 +221,9 @@ function linkText({ link }: LogsFacts): string[] {
   if (link === null) return [];
   const from = nodeName(link.from);
   const to = nodeName(link.to);
-  return [
-    link.isCut
-      ? t('The link from {from} to {to} is cut.', { from, to })
-      : t('A message from {from} to {to} takes {time}.', {
-          from,
-          to,
-          time: duration(link.latency),
-        }),
-  ];
+  if (link.isCut) return [t('The link from {from} to {to} is cut.', { from, to })];
+  const time = duration(link.latency);
+  return [t('A message from {from} to {to} takes {time}.', { from, to, time })];
 }
 
 export function logsText(facts: LogsFacts, isSecret: boolean): string[] {

@@ -1,5 +1,4 @@
-// Finds the newest read or write of a raw key for the Logs figure, with each store's applied value and what the read is
-// waiting for.
+// Finds the newest raw read or write for the Logs figure, with each store's applied value and what the read waits for.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';

@@ -20,8 +20,8 @@ export interface VoteForecast {
 
 function wouldVote(voter: ReplicaLog, candidate: ReplicaLog, broken: Broken): boolean {
   const { lastTerm: term, last: index } = candidate;
-  return decide(voteLog, { term, index, myTerm: voter.lastTerm, myIndex: voter.last }, broken)
-    .holds;
+  const facts = { term, index, myTerm: voter.lastTerm, myIndex: voter.last };
+  return decide(voteLog, facts, broken).holds;
 }
 
 /**

@@ -38,64 +38,48 @@ export function readSteps({ operation, attempt, stores, isIndexOnItsWay }: Newes
   return [...steps, { text, state: outcome.status === 'ok' ? 'done' : 'failed' }];
 }
 
-const step = (text: string, isDone: boolean): ReadStep => ({
-  text,
-  state: isDone ? 'done' : 'waiting',
-});
-
 function stepsOf(
   { client, tries = [] }: Operation,
-  tried: CallAttempt,
+  attempt: CallAttempt,
   replica: ReadStore,
   isComing: boolean,
 ): ReadStep[] {
-  const { failure, readIndex, round, isReplicaRead } = tried;
+  const { failure, readIndex, round, isReplicaRead } = attempt;
   const name = nodeName(replica.store);
   const steps: ReadStep[] = [];
+  const add = (text: string, isDone: boolean) =>
+    steps.push({ text, state: isDone ? 'done' : 'waiting' });
+  const hasIndex = readIndex !== undefined;
   if (replica.isLeader) {
     const { term, hasCommittedInTerm: hasCommitted } = replica;
-    steps.push(
-      step(
-        hasCommitted
-          ? t('{name} has committed an entry of its term, {term}', { name, term })
-          : t('{name} has not yet committed any entry of its term, {term}', { name, term }),
-        hasCommitted,
-      ),
-    );
-    if (hasCommitted && failure === undefined)
-      steps.push(
-        step(
-          readIndex === undefined
-            ? t('{name} must make sure that it still leads', { name })
-            : t('{name} has made sure that it still leads', { name }),
-          readIndex !== undefined,
-        ),
-      );
-  } else if (isReplicaRead && (round !== undefined || readIndex !== undefined)) {
-    steps.push(
-      step(
-        readIndex === undefined
-          ? t('{name} asks the leader for a read index', { name })
-          : t('{name} asks the leader for a read index, and gets {readIndex}', { name, readIndex }),
-        readIndex !== undefined,
-      ),
-    );
+    const committing = hasCommitted
+      ? t('{name} has committed an entry of its term, {term}', { name, term })
+      : t('{name} has not yet committed any entry of its term, {term}', { name, term });
+    add(committing, hasCommitted);
+    if (hasCommitted && failure === undefined) {
+      const confirming = hasIndex
+        ? t('{name} has made sure that it still leads', { name })
+        : t('{name} must make sure that it still leads', { name });
+      add(confirming, hasIndex);
+    }
+  } else if (isReplicaRead && (round !== undefined || hasIndex)) {
+    const asking = hasIndex
+      ? t('{name} asks the leader for a read index, and gets {readIndex}', { name, readIndex })
+      : t('{name} asks the leader for a read index', { name });
+    add(asking, hasIndex);
     const { applied } = replica;
-    if (readIndex !== undefined && applied >= readIndex)
-      steps.push(step(t('{name} has applied entry {readIndex}', { name, readIndex }), true));
-    else if (readIndex !== undefined && !isComing)
-      steps.push(
-        step(
-          t('{name} has applied up to {applied}, and waits for entry {readIndex}', {
-            name,
-            applied,
-            readIndex,
-          }),
-          false,
-        ),
-      );
+    if (hasIndex && applied >= readIndex)
+      add(t('{name} has applied entry {readIndex}', { name, readIndex }), true);
+    else if (hasIndex && !isComing) {
+      const waiting = t('{name} has applied up to {applied}, and waits for entry {readIndex}', {
+        name,
+        applied,
+        readIndex,
+      });
+      add(waiting, false);
+    }
   }
-  const failed = failure === undefined && readIndex === undefined ? tries.at(-2) : tried;
+  const failed = failure === undefined && readIndex === undefined ? tries.at(-2) : attempt;
   const error = failed?.failure;
   if (failed === undefined || error === undefined) return steps;
   const who = nodeName(failed.store);
@@ -110,7 +94,9 @@ function stepsOf(
     text: t('{what}. {client} tries again', { what: capital(what), client }),
     state: 'failed',
   } as const;
-  return failed === tried && steps[0]?.state !== 'done' ? [...steps, refusal] : [refusal, ...steps];
+  return failed === attempt && steps[0]?.state !== 'done'
+    ? [...steps, refusal]
+    : [refusal, ...steps];
 }
 
 /** Returns the result of the read as text. Returns null for a write, and for a read that has not succeeded. */

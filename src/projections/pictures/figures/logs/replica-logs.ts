@@ -73,14 +73,9 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
 /** Returns the entry at `index`, even if a power cut or a destroyed disk has erased it from the store. */
 export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): FigureEntry | null {
   const entry = entryAt(replica.log, index);
-  return (
-    entry && {
-      index,
-      term: entry.term,
-      content: entry.content,
-      ...(isSetup(entry) && { isSetup: true }),
-    }
-  );
+  if (entry === null) return null;
+  const { term, content } = entry;
+  return { index, term, content, ...(isSetup(entry) && { isSetup: true }) };
 }
 
 export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>

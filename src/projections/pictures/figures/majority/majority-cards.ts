@@ -24,7 +24,7 @@ export interface ValueCopy {
 
 export interface StoreCard {
   readonly store: NodeId;
-  /** The store's status. `vacant` means that it has no replica, and `tombstone` that it has deleted its replica. */
+  /** `vacant` means that the store has no replica, and `tombstone` that it has deleted its replica. */
   readonly standing: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
   /** The leader, if this store cannot reach it. If there is no leader, any running member that this store cannot reach. */
@@ -106,10 +106,10 @@ function statusWithoutReplica({ world, records }: FigureRun, region: RegionId, s
 
 function checkOf({ records }: FigureRun, region: RegionId, store: NodeId): StoreCard['check'] {
   const event = records.findLast(
-    (it) =>
-      it.event.type === 'raftstore/hash-verified' &&
-      it.event.region === region &&
-      it.id.node === store,
+    (each) =>
+      each.event.type === 'raftstore/hash-verified' &&
+      each.event.region === region &&
+      each.id.node === store,
   )?.event;
   if (event?.type !== 'raftstore/hash-verified') return null;
   return { hash: event.hash, isEqual: event.hash === event.leaderHash };
@@ -147,13 +147,13 @@ export function cardsOf(
         ? statusWithoutReplica(run, region, store)
         : detailedStatusOf(world, replica);
     const isLed = leader !== null && leader !== store;
-    const apart = needed.find((other) => other !== store && !canTalk(world, other, store));
+    const unreachable = needed.find((other) => other !== store && !canTalk(world, other, store));
     const hasCopy = replica?.initialized === true && key !== null;
     return {
       store,
       standing: kind === 'destroyed' ? kind : standing,
       isCutOff: kind === 'cut-off',
-      cannotReach: kind === 'running' ? (apart ?? null) : null,
+      cannotReach: kind === 'running' ? (unreachable ?? null) : null,
       reaches: alive.includes(store)
         ? alive.filter((other) => other !== store && canTalk(world, other, store))
         : null,

@@ -41,8 +41,7 @@ export function voterCountOf(world: StableWorld, newest: MappedRegion): VoterCou
   const margins = sets.map(
     ({ stores, needed }) => stores.filter((store) => working.includes(store)).length - needed,
   );
-  // Check for a single point of failure: with cut links, the majority may depend on one store that reaches all the
-  // others.
+  // With cut links, the majority may depend on a single store that reaches all the others.
   const dependsOnOne = working.some((store) => !availabilityOf(world, region, store).hasMajority);
   const zones = voters.map((store) => zoneOf(world, store));
   const zone = zones.find(

@@ -1,5 +1,4 @@
-// Computes the data for the Majority figure: one Region's stores, the majorities among them, and how many more failures
-// it can tolerate.
+// Computes the Majority figure's data: a Region's stores, its majorities, and how many more failures it can tolerate.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -77,10 +76,7 @@ export interface MajorityFacts {
   readonly saved: SavedGroup | null;
   /** The stores that elected the leader. Null if the membership has changed since, because the old majority no longer applies. */
   readonly elected: ElectingGroup | null;
-  /**
-   * The stores that both saved the write and elected the leader. Null unless the write came first and the membership did
-   * not change.
-   */
+  /** The stores that both saved the write and then elected the leader. Null in any other order, or if members changed. */
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
   readonly request: LatestRequest | null;
@@ -127,12 +123,12 @@ function commandsIn({ world, records }: FigureRun, region: RegionId) {
     command.type === 'config-set' && command.name === 'replication.max-replicas'
       ? [Number(command.value)]
       : [];
-  const asked = issued.findLast(({ op }) => op !== null);
-  const done = issued.findLast(({ op }) => op === null);
+  const lastRequest = issued.findLast(({ op }) => op !== null);
+  const lastOther = issued.findLast(({ op }) => op === null);
   return {
-    request: requestOf(world, region, asked?.op ?? null, asked === issued.at(-1)),
+    request: requestOf(world, region, lastRequest?.op ?? null, lastRequest === issued.at(-1)),
     targets: issued.flatMap(targetIn).slice(-2),
-    isTargetLast: done !== undefined && targetIn(done).length > 0,
+    isTargetLast: lastOther !== undefined && targetIn(lastOther).length > 0,
   };
 }
 
@@ -148,14 +144,14 @@ function groupsIn(run: FigureRun, region: RegionId, saved: SavedGroup | null) {
   return { saved, elected, both };
 }
 
-export function majorityFacts(run: FigureRun, ask: FigureOptions): MajorityFacts {
+export function majorityFacts(run: FigureRun, options: FigureOptions): MajorityFacts {
   const { world } = run;
-  const parts = ask.show.length === 0 ? USUAL_PARTS : ask.show;
+  const parts = options.show.length === 0 ? USUAL_PARTS : options.show;
   const regions = mapRegions(world);
   const mapped = shows({ parts }, 'at-risk')
     ? regionsByRisk(world)[0]
-    : (regions.find(({ id }) => id === ask.region) ?? regions[0]);
-  const region = mapped?.id ?? ask.region;
+    : (regions.find(({ id }) => id === options.region) ?? regions[0]);
+  const region = mapped?.id ?? options.region;
   const committed = lastPut(world, region, true);
   const key = lastPut(world, region, false)?.key ?? null;
   const count = mapped === undefined ? null : voterCountOf(world, mapped);

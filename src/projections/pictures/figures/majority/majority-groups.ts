@@ -1,5 +1,4 @@
-// Finds the two majorities that the Majority figure outlines: the stores that saved the last write, and those that
-// elected the leader.
+// Finds the two groups that the Majority figure outlines: who saved the last write, and who elected the leader.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -74,8 +73,7 @@ export function savedOf(
       onDisk.push({ store: id.node, term: event.term });
       continue;
     }
-    // Count only logs that end in the write's term or the commit's term. Any other log may have a different entry at this
-    // index.
+    // Count only logs that end in the write's or the commit's term. Any other may have a different entry at this index.
     const matching = onDisk.filter(({ term }) => term === put.term || term === event.term);
     const stores = [...new Set(matching.map(({ store }) => store))].toSorted();
     return { ...put, stores, took: at - proposed.at, place };

@@ -27,8 +27,7 @@ function savedOutline(facts: MajorityFacts): Outline[] {
   const isFirst = cards.some(
     ({ store, copy }) => !stores.includes(store) && copy?.state === 'current',
   );
-  // Check whether a store already shows a later, uncommitted value. If so, the label says that the outlined write came
-  // earlier.
+  // If a store already shows a later, uncommitted value, the label says that the outlined write came earlier.
   const isEarlier = cards.some(
     ({ store, copy }) => stores.includes(store) && copy?.state === 'open',
   );

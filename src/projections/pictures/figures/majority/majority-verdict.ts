@@ -1,5 +1,4 @@
-// The Majority figure's summary line: whether the Region accepts writes, and how many more store failures it can
-// tolerate.
+// The Majority figure's summary line: whether the Region accepts writes, and how many more failures it can tolerate.
 
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
@@ -55,25 +54,22 @@ function marginVerdict(
     const both = t('A write needs both majorities.');
     return verdictWith(up, both, spare < 0 ? 'fault' : 'lock');
   }
-  if (spare < 0)
-    return verdictWith(
-      up,
-      isOutlined
-        ? t('Too few are left.')
-        : t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
-      'fault',
-    );
+  if (spare < 0) {
+    const needed = counted(sets[0]?.needed ?? 0);
+    const why = isOutlined ? t('Too few are left.') : t('A majority is {needed}.', { needed });
+    return verdictWith(up, why, 'fault');
+  }
   if (spare === 0) {
     const stops = t('{isWhole, select, true {Any} other {One more}} failure stops all writes.', {
       isWhole,
     });
     return verdictWith(up, stops, 'fault');
   }
-  const may = t('{isWhole, select, true {{spare}} other {{spare} more}} may fail.', {
+  const margin = t('{isWhole, select, true {{spare}} other {{spare} more}} may fail.', {
     isWhole,
     spare: capital(counted(spare)),
   });
-  return verdictWith(up, may, 'commit');
+  return verdictWith(up, margin, 'commit');
 }
 
 /**
@@ -125,11 +121,7 @@ export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
   );
   const isHealthy =
     write === null && count.working === count.voters.length && count.sets.length === 1;
-  return shows(facts, 'zones') && isLabeled && isHealthy
-    ? zoneVerdict(count)
-    : marginVerdict(
-        count,
-        write,
-        outlinesOf(facts)[0]?.mark === 'voters' && shows(facts, 'voters'),
-      );
+  if (shows(facts, 'zones') && isLabeled && isHealthy) return zoneVerdict(count);
+  const isOutlined = outlinesOf(facts)[0]?.mark === 'voters' && shows(facts, 'voters');
+  return marginVerdict(count, write, isOutlined);
 }

@@ -140,7 +140,7 @@ export function majorityText(facts: MajorityFacts, isSecret: boolean): string[] 
   const { request, exchange } = facts;
   const heading = majorityHeading(facts);
   const both = isSecret ? [] : (overlapOf(facts) ?? []);
-  const said = (who: string, { text }: CardRemark): string =>
+  const remarkLine = (who: string, { text }: CardRemark): string =>
     t('{who}: {what}.', { who, what: text });
   return [
     heading && t('The figure shows {region}.', { region: heading.title }),
@@ -154,9 +154,9 @@ export function majorityText(facts: MajorityFacts, isSecret: boolean): string[] 
           count: both.length,
         }),
     request !== null && shows(facts, 'client')
-      ? said(nodeName(request.client), requestRemark(request))
+      ? remarkLine(nodeName(request.client), requestRemark(request))
       : null,
-    shows(facts, 'pd') ? said(t('PD'), moveRemark(facts)) : null,
+    shows(facts, 'pd') ? remarkLine(t('PD'), moveRemark(facts)) : null,
     shows(facts, 'stacks') && !isSecret ? stacksText(facts) : null,
   ].filter((line) => line !== null);
 }

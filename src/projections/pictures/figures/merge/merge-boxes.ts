@@ -47,8 +47,8 @@ interface EpochSpan {
 
 /** A cluster with up to this many ranges is drawn in full. */
 const FEW_RANGES = 3;
-const RANGES_MAX = 5;
-const ROWS_MAX = 7;
+const MAX_RANGES = 5;
+const MAX_ROWS = 7;
 
 const atPreviousEpoch = (region: Region): Region => ({
   ...region,
@@ -108,15 +108,15 @@ function rangesOf(spans: readonly EpochSpan[], range: Window['range'], { region 
   const starts =
     range === null || all.length <= FEW_RANGES
       ? all.slice(first, first + FEW_RANGES)
-      : all.filter((start) => regionHolds(range, start)).slice(0, RANGES_MAX);
+      : all.filter((start) => regionHolds(range, start)).slice(0, MAX_RANGES);
   return starts.map((startKey) => ({ startKey, endKey: all[all.indexOf(startKey) + 1] ?? '' }));
 }
 
 /** Distributes rows round-robin, so that every range has one before any has two. */
 function sharesOf(counts: readonly number[]): number[] {
   const shares = counts.map(() => 1);
-  let left = ROWS_MAX - shares.length;
-  for (let round = 1; round < ROWS_MAX; round++)
+  let left = MAX_ROWS - shares.length;
+  for (let round = 1; round < MAX_ROWS; round++)
     for (const [i, count] of counts.entries())
       if (count > round && left-- > 0) shares[i] = round + 1;
   return shares;
@@ -124,10 +124,10 @@ function sharesOf(counts: readonly number[]): number[] {
 
 /** Builds the rows for one key range. If there are more keys than rows, the keys that clients use take priority. */
 function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
-  const room = keys.length > share ? share - 1 : share;
-  const places = [...keys.keys()];
-  const wanted = places.filter((i) => used.includes(keys[i] ?? ''));
-  const kept = new Set([...new Set([...wanted, ...places])].slice(0, room));
+  const capacity = keys.length > share ? share - 1 : share;
+  const indexes = [...keys.keys()];
+  const wanted = indexes.filter((i) => used.includes(keys[i] ?? ''));
+  const kept = new Set([...new Set([...wanted, ...indexes])].slice(0, capacity));
   const named = keys.flatMap((key, i) => (kept.has(i) ? [{ key: shown(key), count: 1 }] : []));
   const rest = kept.size < share ? [{ key: null, count: keys.length - kept.size }] : [];
   return [...named, ...rest].map((row, i) => ({ ...row, isFirst: i === 0 }));
@@ -135,7 +135,7 @@ function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): 
 
 export function rowsAndBoxesOf(
   run: FigureRun,
-  ask: FigureOptions,
+  options: FigureOptions,
   window: Window,
   used: readonly Bytes[],
 ) {
@@ -143,7 +143,7 @@ export function rowsAndBoxesOf(
   const spans = epochSpansOf(run).filter(
     ({ from, to }) => from <= window.until && (to ?? Infinity) > window.from,
   );
-  const ranges = rangesOf(spans, window.range, ask);
+  const ranges = rangesOf(spans, window.range, options);
   const near = orderedMap(world).regions.filter(({ id }) => {
     const region = world.regions[id]?.region;
     return (

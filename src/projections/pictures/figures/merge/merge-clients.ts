@@ -28,8 +28,8 @@ export interface MergeOp {
   readonly attempts: readonly RequestAttempt[];
 }
 
-const CLIENTS_MAX = 2;
-const OPERATIONS_MAX = 4;
+const MAX_CLIENTS = 2;
+const MAX_OPERATIONS = 4;
 
 const READS: ReadonlySet<ClientRequest['type']> = new Set([
   'get',
@@ -61,8 +61,8 @@ function fitIntoLanes(operations: readonly Operation[]): Operation[] {
   for (const operation of operations) {
     const lane = lanes.get(operation.client) ?? [];
     const isFree = lane.every(({ endedAt }) => (endedAt ?? Infinity) <= operation.startedAt);
-    const hasLane = lane.length > 0 || lanes.size < CLIENTS_MAX;
-    if (isFree && hasLane && lane.length < OPERATIONS_MAX)
+    const hasLane = lane.length > 0 || lanes.size < MAX_CLIENTS;
+    if (isFree && hasLane && lane.length < MAX_OPERATIONS)
       lanes.set(operation.client, [...lane, operation]);
   }
   return operations.filter((operation) => lanes.get(operation.client)?.includes(operation));
@@ -95,8 +95,7 @@ export function mergeOperationsOf(
         event.type === 'raftstore/request-refused' ||
         event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
       ) {
-        // An operation lists only its latest calls, so assume that an unlisted call is its own unless another operation
-        // lists it.
+        // An operation lists only its latest calls, so it also gets any call that no other operation lists.
         const isOwn = calls.includes(event.request) || !others.has(event.request);
         const answer = 'error' in event ? event.error.type : 'accepted';
         if (event.client === client && isOwn)

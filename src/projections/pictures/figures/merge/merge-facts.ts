@@ -32,15 +32,11 @@ export interface MergeFacts {
   readonly isUnderWay: boolean;
   readonly rows: readonly KeyRow[];
   readonly boxes: readonly RegionBox[];
-  /** The client operations to draw. */
   readonly errands: readonly MergeOp[];
   readonly locks: readonly LockInterval[];
   /** The time at which the displayed split was requested. */
   readonly splitAskedAt: Micros | null;
-  /**
-   * A request that the source Region accepted while frozen or after the merge, which can happen only if a safety rule is
-   * switched off.
-   */
+  /** A request that the source Region accepted while frozen or after the merge. Only a disabled safety rule allows it. */
   readonly breach: RequestAttempt | null;
   readonly show: readonly string[];
 }
@@ -83,33 +79,30 @@ function violationOf(
   return shownOps.flatMap(({ attempts }) => attempts).findLast(isViolation) ?? null;
 }
 
-export function mergeFacts(run: FigureRun, ask: FigureOptions): MergeFacts {
+export function mergeFacts(run: FigureRun, options: FigureOptions): MergeFacts {
   const { world, records, now } = run;
-  const asks = requestedSplits(records);
-  const focus = focusOf(run, asks.at(-1));
+  const splits = requestedSplits(records);
+  const focus = focusOf(run, splits.at(-1));
   const subject = focus?.subject ?? null;
   const from = focus === null ? now : startOf(world, focus);
   const until = Math.min(now, (subject?.endedAt ?? now) + AFTERMATH);
   const operations = focus === null ? [] : operationsIn(world, from, until);
   const used = operations.flatMap(({ request }) => requestedKeys(request));
-  const { rows, boxes } = rowsAndBoxesOf(
-    run,
-    ask,
-    { from, until, range: focus?.range ?? null },
-    used,
-  );
+  const span = { from, until, range: focus?.range ?? null };
+  const { rows, boxes } = rowsAndBoxesOf(run, options, span, used);
   const regions = new Set(boxes.map(({ region }) => region));
   const shownOps = mergeOperationsOf(run, operations, regions);
   const ends = [...(subject === null ? [] : [subject.endedAt]), ...shownOps.map(({ to }) => to)];
   const isUnderWay = ends.includes(null);
-  const keptUntil = subject?.kind === 'merge' && ask.show.includes('lease') && subject.lease?.until;
+  const keptUntil =
+    subject?.kind === 'merge' && options.show.includes('lease') && subject.lease?.until;
   const to = Math.max(
     from,
     ...ends.map((end) => end ?? now),
     ...boxes.map((box) => box.from),
     Math.min(now, keptUntil || from),
   );
-  const asked = asks.findLast(({ at, region }) => at >= from && at <= to && regions.has(region));
+  const asked = splits.findLast(({ at, region }) => at >= from && at <= to && regions.has(region));
   const hasSplit = subject?.kind === 'split' || boxes.some(isSplitAfter(from));
   return {
     subject,
@@ -122,7 +115,7 @@ export function mergeFacts(run: FigureRun, ask: FigureOptions): MergeFacts {
     locks: subject === null ? [] : locksOf(world, rows, from, to),
     splitAskedAt: hasSplit ? (asked?.at ?? null) : null,
     breach: violationOf(subject, shownOps),
-    show: ask.show,
+    show: options.show,
   };
 }
 

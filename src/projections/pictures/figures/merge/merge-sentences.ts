@@ -101,10 +101,7 @@ function operationVerdict(operation: MergeOp): FigureVerdict {
   );
 }
 
-/**
- * Returns the second sentence of the figure's summary, which normally describes the last client operation. If a split
- * was refused, the sentence reports that instead, because nothing in the drawing shows the refusal.
- */
+/** The summary's second sentence: the last client operation, or a refused split, which the drawing does not show. */
 function secondSentence(
   subject: MergeSubject | SplitSubject,
   operation: MergeOp | undefined,
@@ -117,13 +114,8 @@ function secondSentence(
   return operation === undefined ? null : operationVerdict(operation);
 }
 
-export function mergeFigureVerdict({
-  subject,
-  errands,
-  breach,
-  boxes,
-  show,
-}: MergeFacts): FigureVerdict {
+export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
+  const { subject, errands, breach, boxes, show } = facts;
   if (subject === null)
     return boxes.length === 0
       ? verdict(rich('There is no Region yet.'))

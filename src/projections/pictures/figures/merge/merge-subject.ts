@@ -54,43 +54,35 @@ export interface RequestedSplit {
 /** Events within this time after a merge or a split are included in its figure. */
 export const AFTERMATH: Micros = 2_000_000;
 
-/**
- * Lists the split requests in the journal. A split ordered by PD is timed from the order, not from the leader's later
- * request for new IDs.
- */
+/** Lists the split requests. A split that PD ordered dates from the order, not from the leader's request for new IDs. */
 export function requestedSplits(records: readonly JournalRecord[]): RequestedSplit[] {
-  const asks: RequestedSplit[] = [];
+  const splits: RequestedSplit[] = [];
   const ordered = new Set<RegionId>();
   for (const { at, event } of records)
     if (event.type === 'pd/operator-created' && event.operator.kinds.includes('split')) {
       ordered.add(event.operator.regionId);
-      asks.push({ region: event.operator.regionId, at });
+      splits.push({ region: event.operator.regionId, at });
     } else if (event.type === 'raftstore/split-asked' && !ordered.delete(event.region))
-      asks.push({ region: event.region, at });
-  return asks;
+      splits.push({ region: event.region, at });
+  return splits;
 }
 
 /** Picks the merge or split to show. Returns null if no Region has begun to merge or split. */
-export function focusOf(run: FigureRun, ask: RequestedSplit | undefined): MergeFocus | null {
+export function focusOf(run: FigureRun, last: RequestedSplit | undefined): MergeFocus | null {
   const { timeline, regions } = run.world;
   const merge = timeline.merges.at(-1);
   const mergeEnd = merge === undefined ? -Infinity : (merge.mergedAt ?? merge.endedAt ?? Infinity);
-  if (ask !== undefined && ask.at > mergeEnd + AFTERMATH) {
-    const split = timeline.splits.find(({ at, region }) => region === ask.region && at >= ask.at);
-    const range = split?.before ?? regions[ask.region]?.region;
+  if (last !== undefined && last.at > mergeEnd + AFTERMATH) {
+    const split = timeline.splits.find(({ at, region }) => region === last.region && at >= last.at);
+    const range = split?.before ?? regions[last.region]?.region;
     const { key = null, at: endedAt = null } = split ?? {};
     if (range !== undefined)
-      return {
-        subject: { kind: 'split', region: ask.region, key, endedAt },
-        at: ask.at,
-        range,
-      };
+      return { subject: { kind: 'split', region: last.region, key, endedAt }, at: last.at, range };
   }
   if (merge === undefined) return null;
   return {
     subject: subjectOf(run, merge),
-    // Start the figure once the replicas are on the same stores, because moving them takes far longer than the merge
-    // itself.
+    // Start once the replicas are on the same stores, because moving them takes far longer than the merge itself.
     at: merge.linedUpAt ?? merge.at,
     range: spanning(merge.target, merge.source),
   };

@@ -16,10 +16,7 @@ import { isDeadlocked, roundsOf, type RaceAttempt, type AttemptRound } from './r
 /** The real status of a transaction whose client does not know it. `committed` means that some keys are still locked. */
 export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
-/**
- * The client and transaction that the summary line is about. The client is needed too, because it is the client that can
- * die or miss a response.
- */
+/** The client and transaction that the summary line is about. It is the client that can die or miss a response. */
 export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
 /** A round's main outcome. A `torn` transaction is committed on some keys and rolled back on others. */
@@ -59,8 +56,8 @@ export interface RaceFacts {
   readonly isTimed: boolean;
 }
 
-export function raceFacts(run: FigureRun, ask: FigureOptions): RaceFacts {
-  const rounds = roundsOf(run, ask).map((round) => ({
+export function raceFacts(run: FigureRun, options: FigureOptions): RaceFacts {
+  const rounds = roundsOf(run, options).map((round) => ({
     ...round,
     outcome:
       problemOf(run.world, round) ??
@@ -70,7 +67,7 @@ export function raceFacts(run: FigureRun, ask: FigureOptions): RaceFacts {
     way: modeOf(round),
     last: lastOf(round),
   }));
-  return { rounds, isTimed: ask.show.includes('way') || ask.show.includes('compare') };
+  return { rounds, isTimed: options.show.includes('way') || options.show.includes('compare') };
 }
 
 function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | null {
@@ -78,8 +75,7 @@ function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | nul
   // Check only the latest round for anomalies, because the check uses the keys' current values.
   if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
   const verdict = verdictOf(world, units);
-  // Report the anomaly only if it involves this round, because a chain of overlapping transactions can reach back into an
-  // earlier one.
+  // Report the anomaly only if it involves this round, since overlapping transactions can reach into an earlier one.
   const from = attempts[0]?.n ?? Infinity;
   const isOwn = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
   return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
@@ -113,13 +109,13 @@ function txnStatusOf(world: World, { startTs }: RaceAttempt): RaceTxnStatus | 't
 const isWaiting = ({ does, to }: AttemptStage): boolean => does === 'wait' && to === null;
 
 function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: AttemptRound) {
-  const asked = stages.findLast(({ trouble }) => trouble === 'deadlock');
-  if (asked === undefined) return null;
-  const at = asked.to ?? Infinity;
+  const request = stages.findLast(({ trouble }) => trouble === 'deadlock');
+  if (request === undefined) return null;
+  const at = request.to ?? Infinity;
   const waiters = attempts.filter((each) =>
     each.stages.some(({ does, lockTs }) => does === 'wait' && lockTs === startTs),
   );
-  for (const { locks } of keys.filter((lane) => asked.keys.includes(lane.key))) {
+  for (const { locks } of keys.filter((lane) => request.keys.includes(lane.key))) {
     const held = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
     const holder = held && waiters.find((each) => each.startTs === held.startTs);
     if (holder !== undefined) return holder.actor;
@@ -173,10 +169,7 @@ function costOf(round: AttemptRound): RoundOutcome | null {
   return { kind: wasted.length > 0 ? 'wasted' : 'waited', actor, time };
 }
 
-/**
- * Checks whether a transaction only ever waited for its first lock. It then held no locks, so it could not be part of a
- * deadlock.
- */
+/** Whether a transaction only ever waited for its first lock, so that it held none and could not be in a deadlock. */
 export const waitsWithoutLock = (actor: string, { attempts }: AttemptRound): boolean =>
   attempts
     .filter((attempt) => attempt.actor === actor)

@@ -71,18 +71,15 @@ function clientText({ client, diedAt, losses, cleanups }: ClientLane, clock: Clo
 
 function keyText(lane: KeyLane, clock: Clock): string {
   const key = shown(lane.key);
-  const locks = lane.locks.map(({ holder, from, to }) => ({
-    at: from,
-    text:
-      to === null
-        ? t('{holder} has had its lock on {key} since {from}.', { holder, key, from: clock(from) })
-        : t('{holder} locks {key} from {from} to {to}.', {
-            holder,
-            key,
-            from: clock(from),
-            to: clock(to),
-          }),
-  }));
+  const locks = lane.locks.map((lock) => {
+    const { holder } = lock;
+    const from = clock(lock.from);
+    const text =
+      lock.to === null
+        ? t('{holder} has had its lock on {key} since {from}.', { holder, key, from })
+        : t('{holder} locks {key} from {from} to {to}.', { holder, key, from, to: clock(lock.to) });
+    return { at: lock.from, text };
+  });
   const values = lane.values.map(({ at, value }) => ({
     at,
     text: t('At {time}, {key} = {value}.', { time: clock(at), key, value: raceValueWords(value) }),

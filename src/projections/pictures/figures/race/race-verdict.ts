@@ -1,5 +1,4 @@
-// Writes the summary below the Race figure. It gives the outcome of the latest round of competing transactions, or
-// compares an optimistic round with a pessimistic one.
+// The summary below the Race figure: the latest round's outcome, or a comparison of optimistic and pessimistic rounds.
 
 import { rich, t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -65,9 +64,7 @@ function comparison(optimistic: RaceRound, pessimistic: RaceRound): FigureVerdic
     return verdict(
       rich(
         'Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.',
-        {
-          values,
-        },
+        { values },
       ),
       'fault',
     );
@@ -98,10 +95,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
       return verdict(
         rich(
           '{keys} {count, plural, one {is} other {are}} <strong>locked</strong>, so no other transaction can change {count, plural, one {it} other {them}}.',
-          {
-            keys: listed(outcome.keys.map(shown)),
-            count: outcome.keys.length,
-          },
+          { keys: listed(outcome.keys.map(shown)), count: outcome.keys.length },
         ),
         'lock',
       );
@@ -161,10 +155,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         return verdict(
           rich(
             '{client} <strong>waits {time}</strong>, but holds no lock yet. So nobody waits for it: no cycle.',
-            {
-              client: outcome.actor,
-              time: seconds(outcome.time),
-            },
+            { client: outcome.actor, time: seconds(outcome.time) },
           ),
           'lock',
         );
@@ -200,11 +191,8 @@ function roundVerdict(round: RaceRound): FigureVerdict {
   }
 }
 
-function afterDeadlock({
-  actor: client,
-  hasGivenUp,
-  rival,
-}: Extract<RoundOutcome, { kind: 'deadlock' }>): FigureVerdict {
+function afterDeadlock(outcome: Extract<RoundOutcome, { kind: 'deadlock' }>): FigureVerdict {
+  const { actor: client, hasGivenUp, rival } = outcome;
   if (hasGivenUp)
     return verdict(
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
@@ -240,9 +228,7 @@ function afterDeath(subject: RaceSubject, status: RaceTxnStatus, now: string): F
       return verdict(
         rich(
           '{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.',
-          {
-            client,
-          },
+          { client },
         ),
         'commit',
         'lock',
@@ -254,23 +240,16 @@ function afterDeath(subject: RaceSubject, status: RaceTxnStatus, now: string): F
   }
 }
 
-const afterSilence = (client: NodeId, status: RaceTxnStatus): FigureVerdict =>
-  status === 'committed' || status === 'finished'
-    ? verdict(
-        rich(
-          '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',
-          {
-            client,
-          },
-        ),
-        'lock',
-        'commit',
+function afterSilence(client: NodeId, status: RaceTxnStatus): FigureVerdict {
+  const isCommitted = status === 'committed' || status === 'finished';
+  const parts = isCommitted
+    ? rich(
+        '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',
+        { client },
       )
-    : verdict(
-        rich(
-          '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
-          { client },
-        ),
-        'lock',
-        'fault',
+    : rich(
+        '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
+        { client },
       );
+  return verdict(parts, 'lock', isCommitted ? 'commit' : 'fault');
+}

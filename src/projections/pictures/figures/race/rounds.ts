@@ -1,5 +1,4 @@
-// Groups transaction attempts into rounds for the Race figure. Each round has a lane for each client and each contested
-// key.
+// Groups transaction attempts into rounds for the Race figure. A round has a lane per client and per contested key.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { bytesOf } from '../../../../base/bytes.ts';
@@ -110,40 +109,35 @@ function groupsOf(attempts: readonly TxnAttempt[]): Group[] {
 }
 
 /** Returns the latest round or, with `compare`, the latest two that are not empty. */
-export function roundsOf(run: FigureRun, ask: FigureOptions): AttemptRound[] {
+export function roundsOf(run: FigureRun, options: FigureOptions): AttemptRound[] {
   // Leave out an external program's transactions, because they overlap and so do not fit into one lane.
   const groups = groupsOf(
     txnHistoryOf(run.world).attempts.filter(({ origin }) => origin !== 'program'),
   );
-  const played = groups.filter(({ attempts }) => attempts.length > 0);
+  const nonEmpty = groups.filter(({ attempts }) => attempts.length > 0);
   const shown =
-    ask.show.includes('compare') && played.length > 0 ? played.slice(-2) : groups.slice(-1);
-  return shown.map((group) => roundOf(run, ask, group));
+    options.show.includes('compare') && nonEmpty.length > 0 ? nonEmpty.slice(-2) : groups.slice(-1);
+  return shown.map((group) => roundOf(run, options, group));
 }
 
-function roundOf(
-  { world, records, now }: FigureRun,
-  ask: FigureOptions,
-  group: Group,
-): AttemptRound {
+function roundOf(run: FigureRun, options: FigureOptions, group: Group): AttemptRound {
+  const { world, records, now } = run;
   const attempts = group.attempts
     .slice(-ATTEMPTS_SHOWN)
-    .map((each) => raceAttemptOf(world, each, ask));
+    .map((each) => raceAttemptOf(world, each, options));
   const from = attempts[0]?.from ?? now;
-  const span = { from, limit: group.limit, now, ask };
-  const keys = keysShown(world, attempts, group.setup, ask).map((key) => keyLane(world, key, span));
+  const span = { from, limit: group.limit, now, options };
+  const keys = keysShown(world, attempts, group.setup, options).map((key) =>
+    keyLane(world, key, span),
+  );
   const during = records.slice(
     countWhile(records, ({ at }) => at < from),
     countWhile(records, ({ at }) => at < group.limit),
   );
-  const clients = clientsShown(world, attempts).map((client) => ({
-    ...clientLane(client, during, keys),
-    txn: series(
-      [...new Set(attempts.flatMap((each) => (each.client === client && each.name) || []))].slice(
-        -2,
-      ),
-    ),
-  }));
+  const clients = clientsShown(world, attempts).map((client) => {
+    const names = new Set(attempts.flatMap((each) => (each.client === client && each.name) || []));
+    return { ...clientLane(client, during, keys), txn: series([...names].slice(-2)) };
+  });
   const ends = [
     ...attempts.flatMap(({ stages, to }) => [to ?? from, ...stages.map((stage) => stage.to)]),
     ...keys.flatMap(({ locks }) => locks.map(({ to }) => to)),
@@ -165,8 +159,8 @@ function raceAttemptOf(
     ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') &&
     (txn?.committedAt ?? null) !== null;
   const stamps = (show.includes('timestamps') ? attempt.stages : []).flatMap((stage, i) => {
-    const given = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
-    const ts = given === null ? null : ordinalOf(world.transactions, given);
+    const timestamp = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
+    const ts = timestamp === null ? null : ordinalOf(world.transactions, timestamp);
     return ts === null ? [] : [{ stage, ts }];
   });
   return {
@@ -196,16 +190,11 @@ function keysShown(
   const touched = attempts.flatMap(touchedBy);
   const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
   const named = highlight.flatMap((ref) => /^(?:key|lock):(.+)$/.exec(ref)?.[1] ?? []).map(bytesOf);
+  const uses = (attempt: RaceAttempt, key: Bytes): boolean =>
+    touchedBy(attempt).includes(key) ||
+    attempt.steps.some((step) => seenBy(step, [key]).length > 0);
   const usersOf = (key: Bytes): Set<NodeId> =>
-    new Set(
-      attempts
-        .filter(
-          (each) =>
-            touchedBy(each).includes(key) ||
-            each.steps.some((step) => seenBy(step, [key]).length > 0),
-        )
-        .map(({ client }) => client),
-    );
+    new Set(attempts.filter((each) => uses(each, key)).map(({ client }) => client));
   const written = attempts.flatMap(({ writes }) => writes.map(([key]) => key));
   const contested = [...new Set([...written, ...touched])].filter((key) => usersOf(key).size > 1);
   const prepared = setup === null ? [] : touchedBy(setup);
@@ -253,10 +242,10 @@ interface Span {
   readonly from: Micros;
   readonly limit: Micros;
   readonly now: Micros;
-  readonly ask: FigureOptions;
+  readonly options: FigureOptions;
 }
 
-function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): KeyLane {
+function keyLane(world: World, key: Bytes, { from, limit, now, options }: Span): KeyLane {
   const rows = world.transactions.list.flatMap((txn) =>
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
@@ -264,19 +253,10 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
   const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): LaneLock[] => {
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
-      ask.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
+      options.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
     const { client, name: holder, startTs, primary } = txn;
-    return [
-      {
-        client,
-        holder,
-        startTs,
-        from: lockedAt,
-        to: endedAt,
-        isPrimary: primary === key,
-        isExpired,
-      },
-    ];
+    const isPrimary = primary === key;
+    return [{ client, holder, startTs, from: lockedAt, to: endedAt, isPrimary, isExpired }];
   });
   let values: KeyValue[] = [];
   const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);

@@ -38,7 +38,7 @@ export function stageWords(
   const isPessimistic = attempt.mode.pessimistic === true;
   if (does === 'begin') return [t('Begin')];
   if (does === 'meet') return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
-  if (does === 'ask') return askWords(stage);
+  if (does === 'ask') return statusCheckWords(stage);
   if (does === 'wait') return waitWords(stage, round);
   if (does === 'request')
     return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
@@ -58,8 +58,7 @@ export function stageWords(
       if (named(long).length > 0 || values === '') return [...named(long), verb];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
-      // Label an optimistic prewrite as a check, because this figure is about conflicts and the prewrite is what detects
-      // them.
+      // Call an optimistic prewrite a check, because this figure is about conflicts and the prewrite detects them.
       return isPessimistic ? [verb, t('Write')] : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)
@@ -127,7 +126,7 @@ function problemWords(
   }
 }
 
-function askWords({ keys: [primary = ''], answer }: AttemptStage): string[] {
+function statusCheckWords({ keys: [primary = ''], answer }: AttemptStage): string[] {
   const key = shown(primary);
   const short = [
     t('Ask the primary: {key}', { key }),

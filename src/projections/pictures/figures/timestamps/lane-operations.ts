@@ -1,5 +1,4 @@
-// Collects the client operations for the Timestamps figure, and detects stale reads: those that missed a write confirmed
-// before they began.
+// Collects the Timestamps figure's client operations, and detects reads that missed an already confirmed write.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { ClientRequest } from '../../../../tikv/client/request.ts';
@@ -94,16 +93,18 @@ function pairsOf({ request, outcome }: Operation): OpKeyValue[] {
 /** Returns the operations that have started. A commit represents the writes buffered before it. */
 function startedOpsOf({ ended, open }: ClientState): StartedOp[] {
   const started: StartedOp[] = [];
-  let free = 0;
-  let begun = 0;
+  let freeAt = 0;
+  let begunAt = 0;
   let buffered: OpKeyValue[] = [];
   for (const operation of [...ended, ...open].toSorted((a, b) => a.op - b.op)) {
     const { request, startedAt, endedAt } = operation;
     const isSequential = SEQUENTIAL.test(request.type);
-    const from = isSequential ? Math.max(startedAt, Math.min(free, endedAt ?? free)) : startedAt;
-    if (isSequential) free = endedAt ?? Infinity;
+    const from = isSequential
+      ? Math.max(startedAt, Math.min(freeAt, endedAt ?? freeAt))
+      : startedAt;
+    if (isSequential) freeAt = endedAt ?? Infinity;
     if (request.type === 'begin') {
-      begun = request.at === undefined ? from : 0;
+      begunAt = request.at === undefined ? from : 0;
       buffered = [];
     }
     if (BUFFERED.test(request.type)) {
@@ -112,7 +113,7 @@ function startedOpsOf({ ended, open }: ClientState): StartedOp[] {
     } else if (from < Infinity) {
       const pairs = request.type === 'commit' ? buffered : pairsOf(operation);
       const isOwn = isSequential && buffered.some(({ key }) => key === pairs[0]?.key);
-      started.push({ operation, from, asOf: isOwn ? 0 : isSequential ? begun : from, pairs });
+      started.push({ operation, from, asOf: isOwn ? 0 : isSequential ? begunAt : from, pairs });
     }
   }
   return started;
@@ -155,10 +156,7 @@ function missedBy(
   return newest === undefined ? null : { key: newest.key, value: newest.value };
 }
 
-/**
- * Returns the time from which the operation history is complete. Each client keeps only its newest operations, and an
- * external program's are not recorded.
- */
+/** When the operation history becomes complete. Clients keep only their newest operations, and external programs none. */
 function knownSince({ clients, program }: FigureRun['world']): Micros {
   if (program !== undefined) return Infinity;
   const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
@@ -173,7 +171,7 @@ function kindOf(operation: Operation): LaneOperation['kind'] {
   return isWrite(request) ? 'write' : 'other';
 }
 
-/** The maximum number of operations that a lane can show. */
+/** The most operations that a lane can show. */
 const PER_CLIENT = 16;
 
 /** Returns the latest operations that end at or after `since`, oldest first. */

@@ -66,10 +66,7 @@ export function instantWords({ kind, others }: LaneInstant): string[] {
   return [kind === 'died' ? t('dies') : t('restarts')];
 }
 
-/**
- * Returns alternative labels for an operation, longest first. With `isTerse`, the shortest label of a read or write has
- * no verb.
- */
+/** Alternative labels for an operation, longest first. With `isTerse`, a read's or write's shortest has no verb. */
 export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
   const { kind, state, pair, request, missed } = op;
   const time = duration(op.to - op.from);

@@ -60,19 +60,17 @@ function takeoverAt(run: FigureRun, bounds: readonly SavedBound[], index: number
   const first = bounds[index];
   if (last === undefined || first === undefined) return null;
   const startMs = first.ms - run.world.settings['pd.lease'];
-  // Find the bound that the new leader actually loaded. It may be an older one, if the member saving the last one died
-  // first.
+  // Find the bound that the new leader loaded. It may be an older one, if the member saving the last one died first.
   const found = bounds.slice(0, index).findLast(({ ms }) => ms + 1 === startMs) ?? last;
   return { at: first.at, member: first.by, found, startMs, ...clockAt(run, first.by, first.at) };
 }
 
-/** The maximum number of timestamps that the chart can show. */
-const STAMPS_MAX = 80;
+const MAX_STAMPS = 80;
 
 export function oracleOf(run: FigureRun, since: Micros): Oracle {
   const stamps: Stamp[] = [];
   const bounds: SavedBound[] = [];
-  const fresh = new Set<NodeId>();
+  const newLeaders = new Set<NodeId>();
   let highest: { stamp: Stamp; timestamp: number } | null = null;
   let earlier: Stamp | null = null;
   let firstOfLeader = 0;
@@ -81,22 +79,21 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
       const { timestamp, to } = event;
       const isBack: boolean = highest !== null && timestamp <= highest.timestamp;
       const stamp: Stamp = { at, ms: physicalOf(timestamp), by: id.node, to, isBack };
-      // Include a routine timestamp only if it went backward, because routine ones would crowd out the clients'
-      // timestamps.
+      // Include a routine timestamp only if it went backward, because they would crowd out the clients' timestamps.
       if (!event.isRoutine || isBack) {
         stamps.push(stamp);
         earlier = highest?.stamp ?? null;
       }
       if (!isBack) highest = { stamp, timestamp };
     } else if (event.type === 'pd/tso-bound-saved') {
-      if (fresh.delete(id.node)) firstOfLeader = bounds.length;
+      if (newLeaders.delete(id.node)) firstOfLeader = bounds.length;
       bounds.push({ at, ms: event.boundMs, by: id.node });
-    } else if (event.type === 'pd/became-leader') fresh.add(id.node);
-    else if (event.type === 'node/killed') fresh.add(event.node);
+    } else if (event.type === 'pd/became-leader') newLeaders.add(id.node);
+    else if (event.type === 'node/killed') newLeaders.add(event.node);
   }
   const takeover = takeoverAt(run, bounds, firstOfLeader);
   return {
-    stamps: stamps.filter(({ at }) => at >= since).slice(-STAMPS_MAX),
+    stamps: stamps.filter(({ at }) => at >= since).slice(-MAX_STAMPS),
     earlier,
     bounds: bounds.filter((_, i) => (bounds[i + 1]?.at ?? Infinity) > since),
     takeover: takeover !== null && takeover.at >= since ? takeover : null,

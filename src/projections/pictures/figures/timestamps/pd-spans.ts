@@ -87,12 +87,8 @@ export function pdSpans(run: FigureRun, since: Micros): LaneSpan[] {
       const end = kind === 'down' && hadLed ? pdLeaseEnd(run, node, from) : null;
       if (end === null || end <= from) return [span];
       const isBack = to < run.now;
-      const left: LaneSpan = {
-        node,
-        kind: 'lease-left',
-        from,
-        to: isBack ? Math.min(end, to) : end,
-      };
+      const until = isBack ? Math.min(end, to) : end;
+      const left: LaneSpan = { node, kind: 'lease-left', from, to: until };
       return end < to ? [left, { ...span, from: end }] : [left];
     });
 }

@@ -72,18 +72,12 @@ function ordersOf({ records, now }: FigureRun, region: RegionId): LaneSpan[] {
   });
 }
 
-/**
- * Returns the spans to draw on the stores' lanes. A lane fits one bar at a time, so a MsgTimeoutNow that overlaps another
- * span is left out.
- */
+/** The spans on the stores' lanes. A lane fits one bar at a time, so an overlapping MsgTimeoutNow is left out. */
 export function storeSpans(run: FigureRun, region: RegionId): LaneSpan[] {
   const states = statesOf(run, region);
-  const orders = ordersOf(run, region).filter(
-    (order) =>
-      !states.some(
-        ({ node, from, to }) => node === order.node && from < order.to && to > order.from,
-      ),
-  );
+  const isFree = (order: LaneSpan): boolean =>
+    !states.some(({ node, from, to }) => node === order.node && from < order.to && to > order.from);
+  const orders = ordersOf(run, region).filter(isFree);
   return [...states, ...orders].toSorted((a, b) => a.from - b.from);
 }
 

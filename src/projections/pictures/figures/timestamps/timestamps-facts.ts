@@ -1,5 +1,4 @@
-// Computes the data for both forms of the Timestamps figure: PD with its timestamps, or a Region's stores with their
-// leases.
+// Computes both forms of the Timestamps figure: PD with its timestamps, or a Region's stores with their leases.
 
 import { nodeRank, type Micros, type NodeId } from '../../../../tikv/ids.ts';
 import { memberRole, pdLeader, pdMembers } from '../../../topics/cluster/pd-group.ts';
@@ -43,7 +42,7 @@ const PD_PAST: Micros = 10_000_000;
 const LEASE_PAST: Micros = 5_000_000;
 /** The stores' lanes begin this long before the first lease. */
 const LEAD_IN: Micros = 200_000;
-const CLIENTS_MAX = 3;
+const MAX_CLIENTS = 3;
 
 function laneNodeOf(world: World, node: NodeId, role: LaneNode['role']): LaneNode {
   const status = world.nodes[node]?.status ?? 'down';
@@ -54,7 +53,7 @@ function laneNodeOf(world: World, node: NodeId, role: LaneNode['role']): LaneNod
 function clientsOf(world: World, ops: readonly LaneOperation[]): LaneNode[] {
   const busy = ops.map(({ client }) => client).toReversed();
   return [...new Set([...busy, ...Object.keys(world.clients)])]
-    .slice(0, CLIENTS_MAX)
+    .slice(0, MAX_CLIENTS)
     .toSorted((a, b) => nodeRank(a) - nodeRank(b))
     .map((node) => laneNodeOf(world, node, 'client'));
 }
@@ -73,14 +72,9 @@ function storePart(run: FigureRun, { region }: FigureOptions) {
   const all = storeSpans(run, region);
   const first = all.find(({ kind }) => kind === 'lease')?.from ?? 0;
   const from = Math.max(0, now - LEASE_PAST, first - LEAD_IN);
-  const servers = replicasOf(world, region).map(({ store, role }) => {
-    const isRunning = role === 'candidate' || role === 'pre-candidate';
-    return laneNodeOf(
-      world,
-      store,
-      role === 'leader' ? role : isRunning ? 'candidate' : 'follower',
-    );
-  });
+  const servers = replicasOf(world, region).map(({ store, role }) =>
+    laneNodeOf(world, store, role === 'pre-candidate' ? 'candidate' : role),
+  );
   return { from, servers, spans: all.filter(({ to }) => to >= from), oracle: null };
 }
 
@@ -101,9 +95,9 @@ export function withoutSpoilers(facts: TimestampsFacts): TimestampsFacts {
   };
 }
 
-export function timestampsFacts(run: FigureRun, ask: FigureOptions): TimestampsFacts {
-  const { show, region } = ask;
-  const part = show.includes('lanes-only') ? storePart(run, ask) : pdPart(run);
+export function timestampsFacts(run: FigureRun, options: FigureOptions): TimestampsFacts {
+  const { show, region } = options;
+  const part = show.includes('lanes-only') ? storePart(run, options) : pdPart(run);
   const ops = laneOperationsOf(run, part.from);
   const clients = clientsOf(run.world, ops);
   const isDrawn = (node: NodeId): boolean => part.servers.some((each) => each.node === node);

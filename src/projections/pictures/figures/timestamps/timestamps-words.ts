@@ -86,13 +86,10 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
     case 'read':
       return readVerdict(finding);
     case 'stale-read': {
+      const { read, missed } = finding;
       const parts = rich(
         '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
-        {
-          client: finding.read.client,
-          pair: valueRead(finding.read),
-          newer: pairWords(finding.missed),
-        },
+        { client: read.client, pair: valueRead(read), newer: pairWords(missed) },
       );
       return verdict(parts, 'fault');
     }
@@ -133,12 +130,12 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
 }
 
 /** The text lists at most this many events of each kind, because a longer list is hard to follow when read aloud. */
-const LISTED_MAX = 8;
+const MAX_LISTED = 8;
 
 function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
   const { oracle, showsBound, showsClock } = facts;
   if (oracle === null) return [];
-  const stamps = oracle.stamps.slice(-LISTED_MAX).map(({ at, by, to, ms }) => ({
+  const stamps = oracle.stamps.slice(-MAX_LISTED).map(({ at, by, to, ms }) => ({
     at,
     line: t('At {time}, {member} gave the timestamp {ms} to {node}.', {
       time: seconds(at),
@@ -147,7 +144,7 @@ function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
       node: nodeName(to),
     }),
   }));
-  const bounds = (showsBound ? oracle.bounds.slice(-LISTED_MAX) : []).map(({ at, by, ms }) => ({
+  const bounds = (showsBound ? oracle.bounds.slice(-MAX_LISTED) : []).map(({ at, by, ms }) => ({
     at,
     line: t('At {time}, {member} saved the bound {ms}.', {
       time: seconds(at),
@@ -185,7 +182,7 @@ export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[
       what,
     }),
   });
-  const instants = facts.instants.slice(-LISTED_MAX).map((instant) => ({
+  const instants = facts.instants.slice(-MAX_LISTED).map((instant) => ({
     at: instant.at,
     line: t('{node}, at {time}: {what}.', {
       node: nameOf(facts, instant.node),
@@ -194,9 +191,9 @@ export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[
     }),
   }));
   const lines = [
-    ...facts.spans.slice(-LISTED_MAX).map((span) => spanLine(span.node, span, spanWords(span))),
+    ...facts.spans.slice(-MAX_LISTED).map((span) => spanLine(span.node, span, spanWords(span))),
     ...instants,
-    ...facts.operations.slice(-LISTED_MAX).map((op) => spanLine(op.client, op, laneOpWords(op))),
+    ...facts.operations.slice(-MAX_LISTED).map((op) => spanLine(op.client, op, laneOpWords(op))),
     ...oracleLines(facts),
   ];
   if (lines.length === 0) return [t('Nothing has happened yet.')];
