@@ -1,5 +1,4 @@
-// Renders the stage, the main picture area: the chosen view, with its title and controls in a row above it or in its
-// corner.
+// Renders the stage (the main picture area): the chosen view, with its title and controls above it or in its corner.
 
 import { memo, useState, type ReactNode } from 'react';
 import { typeScale, useSize } from '../components/use-size.ts';

@@ -41,7 +41,7 @@ const CLUSTER: ViewParts = { draw: ({ Cluster, ...props }) => Cluster && <Cluste
 
 const figure = (Figure: ComponentType<ViewProps>): ViewParts => plain(Figure, { Text: FigureText });
 
-const ofKeys = (
+const keysView = (
   Text: ComponentType<TextProps>,
   Drawing: ComponentType<PictureProps>,
 ): ViewParts => ({
@@ -75,19 +75,19 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
     lazily(() => import('./schedule/schedule-view.tsx'), 'ScheduleView'),
     { Text: lazily(() => import('./schedule/schedule-view-text.tsx'), 'ScheduleViewText') },
   ),
-  map: ofKeys(
+  map: keysView(
     MapText,
     lazily(() => import('./keys/map-view.tsx'), 'MapView'),
   ),
-  versions: ofKeys(
+  versions: keysView(
     RowsOnDiskText,
     lazily(() => import('./keys/rows-on-disk-view.tsx'), 'RowsOnDiskView'),
   ),
-  'range-or-hash': ofKeys(
+  'range-or-hash': keysView(
     MapText,
     lazily(() => import('./keys/range-or-hash-view.tsx'), 'RangeOrHashView'),
   ),
-  'client-map': ofKeys(
+  'client-map': keysView(
     ClientMapText,
     lazily(() => import('./keys/client-map-view.tsx'), 'ClientMapView'),
   ),

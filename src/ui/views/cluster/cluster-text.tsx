@@ -37,16 +37,16 @@ const ENTRIES_SHOWN = 3;
 
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
   const requested = topicOf(picture);
-  const isWhole = resolveView(picture).view === 'weave' && !resolveView(picture).pins;
+  const view = resolveView(picture);
+  const isWhole = view.view === 'weave' && !view.pins;
   const hasRates = requested ? requested.name === 'load' : isWhole && showsTraffic(world);
   const topic = hasRates ? TRAFFIC : requested;
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
-  const isAboutRaft =
-    !topic && !resolveView(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
+  const isAboutRaft = !topic && !view.isPlain && chosen.length === 0 && !hasManyRegions(world);
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
   const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS_SHOWN;
-  const usual = openRowsOf(world, world.at, {
+  const usualRows = openRowsOf(world, world.at, {
     open: overview.rows.map(({ startKey }) => startKey),
     tiles,
     cells: isAboutRaft ? ENTRIES_SHOWN : 0,
@@ -54,7 +54,7 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
     inUse: overview.inUse,
     detail: 'plain',
   });
-  const { rows, cards } = rowsOn(topic, world, world.at, usual);
+  const { rows, cards } = rowsOn(topic, world, world.at, usualRows);
   const hasNames = !isAboutRaft || rows.length > 1;
   const hasDashes = cards.some((card) => logLines(world, card).some(({ isOpen }) => isOpen));
   const cell = (store: string, row: OpenRow): ReactNode => {
@@ -77,7 +77,7 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
               {hasNames && (
                 <th scope="row">
                   <p>{rowNames(row)[0]}</p>
-                  <p>{aboutRow(row, overview, tiles > 0)}</p>
+                  <p>{rowSummary(row, overview, tiles > 0)}</p>
                 </th>
               )}
               {overview.groups.flatMap(({ stores }) => stores.map((store) => cell(store, row)))}
@@ -126,7 +126,7 @@ function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
   );
 }
 
-const aboutRow = (row: OpenRow, { remarks }: Overview, hasKeys: boolean): string =>
+const rowSummary = (row: OpenRow, { remarks }: Overview, hasKeys: boolean): string =>
   series(
     [
       t('Region {region}', { region: row.region }),

@@ -18,10 +18,7 @@ export interface Costs {
 const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
   costs.filter(({ impact }) => impact === 'stops');
 
-/**
- * Summarizes the cost of losing a store: the Regions that would stop or, if there are none, the Regions that would need a
- * new leader.
- */
+/** Summarizes the cost of losing a store: how many Regions would stop or, if none, how many would need a new leader. */
 function summary(costs: readonly RegionCost[]): Remark {
   const stops = stopped(costs).length;
   const leads = costs.filter(({ isLeader }) => isLeader).length;
@@ -39,7 +36,7 @@ export function costsOf(world: World, tool: Tool | null, hovered: NodeId | null)
   const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
   // With a single Region, warn only if it would stop, because the cards already show who the leader is.
   const remarks = stores
-    .map((it) => [it, summary(costOfLosing(world, it))] as const)
+    .map((store) => [store, summary(costOfLosing(world, store))] as const)
     .filter(([, { tone }]) => tone === 'fault' || hasManyRegions(world));
   return {
     stores: Object.fromEntries(remarks),

@@ -1,5 +1,4 @@
-// Draws the cluster at a given moment, for a dialog that covers the live cluster. A click only calls `onNode` or opens a
-// row.
+// Draws the cluster at a given moment, for a dialog. Clicks only call `onNode` or open a row; they never change the cluster.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';

@@ -1,5 +1,4 @@
-// The parts of the cluster picture that the first screen can load later. Get them from `useExtras`, because a direct
-// import would load them immediately.
+// The cluster picture's lazily loaded parts. Get them from `useExtras`; a direct import would add them to the first screen.
 
 export { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
 export { requestLines, waitLines } from './layout/client-lines.ts';

@@ -1,5 +1,4 @@
-// Lets the user zoom in on a key range when the cluster has too many Regions to tell apart, by mouse wheel, pinch or
-// buttons.
+// Zooms in on a key range, by mouse wheel, pinch or buttons, when the cluster has too many Regions to tell apart.
 
 import { select, zoom, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useMemo, type ReactNode, type RefObject } from 'react';
@@ -8,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 
 /** The number of rows visible at maximum zoom. */
-const FEWEST = 24;
+const MIN_ROWS = 24;
 
 interface Props {
   readonly picture: RefObject<HTMLElement | null>;
@@ -21,8 +20,8 @@ interface Props {
 
 export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): ReactNode {
   const behavior = useMemo(() => zoom<HTMLElement, unknown>(), []);
-  const canZoom = count > 2 * FEWEST;
-  useEffect(() => void behavior.scaleExtent([1, Math.max(1, count / FEWEST)]), [behavior, count]);
+  const canZoom = count > 2 * MIN_ROWS;
+  useEffect(() => void behavior.scaleExtent([1, Math.max(1, count / MIN_ROWS)]), [behavior, count]);
   useEffect(() => {
     const element = picture.current;
     if (!canZoom || element === null) return undefined;

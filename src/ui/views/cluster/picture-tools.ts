@@ -1,5 +1,4 @@
-// The tools that act on the cluster picture's entities. Get them from `useTools`, so that the first screen and embeds do
-// not wait for them to load.
+// The tools that act on the cluster picture. Get them from `useTools`, so that the first screen and embeds do not wait.
 
 export { dropOf } from '../../actions/drops.ts';
 export { clickEntity, applyTool } from '../../actions/apply-tool.ts';

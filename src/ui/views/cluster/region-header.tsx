@@ -22,8 +22,8 @@ import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
+import { useIsRegionSelected } from './parts/row-name.tsx';
 
 /** Describes a Region's replicas. In a joint configuration, it describes both majorities. */
 function replicasWords(world: World, region: RegionId): string {
@@ -62,9 +62,7 @@ function headOf(world: World, _now: Micros, region: RegionId) {
 export function RegionHeader(): ReactNode {
   const { region, about, hasOthers } = useModel(headOf);
   const { chooseRegion } = useTouch();
-  const isSelected = useViewer(
-    ({ selection }) => selection?.type === 'region' && selection.region === region,
-  );
+  const isSelected = useIsRegionSelected(region);
   const isBench = useRoute(isOnBench);
   const isAboutCluster = useScene((state) => resolveView(pictureShown(state)).isWhole === true);
   const title = (

@@ -38,7 +38,8 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
   const highlight = useScene((scene) => (isDetached ? NONE : highlightShown(scene)));
   return useModel(
     (world) => {
-      const named = (form: RegExp): string[] => highlight.flatMap((it) => form.exec(it)?.[1] ?? []);
+      const named = (pattern: RegExp): string[] =>
+        highlight.flatMap((it) => pattern.exec(it)?.[1] ?? []);
       const txn = selection?.type === 'transaction' ? txnOf(world, selection.startTs) : null;
       const message = selection?.type === 'message' ? flightById(world, selection.id) : null;
       const spaces = (['txn', 'raw'] as const).filter((space) => keySpacesOf(world)[space]);

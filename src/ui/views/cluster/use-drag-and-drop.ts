@@ -14,25 +14,22 @@ import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Drag } from './parts/drag-line.tsx';
 import { toolsNow } from './use-tools.ts';
 
-type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
+type ClientPoint = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
 /** The pointer's position in the picture's units. */
-export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point {
+export function pointIn(picture: Element, { clientX, clientY }: ClientPoint): Point {
   const { left, top, width } = picture.getBoundingClientRect();
   const scale = width / picture.clientWidth;
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/**
- * Returns what a drag from this element may move. Key tiles cover most of a card, so dragging a key can also move its
- * replica.
- */
+/** What a drag from this element may move. Key tiles cover most of a card, so dragging a key can also move its replica. */
 function draggedAt(element: EventTarget): DraggedEntity[] {
   const [entity, found] = targetOf(element) ?? [];
   // Allow a money transfer between keys only on the workbench, which has the form that asks for the amount.
-  const canPay = isOnBench(routeNow());
+  const canTransfer = isOnBench(routeNow());
   if (entity?.type === 'key' && found?.parentElement)
-    return [...(canPay ? [entity] : []), ...draggedAt(found.parentElement)];
+    return [...(canTransfer ? [entity] : []), ...draggedAt(found.parentElement)];
   return entity?.type === 'node' && entity.region !== undefined
     ? [{ type: 'replica', store: entity.node, region: entity.region }]
     : [];
@@ -41,7 +38,7 @@ function draggedAt(element: EventTarget): DraggedEntity[] {
 function dropAt(
   { source }: Live,
   dragged: readonly DraggedEntity[],
-  at: Pointed,
+  at: ClientPoint,
 ): DropAction | undefined {
   const under = document.elementsFromPoint(at.clientX, at.clientY);
   const entities = under.flatMap((element) => targetOf(element)?.[0] ?? []);

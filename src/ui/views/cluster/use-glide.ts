@@ -23,7 +23,7 @@ import { idOf } from './layout/layout.ts';
 interface Motion {
   readonly to: Layout;
   readonly setting: string;
-  readonly placing: PicturePlacement;
+  readonly placement: PicturePlacement;
   readonly glide: Glide | null;
   readonly startedAt: number | null;
   readonly part: number;
@@ -43,27 +43,24 @@ export interface GlideFrame {
 const FIXED: PicturePlacement = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
-/**
- * Animates toward the layout `to`. If `setting` has changed, as on a window resize, it jumps instead, because nothing
- * happened in the cluster.
- */
+/** Animates toward `to`, or jumps if `setting` changed (as on a window resize), since nothing happened in the cluster. */
 export function useGlide(
   to: Layout,
   setting: string,
   isBusy: boolean,
-  placing: PicturePlacement = FIXED,
+  placement: PicturePlacement = FIXED,
 ): GlideFrame {
   const isReduced = useReducedMotion();
   const isTooFast = !useMessageVisibility().messages;
   const session = useSession();
-  const [stored, setMotion] = useState<Motion>({ to, setting, placing, ...AT_REST });
+  const [stored, setMotion] = useState<Motion>({ to, setting, placement, ...AT_REST });
   let motion = stored;
   if (to !== stored.to) {
-    const isResized = setting !== stored.setting && equalPlain(placing, stored.placing);
+    const isResized = setting !== stored.setting && equalPlain(placement, stored.placement);
     // Under heavy load, tiles and leaders would glide constantly, so only new rows and columns are animated.
     const isRoutine = isBusy && !stored.glide && haveSameBoxes(stored.to.plan.boxes, to.plan.boxes);
     const jumps = isResized || isRoutine || isTooFast || session.rushes();
-    motion = { ...(jumps ? AT_REST : toward(stored, to, placing)), to, setting, placing };
+    motion = { ...(jumps ? AT_REST : toward(stored, to, placement)), to, setting, placement };
     setMotion(motion);
   }
   useFrame((_now, wallMs) => {
@@ -81,14 +78,14 @@ export function useGlide(
   return { layout, glide, part, outlined: isReduced ? arrived : NONE };
 }
 
-function toward(motion: Motion, to: Layout, placing: PicturePlacement): Motion {
+function toward(motion: Motion, to: Layout, placement: PicturePlacement): Motion {
   const { to: from, glide, part } = motion;
   if (haveSameBoxes(from.boxes, to.boxes)) return motion;
   const boxes = glide === null ? from.boxes : boxesAt(glide, part);
   const isNew = (card: CardModel): boolean => !from.boxes.has(idOf.card(card));
   return {
     ...motion,
-    glide: glideBetween({ ...from, boxes: rescaled(boxes, motion.placing, placing) }, to),
+    glide: glideBetween({ ...from, boxes: rescaled(boxes, motion.placement, placement) }, to),
     startedAt: null,
     part: 0,
     arrived: to.cards.filter(isNew).map(idOf.card),

@@ -1,5 +1,4 @@
-// Derives the cluster picture's options from the open lesson: how much detail to show, and which stores are possible
-// answers.
+// Derives the cluster picture's options from the open lesson: how much detail to show, and which stores are answers.
 
 import { useMemo } from 'react';
 import { NONE } from '../../../base/lists.ts';
@@ -38,7 +37,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
   const live = useLive();
   const state = useScene();
   const isPresented = useRoute((route) => route.present === true) && !state.scene?.challenge;
-  const chosen = usePresentation((talk) => talk.chosen);
+  const chosen = usePresentation((presentation) => presentation.chosen);
   const hasTools = useRoute((route) => route.tools === true) && !isPresented;
   const hasMany = useManyRegions();
   return useMemo(() => {
@@ -53,14 +52,10 @@ export function useLessonOptions(): Partial<PictureOptions> {
       (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // In a presentation, the question counts as open only after the presenter has moved past its introduction.
     const asking = state.asking && (!isPresented || isQuestionShown(state));
-    const tags = tagsOf(
-      { ...state, asking },
-      markedOf(state, isPresented ? chosen : null),
-      isPresented,
-    );
+    const marked = markedOf(state, isPresented ? chosen : null);
+    const tags = tagsOf({ ...state, asking }, marked, isPresented);
     const arrows = isPlain ? refusalOf(live, state) : NONE;
-    // Hide explanatory notes around a question if the user has switched pictures, because only the step's own picture was
-    // checked for spoilers.
+    // If the user switches pictures around a question, hide the notes. Only the step's picture was checked for spoilers.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
       isBare,
@@ -73,9 +68,8 @@ export function useLessonOptions(): Partial<PictureOptions> {
       tags,
       arrows,
       hasMessages: arrows.length === 0 && !isBare,
-      isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
-      // Highlight new values only where they matter. With many Regions, for example, the writes merely prepare the
-      // cluster.
+      isMeant: (flight) => isAboutRaft || isRelevant(state, flight, hasMany),
+      // Highlight new values only where they matter. With many Regions, for example, the writes are merely setup.
       marksNews:
         !isPlain &&
         !(isAboutRaft && state.scene.challenge) &&
@@ -93,11 +87,8 @@ export function useLessonOptions(): Partial<PictureOptions> {
 const pointsAtLog = ({ highlight }: SceneStep): boolean =>
   highlight.some((ref) => /^(log|entry):/.test(ref));
 
-/**
- * Decides whether to draw a message while the lesson is paused. Replies and routine messages would distract from what the
- * step highlights.
- */
-function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
+/** Whether to draw a message while the lesson is paused. Replies and routine messages would distract from the highlight. */
+function isRelevant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
   const { kind, heldAt } = flight;
   const marks = highlightShown(state);
   if (state.scene?.challenge || heldAt !== null) return true;
@@ -106,10 +97,7 @@ function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
   return !kind.endsWith('answer') && kind !== 'pd';
 }
 
-/**
- * Returns the labels for stores that are answers to a question: the options while it is open, and afterward the chosen
- * and correct answers.
- */
+/** Tags the stores that answer a question: the options while it is open, and then the chosen and correct answers. */
 function tagsOf(
   { scene, steps, asking, phase, answers, world }: SceneState,
   marked: string | null,
@@ -134,10 +122,7 @@ function tagsOf(
   };
 }
 
-/**
- * If the right answer to a question is a store and a vote was rejected, returns arrows that show that vote again while
- * the user reads the explanation.
- */
+/** Arrows that show a rejected vote again, while the user reads why a store was the right answer to a question. */
 function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;
   const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;

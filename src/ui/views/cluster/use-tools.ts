@@ -1,5 +1,4 @@
-// Provides the cluster picture's tools, which load right after the first screen. They are null until then, and always
-// null in an embed.
+// Provides the cluster picture's tools, which load after the first screen. They are null until then, and in an embed.
 
 import { deferredModule } from '../../components/deferred.ts';
 import { isEmbedScreen } from '../../navigation/opening-query.ts';

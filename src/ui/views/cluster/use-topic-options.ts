@@ -1,5 +1,4 @@
-// Derives the cluster picture's options from the topic that a demo or lesson requests, including a step's handles for
-// powering stores on and off.
+// Derives the cluster picture's options from a demo's or lesson's topic, including clicks that power stores on and off.
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -35,7 +34,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const demo = useViewer(demoViewOf);
   const picture = useScene(pictureShown);
   const marks = useScene(highlightShown);
-  const tried = useScene(tryShown);
+  const trial = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const isBeforePd = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
   const original = topicOf(demo ?? (hasTools ? null : picture));
@@ -69,8 +68,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // Do not highlight new values in green. Every key would be green while a Region fills up, and other topics use that
-      // color for something else.
+      // Do not color new values green. Every key is new while a Region fills up, and other topics use green differently.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
       // Unless a step names a kind of message, only replication, votes and late prewrites are relevant to its text.
@@ -85,13 +83,13 @@ export function useTopicOptions(): Partial<PictureOptions> {
           message.request.type === 'prewrite'),
       ...(majority.length > 0 && { tagsOf }),
     };
-    if (tried === null) return options;
+    if (trial === null) return options;
     const onNode = (node: NodeId): boolean => {
-      const handle = tried.handles.find(({ on }) => on === `power:${node}`);
+      const handle = trial.handles.find(({ on }) => on === `power:${node}`);
       if (handle === undefined) return false;
       toggleHandle(handle, isAlive(source.world, node));
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, marks, majority, hasMany, isTight, isBeforePd]);
+  }, [source, topic, trial, marks, majority, hasMany, isTight, isBeforePd]);
 }

@@ -1,5 +1,4 @@
-// The side panel for the comparison of commit protocols. It explains when a transfer counts as committed, and which
-// protocol TiKV chooses.
+// The side panel that compares commit protocols: when a transfer counts as committed, and which one TiKV chooses.
 
 import { t } from '../../../language/translate.ts';
 import { comparisonActions } from '../../actions/table/picture-actions.ts';

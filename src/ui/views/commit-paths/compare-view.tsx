@@ -61,13 +61,8 @@ const marksOf = ({ trace, committedAt, reader }: ProtocolRun): WaterfallMark[] =
     : { at: trace.to, label: t('c1 dies'), tone: 'fault', side: 'after' },
 ];
 
-function CompareHeader({
-  comparison: { ways, transfer, latency },
-  phone,
-}: {
-  comparison: Comparison;
-  phone: boolean;
-}) {
+function CompareHeader({ comparison, phone }: { comparison: Comparison; phone: boolean }) {
+  const { ways, transfer, latency } = comparison;
   const { session } = useLive();
   const trips = [...new Set(ways.map((way) => `${roundTrips(way)}`))];
   useHeadline({

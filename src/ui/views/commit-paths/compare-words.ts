@@ -1,5 +1,4 @@
-// The text beside the commit protocols' traces: which keys a reader must check after the client dies, and when a transfer
-// counts as committed.
+// The text beside each commit protocol's trace: when it commits, and which keys a reader checks if the client dies.
 
 import type { ProtocolRun } from '../../../lab/compare/compare.ts';
 import { t } from '../../../language/translate.ts';

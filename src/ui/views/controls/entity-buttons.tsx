@@ -24,11 +24,9 @@ export function NodeName({ node, className = '', ...rest }: NameProps & { node: 
   );
 }
 
-export function RegionButton({
-  region,
-  className = '',
-  ...rest
-}: NameProps & { region: RegionId }) {
+type RegionProps = NameProps & { region: RegionId };
+
+export function RegionButton({ region, className = '', ...rest }: RegionProps) {
   const { chooseRegion } = useTouch();
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,

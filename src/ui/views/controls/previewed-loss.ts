@@ -9,10 +9,7 @@ export interface PreviewedLoss {
   readonly store: NodeId;
 }
 
-/**
- * Returns the store that the previewed action would take down, whether that action is a tool, a button, a menu item or a
- * palette entry.
- */
+/** The previewed action can be a tool, a button, a menu item or a palette entry. */
 export function usePreviewedLoss(): PreviewedLoss | null {
   const aim = usePreview((state) => state.aim);
   return useMemo(() => {

@@ -80,10 +80,7 @@ function useHues(figure: FigureDef, facts: unknown): void {
   }, [hues]);
 }
 
-/**
- * Creates the view for a figure. Each drawing passes in its own `FigureDef`, so that a page downloads only the figures
- * that it shows.
- */
+/** Creates a figure's view. Each drawing passes its own `FigureDef`, so that a page downloads only the figures it shows. */
 export const figureView =
   (name: FigureName, figure: FigureDef, Drawing: FigureViewProps['Drawing']) =>
   (props: ViewProps) => <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />;
@@ -97,7 +94,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
   const isSecret = isQuestionOpen(state);
   const handles = figureOf(pictureShown(state)) === name ? figureHandlesOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
-  const reach = ({ target }: SyntheticEvent): void => {
+  const prepare = ({ target }: SyntheticEvent): void => {
     const held = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');
     expectHandle(held ?? handles[0]?.name ?? '');
   };
@@ -110,7 +107,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
     width: Math.max(NARROWEST, Math.min(WIDEST, Math.floor(width - 2 * margin))),
     height: Math.floor(height - top - verdictHeight - tracks.length * TRACK),
   };
-  const isRead = state.phase !== 'running' && !state.touched;
+  const showsHighlight = state.phase !== 'running' && !state.touched;
   const refusal = state.refused && {
     parts: [{ text: state.refused, tone: 'strong' as const }],
     hues: ['fault' as const],
@@ -121,8 +118,8 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
       className="figure"
       aria-label={figure.title()}
       aria-busy={state.moves !== state.drawnMoves}
-      onPointerOver={reach}
-      onFocus={reach}
+      onPointerOver={prepare}
+      onFocus={prepare}
       data-narrow={narrow || undefined}
       style={{ gridTemplateRows: `minmax(0, 1fr) auto ${verdictHeight}px` }}
     >
@@ -131,7 +128,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
           facts={facts as never}
           room={room}
           narrow={narrow}
-          isMarked={(ref) => isRead && options.highlight.includes(ref)}
+          isMarked={(ref) => showsHighlight && options.highlight.includes(ref)}
           isSecret={isSecret}
           handles={handles.filter(({ place }) => place !== null)}
         />

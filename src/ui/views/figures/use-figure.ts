@@ -16,15 +16,15 @@ import type { HandleRef } from './kit/drawing.ts';
 /** Follows a session's journal, and reads each record only once. */
 function recordsOf({ session, source }: Live): (world: World) => readonly JournalRecord[] {
   let history = -1;
-  let read = 0;
+  let nextRecord = 0;
   let records: JournalRecord[] = [];
   return (world) => {
     const kept = session.kept();
     const first = kept[0]?.n ?? 0;
-    if (history !== source.history) [history, read, records] = [source.history, 0, []];
-    for (const record of kept.slice(Math.max(0, read - first)))
+    if (history !== source.history) [history, nextRecord, records] = [source.history, 0, []];
+    for (const record of kept.slice(Math.max(0, nextRecord - first)))
       if (isDrawnFrom(record)) records.push(record);
-    read = first + kept.length;
+    nextRecord = first + kept.length;
     if ((records[0]?.n ?? first) < first) records = records.filter(({ n }) => n >= first);
     return records.slice(0, records.findLastIndex(({ n }) => n < world.records) + 1);
   };
@@ -36,15 +36,15 @@ export function useTriedRun(): FigureRun | undefined {
   return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
 }
 
-export function useFacts(figure: FigureDef, ask: FigureOptions): unknown {
+export function useFacts(figure: FigureDef, options: FigureOptions): unknown {
   const live = useLive();
   const records = useMemo(() => recordsOf(live), [live]);
   const liveFacts = useStageModel(
-    (world, now) => figure.facts({ world, records: records(world), now }, ask),
-    [figure, records, ask],
+    (world, now) => figure.facts({ world, records: records(world), now }, options),
+    [figure, records, options],
   );
   const run = useTriedRun();
-  const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
+  const tried = useMemo(() => run && figure.facts(run, options), [figure, run, options]);
   // Keep the previous data while the lesson replays from its start.
   const isLoading = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
   const facts = tried ?? liveFacts;

@@ -14,7 +14,7 @@ import {
   type Point,
   type Segment,
 } from '../../drawing/geometry.ts';
-import { beside, either, inside, Placer } from '../../drawing/placer.ts';
+import { beside, either, inside, Placer, type Positions } from '../../drawing/placer.ts';
 import { selectorOf } from './mark-places.ts';
 
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
@@ -73,14 +73,11 @@ export function targetBox(ref: string, stage: Element): Box | null {
  */
 export function ringAround(subject: Box, stage: Element): Box {
   const wide = grown(subject, GAP - 1);
-  const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !isWithin(box, wide));
+  const isCrowded = textBoxesIn(stage).some((box) => overlaps(box, wide) && !isWithin(box, wide));
   return isCrowded || !isWithin(wide, boxOf(stage)) ? grown(subject, 2) : wide;
 }
 
-/**
- * Whether a click hit the target. A store's cards are drawn on top of its frame but are not its children in the DOM, so
- * the click's position is checked too.
- */
+/** Whether a click hit the target. The position is checked too, because a store's cards are not its DOM children. */
 export function isClickOn(ref: string, stage: Element, event: MouseEvent): boolean {
   const { target, detail } = event;
   if (!(target instanceof Element) || !stage.contains(target) || target.closest(CONTROLS))
@@ -93,7 +90,7 @@ export function isClickOn(ref: string, stage: Element, event: MouseEvent): boole
   );
 }
 
-function wordsIn(stage: Element): Box[] {
+function textBoxesIn(stage: Element): Box[] {
   const texts = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT);
   const text = document.createRange();
   const boxes: Box[] = [];
@@ -122,42 +119,30 @@ export function positionAtEdge(size: Size, stage: Element): Point {
   const corner = { x: area.x + area.width - size.width, y: area.y + area.height - size.height };
   const spots: Point[] = [];
   for (let { y } = corner; y >= area.y; y -= GAP) spots.push({ x: corner.x, y }, { x: area.x, y });
-  const words = wordsIn(stage);
+  const texts = textBoxesIn(stage);
   const clearOf = (boxes: readonly Box[], lines?: Segment[]) =>
     new Placer(area, boxes, lines).place([size], () => spots);
-  return clearOf([...words, ...boxesIn(stage, SHAPES)], linesIn(stage)) ?? clearOf(words) ?? corner;
+  return clearOf([...texts, ...boxesIn(stage, SHAPES)], linesIn(stage)) ?? clearOf(texts) ?? corner;
 }
 
 const boxesIn = (stage: Element, selector: string): Box[] =>
   [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
 
-/**
- * Finds a position for the button near its target, preferably in empty space. Returns null if every position would cover
- * text, a control or a line.
- */
+/** Finds a spot for the button near its target, preferably empty. Null if every spot covers text, a control or a line. */
 export function positionBeside(subject: Box, size: Size, stage: Element): Point | null {
   // Avoid text and controls. A presentation's whole caption counts, or the button could look like part of a sentence.
-  const avoided = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
+  const avoided = [...textBoxesIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
   // A shape that contains the target is background, so the button may cover it.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !isWithin(subject, box));
   const sides = beside(grown(subject, GAP / 2, GAP), 'above', 'below', 'right', 'left');
   const near = inside(grown(subject, size.width + GAP, REACH));
-  const corners = beside(
-    grown(subject, GAP / 2),
-    'above-right',
-    'above-left',
-    'below-right',
-    'below-left',
-  );
+  const box = grown(subject, GAP / 2);
+  const corners = beside(box, 'above-right', 'above-left', 'below-right', 'below-left');
   const lines = linesIn(stage);
+  const place = (obstacles: Box[], spots: Positions) =>
+    new Placer(boxOf(stage), obstacles, lines).place([size], spots);
   return (
-    new Placer(boxOf(stage), [subject, ...avoided, ...shapes], lines).place(
-      [size],
-      either(sides, near, corners),
-    ) ??
-    new Placer(boxOf(stage), avoided, lines).place(
-      [size],
-      either(inside(grown(subject, -4)), sides, near),
-    )
+    place([subject, ...avoided, ...shapes], either(sides, near, corners)) ??
+    place(avoided, either(inside(grown(subject, -4)), sides, near))
   );
 }

@@ -67,7 +67,7 @@ function Target({ label, step, on, isAlone }: ShownAction & { readonly isAlone: 
       <button
         type="button"
         style={button ? { left: button.x, top: button.y } : { visibility: 'hidden' }}
-        onClick={act}
+        onClick={perform}
       >
         <Icon name={actionIcon(step)} />
         {label}
@@ -96,7 +96,7 @@ function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean
 }
 
 /** Performs the action and swallows the second click of a double click, which could restart the store that was just killed. */
-function act(): void {
+function perform(): void {
   const stop = new AbortController();
   const swallow = (event: MouseEvent): void => void (event.detail > 1 && event.stopPropagation());
   for (const type of ['click', 'dblclick'] as const)
@@ -107,10 +107,7 @@ function act(): void {
   doAction();
 }
 
-/**
- * Checks whether clicking the target already does something else: on the workbench, with an active tool or an open
- * question, or on a handle.
- */
+/** Whether a click on the target has another use: on the workbench, with a tool or an open question, or on a handle. */
 function isTaken(on: string): boolean {
   const state = useScene.getState();
   const { tools, present } = routeNow();
@@ -131,13 +128,12 @@ function listenToTarget(on: string, stage: Element): () => void {
     if (isDrag || isTaken(on) || usePresentation.getState().black || !isClickOn(on, stage, event))
       return;
     event.stopPropagation();
-    act();
+    perform();
   };
   const stop = new AbortController();
-  const early = { capture: true, signal: stop.signal };
-  // Detect drags only for the mouse. A touch drag fires no click anyway, and a browser may shift a tap onto a nearby
-  // button.
-  document.addEventListener('mousedown', ({ x, y }) => (from = { x, y }), early);
-  document.addEventListener('click', onClick, early);
+  const options = { capture: true, signal: stop.signal };
+  // Detect drags only for the mouse. A touch drag fires no click, and a browser may shift a tap onto a nearby button.
+  document.addEventListener('mousedown', ({ x, y }) => (from = { x, y }), options);
+  document.addEventListener('click', onClick, options);
   return () => stop.abort();
 }

@@ -4,7 +4,7 @@
 // Untranslated file: these are selectors.
 
 /** The selectors for the Keys pictures. Other pictures name their entities in `data-names`, and figures draw their own marks. */
-const FORMS: readonly (readonly [form: RegExp, place?: (name: string) => string])[] = [
+const PATTERNS: readonly (readonly [form: RegExp, place?: (name: string) => string])[] = [
   [/^(?:store:(?=s)|client:(?=c)|(?=pd))([a-z]+\d+)$/, (id) => `.named-thing[data-node='${id}']`],
   [/^pd$/, () => ".named-thing[data-node^='pd']"],
   [/^key:([\w./-]+)$/, (key) => `.keys .key-tile[data-key='${key}']`],
@@ -14,8 +14,8 @@ const FORMS: readonly (readonly [form: RegExp, place?: (name: string) => string]
 
 /** Returns a selector for every element on a stage that represents this entity, or null if the name has no known form. */
 export function selectorOf(ref: string): string | null {
-  const [form, place] = FORMS.find(([each]) => each.test(ref)) ?? [];
-  if (form === undefined) return null;
-  const own = place === undefined ? '' : `, ${place(form.exec(ref)?.[1] ?? '')}`;
-  return `.stage :is([data-names~='${ref}']${own})`;
+  const [pattern, place] = PATTERNS.find(([each]) => each.test(ref)) ?? [];
+  if (pattern === undefined) return null;
+  const extra = place === undefined ? '' : `, ${place(pattern.exec(ref)?.[1] ?? '')}`;
+  return `.stage :is([data-names~='${ref}']${extra})`;
 }

@@ -27,10 +27,10 @@ import { OnDisk } from './on-disk.tsx';
 import { useReplica, useReplicaDisk } from './use-replica.ts';
 
 export function InsideView({ width, height, scale }: ViewProps): ReactNode {
-  const { asked, choose, isLessons } = useReplica();
-  const disk = useReplicaDisk(asked);
+  const { query, choose, isInLesson } = useReplica();
+  const disk = useReplicaDisk(query);
   const inside = useModel((world) => disk && insideOf(world, disk), [disk]);
-  const { store, region } = asked;
+  const { store, region } = query;
   const title = t('Inside {name}', { name: nodeName(store) });
   const crumbs = [
     [t('Cluster'), showWholeCluster],
@@ -55,7 +55,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
       }
       style={{ width: width * scale, height: height * scale }}
     >
-      {!isLessons && (
+      {!isInLesson && (
         <PictureHead
           title={
             <span className="region-title">
@@ -70,14 +70,14 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
       ) : (
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
           <PictureVerdict verdict={inside.verdict} />
-          <InsideHeader inside={inside} choose={choose} isLessons={isLessons} />
+          <InsideHeader inside={inside} choose={choose} isInLesson={isInLesson} />
           {inside.nothing === null ? (
             <>
               <Memory inside={inside} />
               <OnDisk
                 key={[inside.store, inside.region, disk?.around].join()}
                 inside={inside}
-                sought={disk?.around}
+                initialKey={disk?.around}
                 width={width}
               />
             </>
@@ -94,28 +94,26 @@ type RegionChoice = [id: string, name: string, role: string];
 
 /** The open Region stays in the list even after its replica has moved away. */
 function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoice[] {
-  const held = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
+  const choices = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
     `${region}`,
     [t('Region {region}', { region }), keys].filter(Boolean).join(' · '),
     roleLabel(standing),
   ]);
-  if (held.some(([id]) => id === `${open}`)) return held;
-  return [[`${open}`, t('Region {region}', { region: open }), t('no replica')], ...held];
+  if (choices.some(([id]) => id === `${open}`)) return choices;
+  return [[`${open}`, t('Region {region}', { region: open }), t('no replica')], ...choices];
 }
 
-function InsideHeader({
-  inside,
-  choose,
-  isLessons,
-}: {
+interface HeaderProps {
   readonly inside: ReplicaInside;
   readonly choose: (store: NodeId) => void;
-  readonly isLessons: boolean;
-}): ReactNode {
+  readonly isInLesson: boolean;
+}
+
+function InsideHeader({ inside, choose, isInLesson }: HeaderProps): ReactNode {
   const { store, region, keys, isDown, nothing } = inside;
   const stores = useModel((world) => replicasOf(world, region).map((each) => each.store), [region]);
   const regions = useModel((world) => regionChoices(world, store, region), [store, region]);
-  const hasChoice = !isLessons && regions.length > 1;
+  const hasChoice = !isInLesson && regions.length > 1;
   const live = useLive();
   const hasPower = useRoute(isOnBench) && nothing === null;
   const name = nodeName(store);

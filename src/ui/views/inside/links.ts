@@ -24,9 +24,9 @@ export function drawLinks(root: HTMLElement | null): void {
   if (!label || !log || !linked) return path.removeAttribute('d');
   const strip = boxIn(root, log);
   const cell = boxIn(root, linked);
-  const words = boxIn(root, label);
+  const labelBox = boxIn(root, label);
   const from = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2));
-  const level = words.top + words.height / 2;
+  const level = labelBox.top + labelBox.height / 2;
   const ends = [...root.querySelectorAll('.inside-rows [data-linked]')].flatMap((tile) => {
     const row = boxIn(root, tile);
     const list = boxIn(root, tile.closest('.inside-rows') ?? tile);
@@ -38,7 +38,7 @@ export function drawLinks(root: HTMLElement | null): void {
   );
   path.setAttribute('d', `M${from} ${cell.bottom}V${level}${lines.join('')}`);
   const middle = (from + (ends[0]?.x ?? from)) / 2;
-  label.style.left = `${Math.max(0, Math.min(root.offsetWidth - words.width, middle - words.width / 2))}px`;
+  label.style.left = `${Math.max(0, Math.min(root.offsetWidth - labelBox.width, middle - labelBox.width / 2))}px`;
 }
 
 /** Scrolls the linked entry and rows into view within their own lists, without scrolling the page. */
@@ -48,12 +48,12 @@ export function revealLinked(root: HTMLElement | null, followsNewest: boolean): 
   const cell = log.querySelector('[data-linked]')?.getBoundingClientRect();
   const strip = log.getBoundingClientRect();
   if (followsNewest) log.scrollLeft = log.scrollWidth;
-  else if (cell) log.scrollLeft += beyond(cell.left - strip.left, cell.right - strip.right);
+  else if (cell) log.scrollLeft += overflow(cell.left - strip.left, cell.right - strip.right);
   for (const rows of root.querySelectorAll('.inside-rows')) {
     const tile = rows.querySelector('[aria-pressed=true]') ?? rows.querySelector('[data-linked]');
     const row = tile?.parentElement?.getBoundingClientRect();
     const list = rows.getBoundingClientRect();
-    if (row) rows.scrollTop += beyond(row.top - list.top - PADLOCK, row.bottom - list.bottom);
+    if (row) rows.scrollTop += overflow(row.top - list.top - PADLOCK, row.bottom - list.bottom);
   }
 }
 
@@ -67,8 +67,8 @@ export function revealRow(root: HTMLElement | null, name: string | undefined): v
   const row = tile?.parentElement?.getBoundingClientRect();
   if (!view || !row) return;
   const { top, bottom } = view.getBoundingClientRect();
-  view.scrollTop += beyond(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
+  view.scrollTop += overflow(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
 }
 
 /** How far to scroll to bring an element into view. If the element is too large to fit, its start is shown. */
-const beyond = (start: number, end: number): number => Math.min(start, Math.max(0, end));
+const overflow = (start: number, end: number): number => Math.min(start, Math.max(0, end));

@@ -26,26 +26,27 @@ type Picked = number | string | null;
 interface Props {
   readonly inside: ReplicaInside;
   /** An encoded key whose first row is initially expanded. */
-  readonly sought: Bytes | undefined;
+  readonly initialKey: Bytes | undefined;
   readonly width: number;
 }
 
-export function OnDisk({ inside, sought, width }: Props): ReactNode {
+export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
   const { store, log, before, families } = inside;
   const rows = families.flatMap((family) => [...family.rows, ...family.logged]);
   const [picked, setPicked] = useState<Picked>(
-    rows.find(({ bound }) => bound === sought)?.id ?? null,
+    rows.find(({ bound }) => bound === initialKey)?.id ?? null,
   );
   const pick = (entity: Picked): void => setPicked(entity === picked ? null : entity);
   const open = rows.find(({ id }) => id === picked);
-  const named = useScene((state) => highlightShown(state).find((ref) => ref.startsWith('entry:')));
-  // Until something is selected, draw the lines from the entry that a lesson names, or else from the newest entry that
-  // wrote a row.
+  const namedEntry = useScene((state) =>
+    highlightShown(state).find((ref) => ref.startsWith('entry:')),
+  );
+  // With nothing selected, draw lines from the entry that a lesson names, or else from the newest that wrote a row.
   const selected = log.find(({ index }) => index === picked);
-  const usual = named
-    ? Number(named.split(':')[1])
+  const defaultIndex = namedEntry
+    ? Number(namedEntry.split(':')[1])
     : Math.max(...rows.map(({ entry }) => entry ?? 0));
-  const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : usual));
+  const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : defaultIndex));
   const linked = rows.filter((row) => row.entry === entry?.index);
   // Show unapplied rows only for the linked entry, so that a long backlog does not bury the stored rows.
   const drawn = families.map((family) => ({
@@ -208,12 +209,12 @@ function Row({ row, open, isLinked, isFirst, pick }: RowProps): ReactNode {
       )}
       {open?.bound === row.bound && (
         <dl aria-label={t('Encoded key')}>
-          {(isOpen ? parts : parts.slice(2)).map(([hex, means]) => (
-            <div key={means}>
+          {(isOpen ? parts : parts.slice(2)).map(([hex, meaning]) => (
+            <div key={meaning}>
               <dt>
                 <code>{hex.replace(/..(?=.)/g, '$& ')}</code>
               </dt>
-              {isOpen && <dd>{means}</dd>}
+              {isOpen && <dd>{meaning}</dd>}
             </div>
           ))}
         </dl>

@@ -18,92 +18,87 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 interface ReplicaChoice {
-  /** The replica to show. */
-  readonly asked: ReplicaQuery;
+  readonly query: ReplicaQuery;
   readonly choose: (store: NodeId) => void;
   /** Whether a lesson step chose this picture, in which case there are no links to the Region or cluster. */
-  readonly isLessons: boolean;
+  readonly isInLesson: boolean;
 }
 
-/**
- * Returns the replica to show, taken from the lesson step's highlights, the URL, or the action that opened the view, in
- * that order.
- */
+/** Picks the replica from the lesson step's highlights, the URL, or the action that opened the view, in that order. */
 export function useReplica(): ReplicaChoice {
   const highlight = useScene(highlightShown).join(' ');
-  const isOfStep = useScene(pictureShown) === 'inside';
-  const isLessons = useRoute(({ tools }) => tools !== true) && isOfStep;
+  const isStepPicture = useScene(pictureShown) === 'inside';
+  const isInLesson = useRoute(({ tools }) => tools !== true) && isStepPicture;
   const address = useRoute((route) => (route.screen === 'bench' ? route.replica : undefined));
   const request = useViewer((viewer) => viewer.inside);
   const [switched, setSwitched] = useState({ highlight: '', store: '' });
-  const around = isLessons ? undefined : request?.key;
-  const asked = useModel(
+  const around = isInLesson ? undefined : request?.key;
+  const query = useModel(
     (world, _now, focus): ReplicaQuery => {
       const [, store = request?.store, named] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
       const home = store === undefined && around ? regionAt(mapRegions(world), around) : null;
       const step = replicaHighlighted(world, highlight.split(' '), focus);
-      const region = isLessons ? step.region : Number(named ?? home ?? focus);
-      const ofStep = (switched.highlight === highlight && switched.store) || step.store;
-      return { store: (isLessons ? ofStep : store) ?? storeToOpen(world, region), region, around };
+      const region = isInLesson ? step.region : Number(named ?? home ?? focus);
+      const stepStore = (switched.highlight === highlight && switched.store) || step.store;
+      return {
+        store: (isInLesson ? stepStore : store) ?? storeToOpen(world, region),
+        region,
+        around,
+      };
     },
-    [address, request, highlight, isLessons, switched],
+    [address, request, highlight, isInLesson, switched],
   );
   // Save the chosen store, so that the view does not jump to another one when the leader dies.
   useEffect(() => {
-    const { store, region } = asked;
-    if (isLessons) return;
+    const { store, region } = query;
+    if (isInLesson) return;
     setViewer({ region, inside: { store, key: around } });
     const route = routeNow();
     if (route.screen === 'bench') replaceRoute({ ...route, replica: `${store}-r${region}` });
-  }, [asked, around, isLessons]);
+  }, [query, around, isInLesson]);
   const choose = (store: NodeId): void =>
-    isLessons
+    isInLesson
       ? setSwitched({ highlight, store })
-      : lookInside({ store, region: asked.region, key: around });
-  return { asked, choose, isLessons };
+      : lookInside({ store, region: query.region, key: around });
+  return { query, choose, isInLesson };
 }
 
-/**
- * The limits on the pause between disk reads. The pause is twice the last read's duration, to avoid overloading the
- * simulation's worker.
- */
+/** Bounds the pause between disk reads. It is twice the last read's duration, so as not to overload the worker. */
 const PAUSE_MS = { least: 30, most: 1000 };
 
 /** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */
-export function useReplicaDisk(asked: ReplicaQuery): ReplicaDisk | null {
+export function useReplicaDisk(query: ReplicaQuery): ReplicaDisk | null {
   const { session, source } = useLive();
   const [disk, setDisk] = useState<ReplicaDisk | null>(null);
   const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
   useEffect(() => {
     let isBusy = false;
-    let isOver = false;
+    let isStopped = false;
     let last = '';
     const load = async (): Promise<void> => {
       const { history, world } = source;
       const cut = { at: Math.max(world.at, Math.floor(source.shownAt())), records: world.records };
       const moment = [history, cut.at, cut.records].join();
-      if (isBusy || isOver || moment === last) return;
+      if (isBusy || isStopped || moment === last) return;
       [isBusy, last] = [true, moment];
       const started = wallClock.now();
-      const found = await session.inside(asked, cut);
-      if (!isOver && found !== null && history === source.history)
+      const found = await session.inside(query, cut);
+      if (!isStopped && found !== null && history === source.history)
         setDisk((before) => (equalPlain(before, found) ? before : found));
-      const rest = Math.min(
-        PAUSE_MS.most,
-        Math.max(PAUSE_MS.least, 2 * (wallClock.now() - started)),
-      );
-      await new Promise<void>((resolve) => postpone(rest, resolve));
+      const elapsed = wallClock.now() - started;
+      const pause = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, 2 * elapsed));
+      await new Promise<void>((resolve) => postpone(pause, resolve));
       isBusy = false;
-      follow();
+      refresh();
     };
-    const follow = (): void => void load().catch((error: unknown) => setCaught({ error }));
-    follow();
-    const stop = source.subscribe(follow);
+    const refresh = (): void => void load().catch((error: unknown) => setCaught({ error }));
+    refresh();
+    const stop = source.subscribe(refresh);
     return () => {
-      isOver = true;
+      isStopped = true;
       stop();
     };
-  }, [session, source, asked]);
+  }, [session, source, query]);
   // Rethrow here, because the error boundary offers “Try again” only for errors thrown during rendering.
   if (caught !== null) throw caught.error;
   return disk;

@@ -1,5 +1,4 @@
-// Builds the model that compares a client's Region cache with the actual Regions, row by row. It includes the calls made
-// for the client's newest request.
+// Builds the model that compares a client's Region cache with the actual Regions, including its newest request's calls.
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
@@ -93,9 +92,9 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
   const regions = map.map(({ entries, ...region }, i): ActualRegion => {
     const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
     // The count of omitted keys takes up one key's slot.
-    const room = keysShown(map.length) - Number(entries.length > keysShown(map.length));
-    const start = Math.max(0, place + 1 - room);
-    const keys = entries.slice(start, start + room);
+    const slots = keysShown(map.length) - Number(entries.length > keysShown(map.length));
+    const start = Math.max(0, place + 1 - slots);
+    const keys = entries.slice(start, start + slots);
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
     const more = entries.length - keys.length;
@@ -105,13 +104,13 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
   const entryOf = ({ region, leader }: ClientCacheEntry): CacheEntry => {
-    const own = rowOf.get(region.id) ?? -1;
-    const real = regions[own];
+    const index = rowOf.get(region.id) ?? -1;
+    const real = regions[index];
     const { version } = region.epoch;
     if (real?.version === version) {
       // Untranslated: This state is translated where it is shown.
       const state = leader === real.leader ? 'same' : 'wrong leader';
-      return { ...named(world, region), version, leader, state, rows: [own, own] };
+      return { ...named(world, region), version, leader, state, rows: [index, index] };
     }
     const overlaps = (each: Region) => regionsOverlap(each, region);
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
@@ -151,8 +150,8 @@ function newestRouted(world: World, client: NodeId): Operation | undefined {
 /** The newest call, preceded by its earlier failed attempts. */
 function retriesOf(tries: readonly CallAttempt[]): CallAttempt[] {
   const last = tries.at(-1);
-  const alike = tries.filter(({ type, key }) => type === last?.type && key === last.key);
-  return alike.slice(alike.findLastIndex((each) => each !== last && !each.failure) + 1);
+  const similar = tries.filter(({ type, key }) => type === last?.type && key === last.key);
+  return similar.slice(similar.findLastIndex((each) => each !== last && !each.failure) + 1);
 }
 
 function pdWords(world: World, regions: readonly Region[]): string {
@@ -172,12 +171,12 @@ function pdWords(world: World, regions: readonly Region[]): string {
 }
 
 function lookupWords(world: World, client: NodeId): string {
-  const asked = world.clients[client]?.askedPdAt ?? null;
-  if (asked === null) return t('{client} has not asked PD for a Region', { client });
-  const isOlder = asked < (world.timeline.splits.at(-1)?.at ?? 0);
+  const askedAt = world.clients[client]?.askedPdAt ?? null;
+  if (askedAt === null) return t('{client} has not asked PD for a Region', { client });
+  const isOlder = askedAt < (world.timeline.splits.at(-1)?.at ?? 0);
   return isOlder
     ? t('{client} last asked PD before the split', { client })
-    : t('{client} last asked PD at {time} s', { client, time: clock(asked) });
+    : t('{client} last asked PD at {time} s', { client, time: clock(askedAt) });
 }
 
 function requestOf({ request }: Operation, tried: CallAttempt): string {
@@ -190,8 +189,8 @@ function requestOf({ request }: Operation, tried: CallAttempt): string {
     'delete-range': t('Delete from {key}', { key }),
     cas: t('Compare and swap {key}', { key }),
   };
-  const own = `${capital(tried.type.replaceAll('-', ' '))} ${key}`;
-  return verbs[tried.type.replace(/^(raw-)?(batch-)?/, '')] ?? own;
+  const generic = `${capital(tried.type.replaceAll('-', ' '))} ${key}`;
+  return verbs[tried.type.replace(/^(raw-)?(batch-)?/, '')] ?? generic;
 }
 
 export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));

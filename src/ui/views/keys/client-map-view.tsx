@@ -49,11 +49,11 @@ const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);
 /** Picks the client to show. The user's choice comes first, then the lesson's highlight, then the first client. */
 function useClient(step: string) {
   const clients = useModel(clientsOf);
-  const pointed = useScene(({ steps }) =>
+  const highlighted = useScene(({ steps }) =>
     clients.find((each) => steps.at(-1)?.highlight.includes(`client:${each}`)),
   );
   const [chosen, choose] = useChoice<NodeId>(step);
-  const client = clients.find((each) => each === chosen) ?? pointed ?? clients[0] ?? 'c1';
+  const client = clients.find((each) => each === chosen) ?? highlighted ?? clients[0] ?? 'c1';
   return { clients, client, choose };
 }
 
@@ -65,32 +65,23 @@ function cacheWords({ isUp, cache }: ClientMap): string {
     : t('Nobody tells a client about a change. It finds out when a request fails.');
 }
 
-/**
- * Sizes the grid, which has one row for each actual Region. It picks the largest font at which all rows fit. If they do
- * not fit even at the smallest, the list scrolls.
- */
+/** Sizes the grid, with a row per actual Region, at the largest font where all rows fit. If none fits, the list scrolls. */
 function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: ClientMap) {
   const count = regions.length;
   const wide = width >= 800;
   const low = height < 680;
-  const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
+  const free = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
   // Whether the grid fits at this font size, allowing for the calls between the two maps. They need some width, and a
   // rejected call and its retry make two rows taller.
-  const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= room;
-  const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
+  const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= free;
+  const fontSize = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
   // A narrow screen lists the calls below the grid. If there is not enough height for both, only the row of the
   // requested key keeps its details.
-  const isBrief = !wide && !tools && calls.length > 0 && count * 90 + calls.length * 40 > room;
+  const isBrief = !wide && !tools && calls.length > 0 && count * 90 + calls.length * 40 > free;
   // A row is at least `pitch` tall, and grows to fit its keys and calls.
-  const pitch = wide ? type * 7 : isBrief ? 48 : 76;
-  return {
-    wide,
-    low,
-    isBrief,
-    type,
-    pitch,
-    least: wide ? Math.min(room, type * (8 * count + 6)) : 0,
-  };
+  const pitch = wide ? fontSize * 7 : isBrief ? 48 : 76;
+  const minHeight = wide ? Math.min(free, fontSize * (8 * count + 6)) : 0;
+  return { wide, low, isBrief, fontSize, pitch, minHeight };
 }
 
 type Cell = { from: number; to: number; entries: CacheEntry[] };
@@ -117,13 +108,13 @@ const toneOf = ({ state }: CacheEntry): string => (state === 'same' ? 'commit' :
 const rowsOf = (from: number, to = from): CSSProperties => ({ gridRow: `${from + 1} / ${to + 2}` });
 
 export function ClientMapView(props: PictureProps): ReactNode {
-  const whose = useClient(props.step);
-  const { client } = whose;
+  const clientChoice = useClient(props.step);
+  const { client } = clientChoice;
   const hasEpoch = !useIsAhead('mark:epoch');
   const model = useModel((world) => clientMapOf(world, client, hasEpoch), [client, hasEpoch]);
   const [picked, pick] = useState<MapKey | null>(null);
   const { sought, regions, calls } = model;
-  const { wide, low, isBrief, type, pitch, least } = measuresOf(props, model);
+  const { wide, low, isBrief, fontSize, pitch, minHeight } = measuresOf(props, model);
   const verdict = clientMapVerdict(model);
   useHeadline({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const home = sought?.row ?? 0;
@@ -140,7 +131,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const shows = (from: number, to = from): boolean => scroll.shows(from * pitch, (to + 4) * pitch);
   const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
   const firstKey = regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw' as const, key: 'ann' };
-  const numbers = [...calls.keys()];
+  const indexes = [...calls.keys()];
   // Untranslated: this is CSS.
   const gridTemplateRows = `repeat(${regions.length}, minmax(${pitch}px, auto))`;
   return (
@@ -150,7 +141,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       data-low={low || undefined}
       data-brief={isBrief || undefined}
       data-calls={calls.length > 0 || undefined}
-      style={{ fontSize: type }}
+      style={{ fontSize }}
     >
       <Directory model={model} />
       <PictureVerdict verdict={verdict} />
@@ -161,11 +152,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
         </p>
         <p>{sentence('<strong>The true map</strong> on the stores')}</p>
       </div>
-      <ScrollingList
-        sight={scroll}
-        name={t('Both maps')}
-        style={{ minHeight: least, gridTemplateRows }}
-      >
+      <ScrollingList scroll={scroll} name={t('Both maps')} style={{ minHeight, gridTemplateRows }}>
         <ul className="routes-side" aria-label={t('{client}’s map', { client })}>
           {cells.map(({ from, to, entries }) => (
             <li
@@ -216,7 +203,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
                 <Calls
                   key={row}
                   model={model}
-                  only={numbers.filter((i) => callRows[i] === row)}
+                  only={indexes.filter((i) => callRows[i] === row)}
                   style={rowsOf(row)}
                 />
               ))}
@@ -227,11 +214,11 @@ export function ClientMapView(props: PictureProps): ReactNode {
       {!wide && (
         <Calls
           model={model}
-          only={numbers.slice(isBrief ? -2 : -3)}
+          only={indexes.slice(isBrief ? -2 : -3)}
           aria-label={t('The newest request')}
         />
       )}
-      {props.tools && <Tools {...whose} pick={pick} picked={picked ?? firstKey} />}
+      {props.tools && <Tools {...clientChoice} pick={pick} picked={picked ?? firstKey} />}
     </div>
   );
 }
@@ -309,12 +296,8 @@ interface ActualRegionProps {
   readonly onPick: ((key: MapKey) => void) | null;
 }
 
-function ActualRegionBox({
-  region,
-  row,
-  model: { sought, cache },
-  onPick,
-}: ActualRegionProps): ReactNode {
+function ActualRegionBox({ region, row, model, onPick }: ActualRegionProps): ReactNode {
+  const { sought, cache } = model;
   const { id, name, from, keys, more } = region;
   const isCut = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
   return (
@@ -344,12 +327,10 @@ function ActualRegionBox({
 
 const TONES = { request: 'replication', failure: 'fault', outcome: 'commit' } as const;
 
+type CallsProps = ComponentProps<'ol'> & { model: ClientMap; only: readonly number[] };
+
 /** Lists a request's calls. `only` holds the indexes of the calls to show. */
-function Calls({
-  model: { calls },
-  only,
-  ...rest
-}: ComponentProps<'ol'> & { model: ClientMap; only: readonly number[] }): ReactNode {
+function Calls({ model: { calls }, only, ...rest }: CallsProps): ReactNode {
   const newest = calls.findLastIndex(({ kind }) => kind === 'request');
   return (
     <ol className="routes-calls" {...rest}>

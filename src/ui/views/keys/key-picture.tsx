@@ -1,5 +1,4 @@
-// Wraps the pictures of the Keys view in a shared frame, and passes them the lesson's state, such as whether a question
-// is open.
+// Wraps the Keys view's pictures in a shared frame, and passes them the lesson's state, such as whether a question is open.
 
 import type { ComponentType } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -18,13 +17,8 @@ import type { ViewName } from '../../../projections/pictures/views/names.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { Loading } from '../../components/loading.tsx';
 
-function questionOf({
-  scene,
-  steps,
-  asking,
-  touched,
-  phase,
-}: SceneState): PictureProps['question'] {
+function questionOf(state: SceneState): PictureProps['question'] {
+  const { scene, steps, asking, touched, phase } = state;
   if (scene === null || touched) return null;
   if (asking || phase === 'coming') return 'open';
   return scene.script.slice(steps.length).some(({ ask }) => ask !== null) ? 'ahead' : null;
@@ -38,13 +32,13 @@ export function KeyPicture({ View, ...view }: KeyPictureProps) {
   const question = useScene(questionOf);
   const step = useScene(({ scene, steps }) => `${scene?.id} ${steps.length}`);
   const inScene = useInScene();
-  const wall = view.isPresented === true;
-  const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
+  const projected = view.isPresented === true;
+  const tools = useRoute((route) => !inScene || route.tools === true) && !projected;
   return (
     <PictureFrame view={view} className="keys">
       {tools && <KeysHeader name={view.name} />}
       <Loading>
-        <View {...view} question={question} step={step} tools={tools} wall={wall} />
+        <View {...view} question={question} step={step} tools={tools} projected={projected} />
       </Loading>
     </PictureFrame>
   );

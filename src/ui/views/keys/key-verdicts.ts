@@ -11,8 +11,8 @@ export function regionsAsked(
   { regions }: OrderedMap,
   { start, visited }: IteratorWalk,
 ): MapRegion[] {
-  const placeOf = ({ id }: MapRegion) => regions.findIndex((each) => each.id === id);
-  return regions.slice(placeOf(start.region), placeOf((visited.at(-1) ?? start).region) + 1);
+  const indexOf = ({ id }: MapRegion) => regions.findIndex((each) => each.id === id);
+  return regions.slice(indexOf(start.region), indexOf((visited.at(-1) ?? start).region) + 1);
 }
 
 export function mapVerdict(map: OrderedMap, walk: IteratorWalk | null): FigureVerdict {
@@ -25,16 +25,16 @@ export function mapVerdict(map: OrderedMap, walk: IteratorWalk | null): FigureVe
     );
   if (walk.visited.length === 0)
     return verdict(rich('There is no key at or after {key}.', { key: shown(walk.start.key) }));
-  const asked = regionsAsked(map, walk);
-  const leaders = [...new Set(asked.flatMap(({ leader }) => leader ?? []))];
-  if (asked.some(({ leader }) => leader === null))
+  const contacted = regionsAsked(map, walk);
+  const leaders = [...new Set(contacted.flatMap(({ leader }) => leader ?? []))];
+  if (contacted.some(({ leader }) => leader === null))
     return verdict(rich('A Region on this scan’s way <strong>has no leader</strong>.'), 'fault');
   return verdict(
     rich(
       'To read {keys, plural, one {# key} other {# keys}}, this scan asks {regions, plural, one {# Region} other {# Regions}} on <strong>{count, plural, one {# store} other {# stores}}</strong>: {stores}.',
       {
         keys: walk.visited.length,
-        regions: asked.length,
+        regions: contacted.length,
         count: leaders.length,
         stores: nodeNames(leaders),
       },

@@ -85,17 +85,17 @@ export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSp
   const bands: MapBand[] = [];
   let top = 0;
   for (const region of map.regions) {
-    const own: (MapEntry | null)[] = [...region.entries];
+    const entries: (MapEntry | null)[] = [...region.entries];
     if (region === home && sought !== null) {
-      const place = countWhile(region.entries, (entry) => isBefore(entry, sought));
-      const there = region.entries[place];
-      if (there === undefined || !isSameKey(there, sought)) own.splice(place, 0, null);
+      const index = countWhile(region.entries, (entry) => isBefore(entry, sought));
+      const existing = region.entries[index];
+      if (existing === undefined || !isSameKey(existing, sought)) entries.splice(index, 0, null);
     }
-    for (const [i, entry] of own.entries()) {
+    for (const [i, entry] of entries.entries()) {
       const { space, key } = entry ?? (sought as MapKey);
       rows.push({ space, key, entry, region, y: top + pad + i * pitch });
     }
-    const height = Math.max(least, own.length * pitch + 2 * pad);
+    const height = Math.max(least, entries.length * pitch + 2 * pad);
     bands.push({ region, y: top, height });
     top += height + gap;
   }
@@ -113,10 +113,10 @@ export interface IteratorWalk {
 
 /** Returns the rows that the iterator visits. Like a client's scan, it stays within one key space (raw or transactional). */
 export function walkOf({ rows }: MapLayout, cursor: Cursor): IteratorWalk | null {
-  const place = countWhile(rows, (row) => isBefore(row, cursor));
-  const start = rows[place];
+  const index = countWhile(rows, (row) => isBefore(row, cursor));
+  const start = rows[index];
   if (start === undefined) return null;
-  const ahead = rows.slice(place).filter((row) => row.entry !== null && row.space === cursor.space);
+  const ahead = rows.slice(index).filter((row) => row.entry !== null && row.space === cursor.space);
   const found = new Set(cursor.found);
   const visited =
     cursor.found === undefined

@@ -45,10 +45,10 @@ const SAMPLE = ['joe 30', 'ann 100', 'tom 80', 'eve 55', 'bob 70'].map((pair) =>
 type Measures = ReturnType<typeof measuresOf>;
 
 /** Computes the picture's measurements. Rows shrink to fit the height, and the map scrolls if it is still too long. */
-function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMap) {
+function measuresOf({ width, height, projected, tools }: PictureProps, map: OrderedMap) {
   const size = width >= 860 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
-  const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
+  const margin = { wide: 32, medium: 16, narrow: projected ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
   // The width that the rows leave for the Regions and, in a wide picture, the stores.
   const rest = { wide: 404, medium: 230, narrow: 146 }[size];
@@ -56,14 +56,16 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
   const [pad, gap] = narrow || height < (tools ? 520 : 700) ? [2, 4] : [4, 10];
   const lines = map.keys + 1;
-  const room = height - head - 20 - map.regions.length * (2 * pad + gap);
-  const fitting = Math.floor(room / lines);
+  const free = height - head - 20 - map.regions.length * (2 * pad + gap);
+  const fitting = Math.floor(free / lines);
   const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
   const pitch =
-    fitting < 20 ? 32 : Math.max(wall ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
+    fitting < 20
+      ? 32
+      : Math.max(projected ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
   // On the workbench, place a short map slightly above center.
   const top =
-    tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
+    tools && !narrow ? Math.max(0, Math.floor((free - Math.max(lines, 3) * pitch) / 3)) : 0;
   const rowHeight = pitch - (pitch > 34 ? 4 : 2);
   const least = map.regions.length === 1 && !narrow ? 132 : 60;
   const columns = { size, width, margin, left, rowWidth } as const;
@@ -81,18 +83,18 @@ export function MapView(props: PictureProps) {
   const [cursor, choose] = lessonScan ?? userScan;
   const hasRegions = !useIsAhead('mark:range');
   const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
-  const at = measuresOf(props, map);
-  const { pitch, pad, gap, least } = at;
+  const dims = measuresOf(props, map);
+  const { pitch, pad, gap, least } = dims;
   const layout = useMemo(
     () => layOutMap(map, cursor, { pitch, pad, gap, least }),
     [map, cursor, pitch, pad, gap, least],
   );
   const walk = useMemo(() => cursor && walkOf(layout, cursor), [layout, cursor]);
   const tip = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
-  const reach = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
+  const stepsAhead = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
   const scroll = useScrollWindow(
     props.height,
-    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(reach, 4) + 2.5) * pitch],
+    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(stepsAhead, 4) + 2.5) * pitch],
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
@@ -105,10 +107,10 @@ export function MapView(props: PictureProps) {
         : walkWords(walk),
   });
   return (
-    <RowsFrame at={at} gap={map.gap}>
-      {at.head > 0 && <Headings map={map} at={at} hasRegions={hasRegions} />}
+    <RowsFrame dims={dims} gap={map.gap}>
+      {dims.head > 0 && <Headings map={map} dims={dims} hasRegions={hasRegions} />}
       <ScrollingList
-        sight={scroll}
+        scroll={scroll}
         name={t('The ordered map')}
         style={{ height: layout.height + 20 }}
       >
@@ -118,7 +120,7 @@ export function MapView(props: PictureProps) {
             <RegionBand
               key={band.region.id}
               band={band}
-              at={at}
+              dims={dims}
               tools={props.tools}
               isAsked={asked.has(band.region.id)}
             />
@@ -132,7 +134,7 @@ export function MapView(props: PictureProps) {
                 row={row}
                 tagged={map.spaces.length > 1}
                 isFound={visited.has(row)}
-                isThing={props.tools && row.entry !== null}
+                isSelectable={props.tools && row.entry !== null}
                 onPick={cursor === null ? undefined : () => seek(row)}
               />
             ))}
@@ -142,11 +144,11 @@ export function MapView(props: PictureProps) {
             <SeekField
               walk={walk}
               layout={layout}
-              at={at}
+              dims={dims}
               seek={seek}
-              readOnly={props.wall || lessonScan !== null}
+              readOnly={props.projected || lessonScan !== null}
             />
-            <Steps walk={walk} at={at} sight={scroll} seek={seek} />
+            <Steps walk={walk} dims={dims} scroll={scroll} seek={seek} />
           </>
         )}
         {layout.rows.length === 0 && (
@@ -169,7 +171,8 @@ export function MapView(props: PictureProps) {
 const useHasHex = (): boolean =>
   useScene(({ scene }) => scene === null || !placeOf(scene.id)?.stop);
 
-function Headings({ map, at, hasRegions }: { map: OrderedMap; at: Measures; hasRegions: boolean }) {
+function Headings(props: { map: OrderedMap; dims: Measures; hasRegions: boolean }) {
+  const { map, dims, hasRegions } = props;
   const hasHex = useHasHex();
   const regions = map.regions.length;
   const stores = new Set(map.regions.flatMap((region) => region.stores)).size;
@@ -183,24 +186,24 @@ function Headings({ map, at, hasRegions }: { map: OrderedMap; at: Measures; hasR
     count: stores,
   });
   return (
-    <div className="keys-head" style={{ height: at.head }}>
-      <Heading left={at.left} title={t('One map')}>
+    <div className="keys-head" style={{ height: dims.head }}>
+      <Heading left={dims.left} title={t('One map')}>
         {map.spaces.length > 1 ? t('raw keys, then transactional') : t('sorted by key')}
       </Heading>
       {hasRegions && (
-        <Heading left={at.left + at.rowWidth + 36} title={capital(regionsTitle)}>
+        <Heading left={dims.left + dims.rowWidth + 36} title={capital(regionsTitle)}>
           {regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
         </Heading>
       )}
-      {hasRegions && at.size === 'wide' && (
-        <Heading left={at.width - at.margin - 164} title={capital(storesTitle)}>
+      {hasRegions && dims.size === 'wide' && (
+        <Heading left={dims.width - dims.margin - 164} title={capital(storesTitle)}>
           {isEverywhere ? t('each keeps a copy') : t('they share the copies')}
         </Heading>
       )}
       <p className="keys-columns" aria-hidden="true">
         <span>{t('key')}</span>
         <span className="keys-hex">
-          {hasHex && (at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex'))}
+          {hasHex && (dims.rowWidth < 260 ? t('in hex') : t('its bytes, in hex'))}
         </span>
         <span>{t('value')}</span>
       </p>
@@ -210,16 +213,15 @@ function Headings({ map, at, hasRegions }: { map: OrderedMap; at: Measures; hasR
 
 interface BandProps {
   readonly band: MapBand;
-  readonly at: Measures;
+  readonly dims: Measures;
   readonly tools: boolean;
   /** Whether the scan sends a request to this Region's leader. */
   readonly isAsked: boolean;
 }
 
-function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandProps): ReactNode {
+function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandProps): ReactNode {
   const { id, from, to, stores, leader } = region;
-  // Hide the range's name and end markers until the lesson's first question is answered, because they would give away the
-  // range's bounds.
+  // Hide the range's name and end markers until the lesson's first question is answered; they give away its bounds.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||
@@ -227,7 +229,7 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
       steps.some(({ answer }) => answer !== null),
   );
   const isWhole = from === null && to === null;
-  const isWide = at.size === 'wide';
+  const isWide = dims.size === 'wide';
   const asked = isAsked ? 'mark:asked' : undefined;
   return (
     <NamedRegion
@@ -293,17 +295,12 @@ interface RowProps {
   readonly tagged: boolean;
   readonly isFound: boolean;
   /** Whether a click also selects the key. */
-  readonly isThing: boolean;
+  readonly isSelectable: boolean;
   readonly onPick: (() => void) | undefined;
 }
 
-function KeyRow({
-  row: { key, space, entry, y },
-  tagged,
-  isFound,
-  isThing: isEntity,
-  onPick,
-}: RowProps): ReactNode {
+function KeyRow({ row, tagged, isFound, isSelectable, onPick }: RowProps): ReactNode {
+  const { key, space, entry, y } = row;
   const hasHex = useHasHex();
   const isChosen = useViewer(({ selection }) =>
     isSameEntity(entityOf(selection), keyEntity(key, space)),
@@ -319,8 +316,8 @@ function KeyRow({
           entry === null ? 'absent' : isFound ? 'committed' : entry.locked ? 'locked' : 'applied'
         }
         lock={entry?.locked === true ? {} : undefined}
-        isButton={isEntity}
-        {...(isEntity && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
+        isButton={isSelectable}
+        {...(isSelectable && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
         data-key={key}
         data-space={space}
         title={
@@ -328,7 +325,7 @@ function KeyRow({
         }
         onClick={() => {
           onPick?.();
-          if (isEntity) select(keyEntity(key, space));
+          if (isSelectable) select(keyEntity(key, space));
         }}
       >
         {tagged && <small>{space === 'raw' ? t('raw') : t('txn')}</small>}
@@ -348,12 +345,12 @@ const NEXT = 'Next';
 
 interface IteratorProps {
   readonly walk: IteratorWalk;
-  readonly at: Measures;
+  readonly dims: Measures;
   readonly seek: Seek;
 }
 
 function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean }) {
-  const { walk, layout, at, seek, readOnly } = props;
+  const { walk, layout, dims, seek, readOnly } = props;
   const { start } = walk;
   const callNext = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
@@ -364,14 +361,16 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
     <>
       {start.y > 24 && !readOnly && (
         <div className="keys-seek" style={{ top: start.y }}>
-          <small>{at.size === 'narrow' ? t('Drag or type') : t('Drag it, or type any key')}</small>
+          <small>
+            {dims.size === 'narrow' ? t('Drag or type') : t('Drag it, or type any key')}
+          </small>
         </div>
       )}
       <Handle
         held={{ values: layout.rows, value: start, label: () => SEEK, move: seek }}
-        spot={({ y }) => ({ x: at.margin, y: y + at.rowHeight / 2 })}
-        narrow={at.size !== 'wide'}
-        within={at.left - 16}
+        spot={({ y }) => ({ x: dims.margin, y: y + dims.rowHeight / 2 })}
+        narrow={dims.size !== 'wide'}
+        within={dims.left - 16}
         pageStep={10}
         data-names="mark:seek"
         field={
@@ -389,33 +388,33 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
 }
 
 /** Draws an arc for each step of the iterator, and the button for the next step. */
-function Steps({ walk, at, sight: scroll, seek }: IteratorProps & { sight: ScrollWindow }) {
+function Steps({ walk, dims, scroll, seek }: IteratorProps & { scroll: ScrollWindow }) {
   const { start, visited, next } = walk;
-  const half = at.rowHeight / 2;
+  const half = dims.rowHeight / 2;
   const steps = visited
     .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))
     .filter(({ from, to }) => from !== to && scroll.shows(from.y, to.y));
   const last = visited.at(-1) ?? start;
   // Labels go between two rows, but never under the Seek field.
-  const below = (y: number) => Math.max(y, start.y + half + (at.pitch < 38 ? 28 : 32));
+  const below = (y: number) => Math.max(y, start.y + half + (dims.pitch < 38 ? 28 : 32));
   const labelAt = (from: MapRow, to: MapRow) =>
-    below(Math.max(to.y - at.pitch, (from.y + to.y) / 2) + half + 8);
+    below(Math.max(to.y - dims.pitch, (from.y + to.y) / 2) + half + 8);
   const lastLabel = steps.at(-1);
   const end = Math.max(
-    below(last.y + at.pitch + half - 8) + 6,
+    below(last.y + dims.pitch + half - 8) + 6,
     lastLabel === undefined ? 0 : labelAt(lastLabel.from, lastLabel.to) + 28,
   );
   const arcs = steps.map(({ from, to }) => ({ from: from.y, to: to.y }));
   const ahead = next === null || next === last ? [] : [{ from: last.y, to: next.y, isAhead: true }];
   return (
     <>
-      <SeekArrows at={at} sought={start.y} steps={[...arcs, ...ahead]} />
+      <SeekArrows dims={dims} sought={start.y} steps={[...arcs, ...ahead]} />
       {steps.map(({ from, to, isFirst }) => (
         <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">
           <strong>{isFirst ? t('lands on {key}', { key: shown(to.key) }) : NEXT}</strong>
           {from.region !== to.region && (
             <small>
-              {at.size === 'wide' && at.pitch >= 38
+              {dims.size === 'wide' && dims.pitch >= 38
                 ? t('a new request, to Region {id}', { id: to.region.id })
                 : t('a new request')}
             </small>

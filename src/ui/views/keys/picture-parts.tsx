@@ -27,13 +27,13 @@ export interface PictureProps {
   /** Whether the picture offers commands, which it does outside a lesson or when the workbench is open. */
   readonly tools: boolean;
   /** Whether the picture is on a projector, where the keyboard controls the presentation. */
-  readonly wall: boolean;
+  readonly projected: boolean;
 }
 
 /** Holds the user's choice, which resets to null when `owner` changes, as on a new step or a client's newer request. */
 export function useChoice<T>(owner: string): [T | null, (choice: T) => void] {
-  const [own, setOwn] = useState<{ readonly owner: string; readonly choice: T } | null>(null);
-  return [own?.owner === owner ? own.choice : null, (choice) => setOwn({ owner, choice })];
+  const [saved, save] = useState<{ readonly owner: string; readonly choice: T } | null>(null);
+  return [saved?.owner === owner ? saved.choice : null, (choice) => save({ owner, choice })];
 }
 
 /** Rows are drawn this far beyond the edges, so that scrolling shows no blank space. */
@@ -70,15 +70,15 @@ export function useScrollWindow(
 }
 
 interface ListProps extends ComponentProps<'div'> {
-  readonly sight: ScrollWindow;
+  readonly scroll: ScrollWindow;
   readonly name: string;
 }
 
 /** The remaining props go to the scrolled content. */
-export function ScrollingList({ sight: { ref, onScroll }, name, ...sheet }: ListProps): ReactNode {
+export function ScrollingList({ scroll: { ref, onScroll }, name, ...rest }: ListProps): ReactNode {
   return (
     <ScrollArea className="keys-list" aria-label={name} ref={ref} onScroll={onScroll}>
-      <div className="keys-sheet" {...sheet} />
+      <div className="keys-sheet" {...rest} />
     </ScrollArea>
   );
 }

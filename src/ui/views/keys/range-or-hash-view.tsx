@@ -43,22 +43,21 @@ function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[]
     scan: typed ?? live.scan,
     written: live.written,
   };
-  // If the user typed a scan range, run it on a copy of the range-partitioned cluster too, so that the lesson's cluster
-  // is untouched.
+  // Run a scan that the user typed on a copy of the range cluster too, so that the lesson's cluster is untouched.
   return [
     { ...trial, by: 'hash' },
     ...(typed === null ? [] : [{ ...trial, by: 'range' } as const]),
   ];
 }
 
-export function RangeOrHashView({ width, height, question, step, wall }: PictureProps) {
+export function RangeOrHashView({ width, height, question, step, projected }: PictureProps) {
   const live = useModel(placed);
   const ranges = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
   const [edited, setEdited] = useChoice<ScanRange>(step);
-  const [pointed, point] = useState<Bytes | null>(null);
+  const [hovered, hover] = useState<Bytes | null>(null);
   // A phone has room for either the scan or the writes. It shows the writes until the user returns to the scan.
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
-  const isEditable = question !== 'open' && !wall;
+  const isEditable = question !== 'open' && !projected;
   const typed = isEditable && live.scan !== null ? edited : null;
   const [hashed, copy] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
   const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
@@ -73,14 +72,14 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   );
   const most = Math.max(1, ...live.regions.map(({ written }) => written.length));
   // Keys and bars shrink until both clusters fit. Anything that is still too tall scrolls.
-  const room = narrow ? height / 2 - 92 : height - 400;
+  const free = narrow ? height / 2 - 92 : height - 400;
   const keyPitch = Math.max(
-    wall ? 17 : 20,
-    Math.min(40, (narrow ? room : Math.max(room * 0.55, 130)) / deepest),
+    projected ? 17 : 20,
+    Math.min(40, (narrow ? free : Math.max(free * 0.55, 130)) / deepest),
   );
   const barPitch = Math.max(
     3,
-    Math.min(13, (narrow ? room - 20 : room - keyPitch * deepest + 20) / most),
+    Math.min(13, (narrow ? free - 20 : free - keyPitch * deepest + 20) / most),
   );
   const style = {
     '--key-pitch': `${keyPitch}px`,
@@ -88,15 +87,15 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     '--deepest': deepest,
     '--most': most,
   } as CSSProperties;
-  const resting = t(
+  const summary = t(
     'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
     { keys: live.regions.flatMap(({ keys }) => keys).length, regions: live.regions.length },
   );
   const shared = {
     scan: typed ?? live.scan,
     narrow,
-    pointed,
-    point,
+    hovered,
+    hover,
     prefersScan: prefersScan === true,
     onEdit: isEditable ? setEdited : null,
     onFocus: () => setPrefersScan(true),
@@ -118,7 +117,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
         {...shared}
       />
       {/* Show an overall verdict only until the first scan. After that, each cluster shows its own. */}
-      {live.scan === null && <PictureVerdict verdict={resting} />}
+      {live.scan === null && <PictureVerdict verdict={summary} />}
     </ScrollArea>
   );
 }
@@ -133,8 +132,8 @@ interface SideProps {
   readonly narrow: boolean;
   readonly prefersScan: boolean;
   readonly onFocus: () => void;
-  readonly pointed: Bytes | null;
-  readonly point: (key: Bytes | null) => void;
+  readonly hovered: Bytes | null;
+  readonly hover: (key: Bytes | null) => void;
   readonly onEdit: ((scan: ScanRange) => void) | null;
 }
 
@@ -206,8 +205,8 @@ function Side(props: SideProps) {
 
 /** Draws an arrow from the scan to each Region that served it. */
 function Requests({ placement: { regions } }: { placement: KeyPlacement }) {
-  const asked = regions.flatMap(({ asked: is }, i) =>
-    is ? (100 * (i + 0.5)) / regions.length : [],
+  const asked = regions.flatMap((region, i) =>
+    region.asked ? (100 * (i + 0.5)) / regions.length : [],
   );
   return (
     <svg className="keys-requests" aria-hidden="true">
@@ -228,7 +227,7 @@ function Requests({ placement: { regions } }: { placement: KeyPlacement }) {
   );
 }
 
-function Columns({ placement, labels, pointed, point }: SideProps & { placement: KeyPlacement }) {
+function Columns({ placement, labels, hovered, hover }: SideProps & { placement: KeyPlacement }) {
   const ref = useMoveAnimation();
   const found = new Set(placement.found);
   return (
@@ -248,9 +247,9 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
               name={shown(key)}
               state={found.has(key) ? 'committed' : 'applied'}
               data-key={key}
-              data-pointed={key === pointed || undefined}
-              onPointerEnter={() => point(key)}
-              onPointerLeave={({ pointerType }) => pointerType === 'mouse' && point(null)}
+              data-pointed={key === hovered || undefined}
+              onPointerEnter={() => hover(key)}
+              onPointerLeave={({ pointerType }) => pointerType === 'mouse' && hover(null)}
             >
               {found.has(key) && <span className="unseen">{t(', found')}</span>}
             </KeyTile>
@@ -268,18 +267,18 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
 function useMoveAnimation() {
   const ref = useRef<HTMLDivElement>(null);
   const places = useRef(new Map<string, { x: number; y: number; region: string }>());
-  const still = useReducedMotion();
+  const isReduced = useReducedMotion();
   useLayoutEffect(() => {
     for (const item of ref.current?.querySelectorAll<HTMLElement>('[data-key]') ?? []) {
       const key = item.dataset['key'] ?? '';
       const region = item.closest<HTMLElement>('[data-band]')?.dataset['band'] ?? '';
-      const was = places.current.get(key);
+      const previous = places.current.get(key);
       const x = item.offsetLeft;
       const y = item.offsetTop;
       places.current.set(key, { x, y, region });
-      if (still || was === undefined || was.region === region) continue;
+      if (isReduced || previous === undefined || previous.region === region) continue;
       // Untranslated: this is CSS.
-      const translate = [`${was.x - x}px ${was.y - y}px`, '0 0'];
+      const translate = [`${previous.x - x}px ${previous.y - y}px`, '0 0'];
       item.animate({ translate }, { duration: 400, easing: 'ease-out' });
     }
   });

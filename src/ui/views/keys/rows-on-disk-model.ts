@@ -23,10 +23,7 @@ import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 export interface VersionRow {
   readonly id: string;
   readonly key: Bytes;
-  /**
-   * A `marker` is a record that reads skip, `sought` is a key that a read looked for but that is not stored, and `more`
-   * represents omitted rows.
-   */
+  /** A `marker` is a record that reads skip, `sought` is a Seek target that is not stored, and `more` is omitted rows. */
   readonly kind: 'value' | 'deleted' | 'marker' | 'lock' | 'sought' | 'more';
   /** The text after the key, such as ` @7`. */
   readonly suffix: string;
@@ -99,7 +96,7 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
             write.writeType === rollback ? t('rollback') : t('no change'),
           ),
     ),
-    ...collected.map((gone) => ({ ...version(gone.commitTs, gone.value), removed: true })),
+    ...collected.map((removed) => ({ ...version(removed.commitTs, removed.value), removed: true })),
   ].toSorted((a, b) => b.from - a.from);
   return [
     ...(lock === null
@@ -211,10 +208,7 @@ export function lockWords(world: World, { key, at }: VersionRead): string | null
   );
 }
 
-/**
- * Inserts a row for the read's Seek target and returns its index. If a version has exactly that timestamp, its row is
- * used instead.
- */
+/** Inserts a row for the read's Seek target, unless a version has exactly that timestamp. `place` is the row's index. */
 export function withSought(
   rows: readonly VersionRow[],
   { key, at }: VersionRead,
@@ -223,8 +217,8 @@ export function withSought(
     (row) => row.key > key || (row.key === key && row.kind !== 'lock' && row.from <= at),
   );
   const place = after < 0 ? rows.length : after;
-  const there = rows[place];
-  if (there?.key === key && there.from === at && !there.removed) return { rows, place };
+  const existing = rows[place];
+  if (existing?.key === key && existing.from === at && !existing.removed) return { rows, place };
   const sought = newRow('sought', key, 0, t('not stored'));
   return { rows: rows.toSpliced(place, 0, { ...sought, suffix: ` @${at}`, from: at }), place };
 }

@@ -47,10 +47,7 @@ import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useHeadline } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
-/**
- * Returns the key that the example transactions write. This is `ann`, unless the user has written a raw key with that
- * name. In that case it picks an unused name, so that two different keys are not both called `ann`.
- */
+/** The key that the example transactions write: `ann`, or an unused name if the user has written a raw key named `ann`. */
 const nameToWrite = (world: World): string =>
   kindOfKey(world, 'ann') === 'raw' && !world.samples.raw.includes('ann')
     ? freeNames(world).next().value
@@ -69,16 +66,22 @@ function Empty(): ReactNode {
 
 type Measures = ReturnType<typeof measuresOf>;
 
-function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [number, number]) {
+function measuresOf(
+  { width, height, projected }: PictureProps,
+  rows: number,
+  span: [number, number],
+) {
   const size = width >= 820 ? 'wide' : width >= 620 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
-  const margin = { wide: 32, medium: 12, narrow: wall ? 0 : 8 }[size];
+  const margin = { wide: 32, medium: 12, narrow: projected ? 0 : 8 }[size];
   const left = margin + { wide: 200, medium: 156, narrow: 132 }[size];
   const rowWidth = { wide: 208, medium: 160, narrow: Math.min(200, width - left - 100) }[size];
   const head = narrow ? 64 : height >= 700 ? 140 : 108;
   const fitting = Math.floor((height - head - (narrow ? 44 : 72)) / (rows + 1.5));
   const pitch =
-    fitting < 14 ? 36 : Math.max(wall ? 22 : narrow ? 26 : 28, Math.min(narrow ? 44 : 84, fitting));
+    fitting < 14
+      ? 36
+      : Math.max(projected ? 22 : narrow ? 26 : 28, Math.min(narrow ? 44 : 84, fitting));
   const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
   const [from, to] = span;
   // A narrow picture omits the bars that show each version's lifetime, so its time axis spans the whole width.
@@ -90,7 +93,7 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
     right: width - margin,
     pitch: step,
     bar: Math.min(40, rowHeight),
-    type: Math.min(17, rowFontSize({ size, rowHeight })),
+    fontSize: Math.min(17, rowFontSize({ size, rowHeight })),
     x: scaleLinear([from, from + 1], [start + 16, start + 16 + step]),
   };
   return { size, margin, left, rowWidth, head, pitch, rowHeight, axis } as const;
@@ -114,19 +117,19 @@ export function RowsOnDiskView(props: PictureProps) {
     [key, position],
   );
   const span = useMemo(() => axisRangeOf(model, key), [model, key]);
-  const at = measuresOf(props, model.rows.length, span);
+  const dims = measuresOf(props, model.rows.length, span);
   const { rows, place } = reading ? withSought(model.rows, reading) : { ...model, place: -1 };
-  const tops = topsOf(rows, at.pitch);
+  const tops = topsOf(rows, dims.pitch);
   const top = tops[place] ?? 0;
   const scroll = useScrollWindow(
     props.height,
-    reading && [top - at.pitch, top + 2 * at.pitch],
+    reading && [top - dims.pitch, top + 2 * dims.pitch],
     `${position} ${key}`,
   );
-  const height = (tops.at(-1) ?? 0) + at.pitch;
-  const { axis } = at;
+  const height = (tops.at(-1) ?? 0) + dims.pitch;
+  const { axis } = dims;
   const hasAxis = !useIsAhead('mark:bars') && rows.length > 0;
-  const bars = at.size !== 'narrow' && hasAxis;
+  const bars = dims.size !== 'narrow' && hasAxis;
   const { from, to } = axis.range;
   const handle: HandlePlacement<number> | null = reading && {
     held: {
@@ -136,7 +139,7 @@ export function RowsOnDiskView(props: PictureProps) {
       label: (value) => t('Read at {at}', { at: value }),
       move: (requested) => choose({ ...reading, at: Math.max(from, Math.min(to, requested)) }),
     },
-    spot: (value) => ({ x: clampedX(axis, value), y: at.head - 46 }),
+    spot: (value) => ({ x: clampedX(axis, value), y: dims.head - 46 }),
   };
   const changeKey = (event: KeyboardEvent): void => {
     if (key === null || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
@@ -149,11 +152,11 @@ export function RowsOnDiskView(props: PictureProps) {
     if (row !== undefined) choose({ key: row.key, at: position });
   };
   // End the read's timestamp line at the last row, or it would seem to point at the safe point's label.
-  const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
-  const account = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
+  const lineEnd = (tops.at(-1) ?? 0) + dims.rowHeight / 2;
+  const description = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
   useHeadline({
     what: t('Each version of a key is a row on disk.'),
-    then: account ?? t('Only transactions write versions. A raw key has just one value.'),
+    then: description ?? t('Only transactions write versions. A raw key has just one value.'),
   });
   const isRejected = landing?.outcome === 'rejected';
   const collectTo = Math.min(position, newest);
@@ -161,16 +164,16 @@ export function RowsOnDiskView(props: PictureProps) {
   const collect = [`gc to ${collectTo}`];
   if (rows.length === 0 && props.tools) return <Empty />;
   return (
-    <RowsFrame at={at} gap={model.gap}>
-      <div className="keys-head" style={{ height: at.head }}>
-        {at.size !== 'narrow' && (
+    <RowsFrame dims={dims} gap={model.gap}>
+      <div className="keys-head" style={{ height: dims.head }}>
+        {dims.size !== 'narrow' && (
           <>
-            <Heading left={at.left} title={t('Rows on disk')}>
+            <Heading left={dims.left} title={t('Rows on disk')}>
               {t('by key, then newest first')}
             </Heading>
             {bars && (
               <Heading left={axis.left} title={t('Which reads see each row')}>
-                {at.head > 110 && t('by timestamp')}
+                {dims.head > 110 && t('by timestamp')}
               </Heading>
             )}
             <p className="keys-columns" aria-hidden="true">
@@ -184,17 +187,17 @@ export function RowsOnDiskView(props: PictureProps) {
           <Handle
             {...handle}
             name={t('Read at timestamp')}
-            narrow={at.size !== 'wide'}
+            narrow={dims.size !== 'wide'}
             within={props.width}
             pageStep={10}
             aria-description={t('Up and Down pick another key.')}
-            aria-valuetext={account}
+            aria-valuetext={description}
             onKeyDown={changeKey}
           />
         )}
       </div>
       <ScrollingList
-        sight={scroll}
+        scroll={scroll}
         name={t('Versions, by key and newest first')}
         style={{ height }}
       >
@@ -203,11 +206,11 @@ export function RowsOnDiskView(props: PictureProps) {
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
-              scroll.shows(tops[i] ?? 0, (tops[i] ?? 0) + at.pitch) && (
+              scroll.shows(tops[i] ?? 0, (tops[i] ?? 0) + dims.pitch) && (
                 <VersionItem
                   key={row.id}
                   row={row}
-                  at={at}
+                  dims={dims}
                   bars={bars}
                   safePoint={safePoint}
                   top={tops[i] ?? 0}
@@ -223,13 +226,13 @@ export function RowsOnDiskView(props: PictureProps) {
           <div className="keys-line" style={{ top }} aria-hidden="true">
             <ReadLabel
               axis={axis}
-              plate={{ at: position, word: isRejected ? t('rejected') : t('locked') }}
+              label={{ at: position, word: isRejected ? t('rejected') : t('locked') }}
               tone={isRejected ? 'fault' : 'lock'}
             />
           </div>
         )}
         {landing !== null && (
-          <SeekMarks rows={rows} tops={tops} place={place} landing={landing} at={at} />
+          <SeekMarks rows={rows} tops={tops} place={place} landing={landing} dims={dims} />
         )}
       </ScrollingList>
       <div className="keys-foot">
@@ -266,10 +269,7 @@ function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
   return rows.map(({ key }, i) => (top += i > 0 && rows[i - 1]?.key !== key ? pitch * 1.3 : pitch));
 }
 
-/**
- * Returns the read to show after a row is clicked. For another key's row, it switches to that key. For the current key's,
- * it moves to a timestamp at which that row is visible.
- */
+/** Clicking another key's row switches the read to that key. Otherwise the read moves to a timestamp that sees the row. */
 const readingOf = ({ key, from }: VersionRow, now: VersionRead): VersionRead =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };
 
@@ -279,7 +279,7 @@ const SHORT_NOTE = 80;
 interface ItemProps {
   readonly row: VersionRow;
   readonly top: number;
-  readonly at: Measures;
+  readonly dims: Measures;
   readonly bars: boolean;
   readonly startsKey: boolean;
   readonly safePoint: number | null;
@@ -290,34 +290,25 @@ interface ItemProps {
   readonly onPick: (() => void) | undefined;
 }
 
-function VersionItem({
-  row,
-  top,
-  at,
-  bars,
-  startsKey,
-  safePoint,
-  readAt,
-  lineAt,
-  onPick,
-}: ItemProps): ReactNode {
-  const { axis } = at;
+function VersionItem(props: ItemProps): ReactNode {
+  const { row, top, dims, bars, startsKey, safePoint, readAt, lineAt, onPick } = props;
+  const { axis } = dims;
   const mark = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
   const state = versionState(row, readAt !== null);
   const stays = stayWords(row, safePoint);
   const bar = bars && hasBar(row);
-  const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
+  const label = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
   const end = barEnd(axis, row.to);
   // Keep the note clear of the value's label, the safe point's line and the read line.
   const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
   const line = lineAt === null ? -Infinity : axis.x(lineAt);
   const noteFrom = line < free + SHORT_NOTE ? Math.max(free, line + 12) : free;
-  const noteEnd = line > noteFrom ? line : axis.right + at.margin;
-  const noteRoom = bar ? noteEnd - noteFrom : 0;
+  const noteEnd = line > noteFrom ? line : axis.right + dims.margin;
+  const noteWidth = bar ? noteEnd - noteFrom : 0;
   return (
     <li className="keys-line" style={{ top }} onClick={onPick}>
       {startsKey && (
-        <i className="keys-divider" style={{ top: (at.rowHeight - at.pitch * 1.3) / 2 }} />
+        <i className="keys-divider" style={{ top: (dims.rowHeight - dims.pitch * 1.3) / 2 }} />
       )}
       <KeyTile
         isRow
@@ -336,14 +327,14 @@ function VersionItem({
             className="keys-leader-line"
             style={{ left: axis.left - 18, width: Math.max(0, axis.x(row.from) - axis.left + 14) }}
           />
-          <VersionBar axis={axis} span={row} state={state} value={plate ? '' : row.value} />
-          {plate !== null && <ReadLabel axis={axis} plate={plate} tone="commit" />}
+          <VersionBar axis={axis} span={row} state={state} value={label ? '' : row.value} />
+          {label !== null && <ReadLabel axis={axis} label={label} tone="commit" />}
         </div>
       )}
       {(stays !== null || row.removed) && (
         <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, axis.right - 64) } : {}}>
           {row.removed ? t('removed') : <strong>{t('Must stay')}</strong>}{' '}
-          <small className={noteRoom < 160 || at.rowHeight < 32 ? 'unseen' : undefined}>
+          <small className={noteWidth < 160 || dims.rowHeight < 32 ? 'unseen' : undefined}>
             {stays}
           </small>
         </p>
@@ -358,23 +349,23 @@ interface MarksProps {
   /** The index of the row that Seek looks for. */
   readonly place: number;
   readonly landing: SeekResult;
-  readonly at: Measures;
+  readonly dims: Measures;
 }
 
 /** Draws the marks left of the rows: the Seek, where it lands, and brackets around skipped and removed rows. */
-function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
+function SeekMarks({ rows, tops, place, landing, dims }: MarksProps) {
   const sought = rows[place];
   if (sought === undefined) return null;
   const topOf = (i = 0): number => tops[i] ?? 0;
   const landed = rows.findIndex(({ id }) => id === landing.row);
-  const placesOf = (is: (row: VersionRow, i: number) => boolean) =>
-    rows.flatMap((row, i) => (row.key === sought.key && is(row, i) ? [i] : []));
+  const placesOf = (test: (row: VersionRow, i: number) => boolean) =>
+    rows.flatMap((row, i) => (row.key === sought.key && test(row, i) ? [i] : []));
   const isRejected = landing.outcome === 'rejected';
   const skipped = placesOf(
     (row, i) => !isRejected && i < place && row.kind !== 'lock' && !row.removed,
   );
   const removed = placesOf(
-    (row, i) => !isRejected && at.size !== 'narrow' && row.removed && i > place + 1,
+    (row, i) => !isRejected && dims.size !== 'narrow' && row.removed && i > place + 1,
   );
   const bracket = (places: readonly number[], words: string) =>
     places.length > 0 && (
@@ -382,7 +373,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
         className="keys-bracket"
         style={{
           top: topOf(places[0]),
-          height: topOf(places.at(-1)) - topOf(places[0]) + at.rowHeight,
+          height: topOf(places.at(-1)) - topOf(places[0]) + dims.rowHeight,
         }}
       >
         {words}
@@ -393,17 +384,17 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
     <div aria-hidden="true">
       {bracket(
         skipped,
-        at.pitch * skipped.length < 56 ? t('Too new') : t('Too new,\nso Seek skips'),
+        dims.pitch * skipped.length < 56 ? t('Too new') : t('Too new,\nso Seek skips'),
       )}
       {bracket(
         removed,
-        at.pitch * removed.length < 56 ? t('Removed') : t('Removed: no read\ncan see them now'),
+        dims.pitch * removed.length < 56 ? t('Removed') : t('Removed: no read\ncan see them now'),
       )}
-      <SeekArrows at={at} sought={isRejected ? null : topOf(place)} steps={steps} />
+      <SeekArrows dims={dims} sought={isRejected ? null : topOf(place)} steps={steps} />
       <div className="keys-seek" style={{ top: tops[place] }}>
         <p
           className="picture-pill"
-          data-narrow={at.size !== 'wide' || undefined}
+          data-narrow={dims.size !== 'wide' || undefined}
           data-names="mark:seek"
           data-outcome={landing.outcome}
         >
@@ -415,7 +406,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
         className="keys-step keys-landing"
         data-tone={isRejected ? 'fault' : 'ink'}
         data-outcome={landing.outcome}
-        style={{ top: topOf(place) + at.rowHeight / 2 + Math.max(22, at.pitch - 18) }}
+        style={{ top: topOf(place) + dims.rowHeight / 2 + Math.max(22, dims.pitch - 18) }}
       >
         <strong>{landing.label.replace(' @', '\u00a0@')}</strong>
       </p>

@@ -20,27 +20,26 @@ export function rowFontSize({ size, rowHeight }: Pick<RowMeasures, 'size' | 'row
 }
 
 interface FrameProps {
-  /** The picture's measurements. */
-  readonly at: RowMeasures;
+  readonly dims: RowMeasures;
   /** A note that explains why rows may be missing. */
   readonly gap: string | null;
   readonly children: ReactNode;
 }
 
-export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
+export function RowsFrame({ dims, gap, children }: FrameProps): ReactNode {
   const style = {
-    paddingTop: at.top,
-    '--left': `${at.left}px`,
-    '--row-width': `${at.rowWidth}px`,
-    '--row-height': `${at.rowHeight}px`,
-    '--row-type': `${rowFontSize(at)}px`,
-    '--margin': `${at.margin}px`,
+    paddingTop: dims.top,
+    '--left': `${dims.left}px`,
+    '--row-width': `${dims.rowWidth}px`,
+    '--row-height': `${dims.rowHeight}px`,
+    '--row-type': `${rowFontSize(dims)}px`,
+    '--margin': `${dims.margin}px`,
   } as CSSProperties;
   return (
     <div
       className="keys-map"
-      data-size={at.size}
-      data-low={at.rowHeight < 34 || undefined}
+      data-size={dims.size}
+      data-low={dims.rowHeight < 34 || undefined}
       style={style}
     >
       {children}
@@ -58,21 +57,21 @@ export function useSeek<T>(
   client: (T & { readonly op: number }) | null,
   first: T | null,
 ): [T | null, (seek: T) => void] {
-  const [own, choose] = useChoice<T>(`${step} ${client?.op}`);
+  const [chosen, choose] = useChoice<T>(`${step} ${client?.op}`);
   const isHidden = question === 'open' || (question === 'ahead' && client === null);
-  return [isHidden ? null : (own ?? client ?? first), choose];
+  return [isHidden ? null : (chosen ?? client ?? first), choose];
 }
 
 interface ArrowsProps {
-  readonly at: RowMeasures;
+  readonly dims: RowMeasures;
   /** The top of the Seek target's row, or null if the Seek was rejected. */
   readonly sought: number | null;
   /** The iterator's steps, each drawn as an arc between two rows. `isAhead` marks the one that has not happened yet. */
   readonly steps: readonly { from: number; to: number; isAhead?: boolean }[];
 }
 
-export function SeekArrows({ at, sought, steps }: ArrowsProps): ReactNode {
-  const out = at.size === 'narrow' ? -26 : -44;
+export function SeekArrows({ dims, sought, steps }: ArrowsProps): ReactNode {
+  const out = dims.size === 'narrow' ? -26 : -44;
   const arrow = (line: string, y: number, tone: string): ReactNode => (
     <g key={line} className="keys-arrow" data-tone={tone}>
       <path d={line} />
@@ -81,7 +80,7 @@ export function SeekArrows({ at, sought, steps }: ArrowsProps): ReactNode {
   );
   return (
     <svg className="keys-arrows" aria-hidden="true">
-      {sought !== null && arrow(`M${60 + at.margin - at.left} ${sought}H-8`, sought, 'ink')}
+      {sought !== null && arrow(`M${60 + dims.margin - dims.left} ${sought}H-8`, sought, 'ink')}
       {steps.map(({ from, to, isAhead }) =>
         arrow(
           `M0 ${from + 6}C${out} ${from + 6} ${out} ${to - 3} -8 ${to - 3}`,

@@ -9,9 +9,9 @@ export interface TimeAxis {
   readonly right: number;
   /** The distance from one timestamp to the next. */
   readonly pitch: number;
-  /** A bar's height and font size. */
+  /** A bar's height. */
   readonly bar: number;
-  readonly type: number;
+  readonly fontSize: number;
   readonly x: ScaleLinear<number, number>;
 }
 
@@ -25,10 +25,10 @@ export const barEnd = (axis: TimeAxis, to: number | null): number =>
 
 /** Returns the timestamps to label: all of them, or every second, every fifth, and so on. */
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
-  const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
-  const closest = tickStep(0, Math.max(1, room / pitch), 1);
+  const labelWidth = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
+  const closest = tickStep(0, Math.max(1, labelWidth / pitch), 1);
   // Use the next larger step if D3 rounded down, or the labels would touch.
-  const by = closest * pitch < room ? tickStep(0, 2 * closest, 1) : closest;
-  const first = Math.max(by, Math.ceil(range.from / by) * by);
-  return steps(first, Math.floor(range.to) + 1, by);
+  const step = closest * pitch < labelWidth ? tickStep(0, 2 * closest, 1) : closest;
+  const first = Math.max(step, Math.ceil(range.from / step) * step);
+  return steps(first, Math.floor(range.to) + 1, step);
 }

@@ -11,7 +11,7 @@ import { postpone } from '../../clock/timers.ts';
 export type TrialOutcome = Awaited<ReturnType<typeof runTrial>>;
 
 /** The debounce delay for typing and incoming writes, so that only the final state is run. */
-const SETTLE_MS = 120;
+const DEBOUNCE_MS = 120;
 
 /** The results of the most recently finished trials, in order. */
 export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutcome[] {
@@ -34,7 +34,7 @@ export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutc
       if (isCurrent) setEnded(results);
     };
     const cancel = postpone(
-      SETTLE_MS,
+      DEBOUNCE_MS,
       () => void run().catch((error: unknown) => isCurrent && reportFailure(error)),
     );
     return () => {

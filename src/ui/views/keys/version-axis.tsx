@@ -1,5 +1,4 @@
-// Draws the timestamp axis of the “Rows on disk” view: the ruler, the read line, the safe point, and a bar for each
-// version.
+// Draws the “Rows on disk” view's timestamp axis: the ruler, the read line, the safe point, and a bar per version.
 
 import type { MouseEvent, ReactNode } from 'react';
 import { textWidth } from '../../../language/text-width.ts';
@@ -19,7 +18,7 @@ interface RulerProps {
 
 export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
   const { left, right, x } = axis;
-  const placeOf = ({ clientX, currentTarget }: MouseEvent): number => {
+  const xOf = ({ clientX, currentTarget }: MouseEvent): number => {
     const box = currentTarget.getBoundingClientRect();
     return left + ((clientX - box.left) / box.width) * (right - left);
   };
@@ -29,7 +28,7 @@ export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
       data-names="mark:bars"
       aria-hidden="true"
       style={{ left, width: right - left }}
-      onClick={(event) => onRead?.(Math.round(x.invert(placeOf(event))))}
+      onClick={(event) => onRead?.(Math.round(x.invert(xOf(event))))}
     >
       {numbersOf(axis)
         .filter((n) => x(n) >= left && x(n) <= right - 4)
@@ -89,28 +88,29 @@ interface ReadLabelData {
 }
 
 /** Measures a value's text. `KeyTile` draws values 15% larger than the base font. */
-const valueWidth = ({ type }: TimeAxis, word: string): number => textWidth(word, type * 1.15, true);
+const valueWidth = ({ fontSize }: TimeAxis, word: string): number =>
+  textWidth(word, fontSize * 1.15, true);
 
 const readLabelWidth = (axis: TimeAxis, { word }: ReadLabelData): number =>
   Math.min(112, Math.max(42, valueWidth(axis, word) + 16));
 
 interface ReadLabelProps {
   readonly axis: TimeAxis;
-  readonly plate: ReadLabelData;
+  readonly label: ReadLabelData;
   readonly tone: 'commit' | 'lock' | 'fault';
 }
 
-export function ReadLabel({ axis, plate, tone }: ReadLabelProps): ReactNode {
-  if (!isVisible(axis, plate.at)) return null;
+export function ReadLabel({ axis, label, tone }: ReadLabelProps): ReactNode {
+  if (!isVisible(axis, label.at)) return null;
   const style = {
-    left: axis.x(plate.at),
-    width: readLabelWidth(axis, plate),
+    left: axis.x(label.at),
+    width: readLabelWidth(axis, label),
     height: axis.bar,
-    fontSize: axis.type * 1.15,
+    fontSize: axis.fontSize * 1.15,
   };
   return (
     <b className="keys-plate ellipsis" data-tone={tone} style={style}>
-      {plate.word}
+      {label.word}
     </b>
   );
 }
@@ -135,14 +135,14 @@ export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
   const needed = valueWidth(axis, value) + 16;
   const fits = width >= Math.min(needed, 72);
   // Untranslated: this is CSS.
-  const paddingInline = fits ? `7px ${Math.max(0, width - needed - axis.type) + 5}px` : 0;
+  const paddingInline = fits ? `7px ${Math.max(0, width - needed - axis.fontSize) + 5}px` : 0;
   return (
     <KeyTile
       isRow
       className="keys-bar"
       state={state}
       value={fits ? value : undefined}
-      style={{ left, width, height: axis.bar, fontSize: axis.type, paddingInline }}
+      style={{ left, width, height: axis.bar, fontSize: axis.fontSize, paddingInline }}
     />
   );
 }

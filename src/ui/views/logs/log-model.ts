@@ -1,5 +1,4 @@
-// Builds the model for the Logs panel: the state of each replica's log entries, and what the leader knows about each
-// replica.
+// Builds the Logs panel's model: the state of each replica's log entries, and what the leader knows about each replica.
 
 import { t } from '../../../language/translate.ts';
 import { entryDisplay } from '../../../projections/pictures/cluster/entry-label.ts';

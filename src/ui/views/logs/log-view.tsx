@@ -46,7 +46,7 @@ export function LogView({ size, without }: Props): ReactNode {
     (world, _now, region) => logRows(world, region, from, count),
     [from, count],
   ).filter(({ store }) => shown.includes(store));
-  const chosen = useViewer(({ selection }) =>
+  const selected = useViewer(({ selection }) =>
     selection?.type === 'entry' ? selection.index : null,
   );
   const choose = (index: number): void => {
@@ -54,8 +54,8 @@ export function LogView({ size, without }: Props): ReactNode {
     if (index === first) return;
     select({ type: 'entry', index });
   };
-  const keyed = (event: KeyboardEvent): void => {
-    const index = indexAfter(event.key, chosen, first + 1, last);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const index = indexAfter(event.key, selected, first + 1, last);
     if (index === null) return;
     event.preventDefault();
     event.stopPropagation();
@@ -71,7 +71,7 @@ export function LogView({ size, without }: Props): ReactNode {
       tabIndex={0}
       aria-label={t('Logs of all replicas')}
       data-flat={isFlat || undefined}
-      onKeyDown={keyed}
+      onKeyDown={onKeyDown}
       {...scroll}
     >
       <div style={{ width: `calc(100% + ${(newest - first) * cell}px)` }}>
@@ -100,7 +100,7 @@ export function LogView({ size, without }: Props): ReactNode {
                   tabIndex={-1}
                   data-index={index}
                   data-setup={isSetup}
-                  isSelected={index === chosen}
+                  isSelected={index === selected}
                   onClick={() => choose(index)}
                 />
               ))}

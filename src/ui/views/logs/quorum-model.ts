@@ -31,7 +31,7 @@ export function quorumModel(world: World, region: RegionId, entry: number) {
   };
 }
 
-const shareWords = (needed: number, voters: number, index: number): string =>
+const majorityWords = (needed: number, voters: number, index: number): string =>
   index === 0
     ? t('The leader has not heard from a majority ({needed} of {voters}) yet.', { needed, voters })
     : t('A majority ({needed} of {voters}) has entry {index, number}.', { needed, voters, index });
@@ -44,10 +44,7 @@ const bothWords = (leader: Replica, index: number): string =>
         commitWords(leader, index),
       ]);
 
-/**
- * Explains whether the newest entry held by a majority is committed. A leader commits by counting replicas only for
- * entries from its own term.
- */
+/** Says whether a majority's newest entry is committed. A leader commits by counting replicas only in its own term. */
 function commitWords({ log, commit, term }: Replica, index: number): string | null {
   if (index < commit) return null;
   if (index === commit) return t('The log is committed up to there.');
@@ -81,12 +78,12 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
     })
     .toSorted((a, b) => b.index - a.index);
   const decided = sorted[needed - 1]?.index ?? 0;
-  const share = shareWords(needed, sorted.length, decided);
+  const summary = majorityWords(needed, sorted.length, decided);
   return {
     side,
     /** Sorted by index, highest first. */
     boxes: sorted.map((box, i) => ({ ...box, decides: i === needed - 1 })),
-    rule: side === 'only' ? paragraph([share, commitWords(leader, decided)]) : share,
+    rule: side === 'only' ? paragraph([summary, commitWords(leader, decided)]) : summary,
     decided,
   };
 }

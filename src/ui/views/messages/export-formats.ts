@@ -12,15 +12,15 @@ interface ExportFormat {
 }
 
 export function exportFormats(live: Live): ExportFormat[] {
-  const as = (format: 'svg' | 'mermaid' | 'perfetto') => () =>
+  const saveAs = (format: 'svg' | 'mermaid' | 'perfetto') => () =>
     void import('./export-view.ts')
       .then(({ SAVE }) => SAVE[format](live))
       .catch((error: unknown) =>
         showStatus('export', t('The export failed: {reason}', { reason: String(error) }), true),
       );
   return [
-    { icon: 'stage', label: t('This view as SVG'), save: as('svg') },
-    { icon: 'zigzag', label: t('Messages as a Mermaid diagram'), save: as('mermaid') },
-    { icon: 'list', label: t('Journal as a Perfetto trace'), save: as('perfetto') },
+    { icon: 'stage', label: t('This view as SVG'), save: saveAs('svg') },
+    { icon: 'zigzag', label: t('Messages as a Mermaid diagram'), save: saveAs('mermaid') },
+    { icon: 'list', label: t('Journal as a Perfetto trace'), save: saveAs('perfetto') },
   ];
 }

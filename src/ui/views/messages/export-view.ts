@@ -1,5 +1,4 @@
-// Exports the page for other programs: the main picture as SVG, the Messages diagram for Mermaid, and the journal for
-// Perfetto.
+// Exports the main picture as SVG, the Messages diagram for Mermaid, and the journal for Perfetto.
 
 import { t } from '../../../language/translate.ts';
 import { mermaidOf } from '../../../projections/pictures/spacetime/mermaid.ts';

@@ -120,11 +120,11 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
       className="input"
       inputMode="decimal"
       aria-label={label}
-      onKeyDown={(event) => event.key === 'Enter' && take(end, event.currentTarget.value)}
-      onBlur={(event) => take(end, event.target.value)}
+      onKeyDown={(event) => event.key === 'Enter' && applyText(end, event.currentTarget.value)}
+      onBlur={(event) => applyText(end, event.target.value)}
     />
   );
-  const take = (end: keyof Interval, text: string): void => {
+  const applyText = (end: keyof Interval, text: string): void => {
     if (text === clock(span[end])) return;
     if (!/^\s*\d*\.?\d+\s*$/.test(text))
       return showStatus('range', t('Type a time in seconds, such as 3.25.'), true);

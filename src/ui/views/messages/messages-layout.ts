@@ -86,24 +86,18 @@ export interface ItemLabel extends Box {
 }
 
 const LABEL_HEIGHT = 16;
-/**
- * A fold (a collapsed interval) at least `WORDY_FOLD` wide gets a label, which extends `FOLD_WORDS_REACH` above and below
- * its center.
- */
+/** A fold (collapsed interval) at least this wide gets a label. */
 export const WORDY_FOLD = 16;
-const FOLD_WORDS_REACH = 88;
+/** How far a fold's label extends above and below its center. */
+const FOLD_LABEL_REACH = 88;
 const LONGEST_LABEL = 28;
 
 /** Returns an item's short label. Votes get a single word, because the term is shown elsewhere. */
 function shortLabel(item: DiagramItem): string {
-  if (item.type === 'message' && item.kind.includes('vote'))
-    return item.kind.endsWith('answer')
-      ? item.sign === '+'
-        ? t('yes')
-        : t('no')
-      : item.kind === 'vote'
-        ? t('vote?')
-        : t('pre-vote?');
+  if (item.type === 'message' && item.kind.includes('vote')) {
+    if (item.kind.endsWith('answer')) return item.sign === '+' ? t('yes') : t('no');
+    return item.kind === 'vote' ? t('vote?') : t('pre-vote?');
+  }
   if (item.type === 'message' && item.checksRead) return t('still leader?');
   return clippedToLetters(item.label, LONGEST_LABEL);
 }
@@ -140,10 +134,7 @@ function needsLabel(item: DiagramItem, labels: readonly ItemLabel[]): boolean {
   );
 }
 
-/**
- * Places the labels so that they do not cover a lane or each other. The selected item is labeled first, and items without
- * room get no label.
- */
+/** Places the labels clear of the lanes and of each other, the selected item's first. Labels that do not fit are dropped. */
 export function labelsOf(
   layout: MessagesLayout,
   figures: readonly PlacedItem[],
@@ -153,14 +144,14 @@ export function labelsOf(
   const { left, right, top, height, laneY, axis } = layout;
   const area = { x: left, y: 0, width: right + 16 - left, height };
   const lanes = [...laneY.values()].map((y) => ({ ...area, y: y - 5, height: 10 }));
-  const y = (top + height) / 2 - FOLD_WORDS_REACH;
+  const y = (top + height) / 2 - FOLD_LABEL_REACH;
   const folds = axis
     .filter((part) => part.folded && part.right - part.left >= WORDY_FOLD)
     .map((part) => ({
       x: part.left + 6,
       y,
       width: part.right - part.left - 12,
-      height: 2 * FOLD_WORDS_REACH,
+      height: 2 * FOLD_LABEL_REACH,
     }));
   const placer = new Placer(area, [...lanes, ...folds]);
   const labels: ItemLabel[] = [];
@@ -177,22 +168,22 @@ export function labelsOf(
 }
 
 /** The hit radius, which allows for the imprecision of a touch. */
-const REACH = 22;
+const HIT_RADIUS = 22;
 
 /** The nearest item. Marks take priority over the lines that start at them. */
 export function itemAt({ figures }: MessagesLayout, x: number, y: number): PlacedItem | null {
   let best: PlacedItem | null = null;
-  let nearest = REACH;
+  let nearest = HIT_RADIUS;
   for (const figure of figures) {
     const dx = figure.x2 - figure.x1;
     const dy = figure.y2 - figure.y1;
     const along = ((x - figure.x1) * dx + (y - figure.y1) * dy) / (dx * dx + dy * dy || 1);
     const share = Math.min(1, Math.max(0, along));
     const distance = Math.hypot(figure.x1 + dx * share - x, figure.y1 + dy * share - y);
-    const weighed = dx === 0 && dy === 0 ? distance - 6 : distance;
-    if (weighed < nearest) {
+    const score = dx === 0 && dy === 0 ? distance - 6 : distance;
+    if (score < nearest) {
       best = figure;
-      nearest = weighed;
+      nearest = score;
     }
   }
   return best;

@@ -27,14 +27,14 @@ export interface MessagesOptions {
   /** Whether the range was set only to freeze the view while something is selected. If so, it is cleared with the selection. */
   readonly isHeld: boolean;
   /** The number of items that fit side by side. */
-  readonly room: number;
+  readonly capacity: number;
 }
 
 export const ALL: DiagramFocus = { type: 'all' };
 
 const DEFAULTS = { focus: ALL, range: null, isHeld: false } as const;
 
-const useStore = create<MessagesOptions>(() => ({ ...DEFAULTS, history: 0, room: 36 }));
+const useStore = create<MessagesOptions>(() => ({ ...DEFAULTS, history: 0, capacity: 36 }));
 
 /** Unfreezes the view once nothing is selected. The subject of an open “Why?” panel counts as selected. */
 function release(): void {
@@ -73,9 +73,9 @@ export function setRange(live: Live, requested: Interval): void {
 export const selectedRecord = (selection: Selection | null): number | null =>
   selection?.via?.n ?? null;
 
-let built: { history: number; focus: DiagramFocus; heartbeats: boolean; diagram: Diagram } | null =
+let cached: { history: number; focus: DiagramFocus; heartbeats: boolean; diagram: Diagram } | null =
   null;
-onLanguageChange(() => (built = null));
+onLanguageChange(() => (cached = null));
 
 export interface VisibleMessages extends Excerpt {
   readonly diagram: Diagram;
@@ -84,27 +84,28 @@ export interface VisibleMessages extends Excerpt {
 
 /** What the view shows now, or would show if it were open. */
 export function visibleMessages(live: Live): VisibleMessages {
-  const { history, focus, range: requested, room } = optionsIn(live, useStore.getState());
+  const { history, focus, range: requested, capacity } = optionsIn(live, useStore.getState());
   const { heartbeats } = useMessagesView.getState();
   const records = live.session.kept();
   const first = records[0];
   if (
-    built?.history !== history ||
-    built.focus !== focus ||
-    built.heartbeats !== heartbeats ||
-    built.diagram.next < (first?.n ?? 0)
+    cached?.history !== history ||
+    cached.focus !== focus ||
+    cached.heartbeats !== heartbeats ||
+    cached.diagram.next < (first?.n ?? 0)
   ) {
     const diagram = new Diagram(filterFor(focus, records), heartbeats);
-    built = { history, focus, heartbeats, diagram };
+    cached = { history, focus, heartbeats, diagram };
   }
-  const diagram = built.diagram.take(records, live.source.live);
+  const diagram = cached.diagram.take(records, live.source.live);
   diagram.forgetBefore(first?.at ?? 0);
   const now = Math.round(live.source.shownAt());
-  const own = focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;
+  const focusSpan =
+    focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;
   const range =
     requested ??
-    (own === null
-      ? rangeUpTo(diagram, now, room)
-      : { from: Math.min(own.from, now), to: Math.min(own.to, now) });
+    (focusSpan === null
+      ? rangeUpTo(diagram, now, capacity)
+      : { from: Math.min(focusSpan.from, now), to: Math.min(focusSpan.to, now) });
   return { ...excerptOf(diagram, range, DRAWN_MAX), diagram, range };
 }

@@ -1,5 +1,4 @@
-// The side panel for the event selected in the Messages view. It has a “Why?” button, and buttons that filter the diagram
-// to the event's operation or Region.
+// The side panel for the event selected in the Messages view, with “Why?” and filters for its operation or Region.
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,4 @@
-// The shapes of the Messages view's space-time diagram: the axis with its folds (collapsed intervals), the lanes, the
-// messages and the marks.
+// The shapes of the Messages view's space-time diagram: its axis, folds (collapsed intervals), lanes, messages and marks.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -26,8 +25,9 @@ export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Dia
       {axis.map((segment) => {
         const { from, to, left, right, folded } = segment;
         if (!folded) return null;
-        const beats = diagram.heartbeatsIn(segment);
-        const isShort = beats === 0 || height < 260;
+        const count = diagram.heartbeatsIn(segment);
+        const isShort = count === 0 || height < 260;
+        const time = duration(to - from);
         return (
           <g key={from} className="st-fold">
             <rect x={left} y={top} width={right - left} height={height - top} />
@@ -39,13 +39,10 @@ export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Dia
                 transform={`translate(${(left + right) / 2 + 4} ${(top + height) / 2}) rotate(-90)`}
               >
                 {isShort
-                  ? t('{time} folded', { time: duration(to - from) })
+                  ? t('{time} folded', { time })
                   : t(
                       '{time} folded: {count, plural, one {# routine message} other {# routine messages}}',
-                      {
-                        time: duration(to - from),
-                        count: beats,
-                      },
+                      { time, count },
                     )}
               </text>
             )}

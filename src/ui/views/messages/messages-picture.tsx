@@ -1,5 +1,4 @@
-// Draws the Messages view's space-time diagram. A click selects an item, a drag selects a time range, and the arrow keys
-// move between items.
+// Draws the Messages view's space-time diagram. Click to select an item, drag to select a time range, or use the arrow keys.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -45,11 +44,8 @@ export function MessagesPicture(props: PictureProps) {
     document.querySelector(`#${selectedId}`)?.scrollIntoView({ block: 'nearest' });
   }, [selectedId]);
 
-  const pointOf = ({
-    currentTarget,
-    clientX,
-    clientY,
-  }: Omit<DragPointer, 'hasMoved'>): [number, number] => {
+  const pointOf = (pointer: Omit<DragPointer, 'hasMoved'>): [number, number] => {
+    const { currentTarget, clientX, clientY } = pointer;
     const box = currentTarget.getBoundingClientRect();
     const scale = width / box.width;
     return [(clientX - box.left) * scale, (clientY - box.top) * scale];

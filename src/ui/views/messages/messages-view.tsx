@@ -1,5 +1,4 @@
-// The Messages view, which shows a lane for each node, messages as slanted lines, and the causal past of the selected
-// event.
+// The Messages view: a lane for each node, messages as slanted lines, and the causal past of the selected event.
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -53,29 +52,27 @@ const legend = () =>
     ['fault', t('lost or failed')],
   ] as const;
 
-export function MessagesView({
-  width,
-  height,
-  scale,
-}: {
-  width: number;
-  height: number;
-  scale: number;
-}) {
+interface Props {
+  readonly width: number;
+  readonly height: number;
+  readonly scale: number;
+}
+
+export function MessagesView({ width, height, scale }: Props) {
   const live = useLive();
   const { source } = live;
   useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);
   const { focus, range } = useMessagesOptions();
   const heartbeats = useMessagesView((state) => state.heartbeats);
-  const room = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
-  useEffect(() => setMessagesOptions(live, { room }), [live, room]);
+  const capacity = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
+  useEffect(() => setMessagesOptions(live, { capacity }), [live, capacity]);
   const n = useViewer(({ selection }) => selectedRecord(selection));
-  useEffect(() => reveal(live, n, room), [live, n, room]);
+  useEffect(() => reveal(live, n, capacity), [live, n, capacity]);
 
   const shown = visibleMessages(live);
   const { span } = shown;
   const selected = useViewer(({ selection }) => selection?.via?.text);
-  useHeadline(wordsAbout(selected, instantOf(live, n)));
+  useHeadline(headlineOf(selected, instantOf(live, n)));
   const isNarrow = width < 560;
   const zoom = (factor: number): void => {
     const middle = instantOf(live, n) ?? (span.from + span.to) / 2;
@@ -119,7 +116,7 @@ export function MessagesView({
   );
 }
 
-function wordsAbout(selected: string | undefined, at: number | null): ViewWords {
+function headlineOf(selected: string | undefined, at: number | null): ViewWords {
   if (selected === undefined || at === null)
     return {
       what: t('Each slanted line is a message.'),
@@ -131,9 +128,7 @@ function wordsAbout(selected: string | undefined, at: number | null): ViewWords 
     what: asSentence(selected),
     then: t(
       'That was at {time}\u00a0s. What had to happen first is solid, and the rest is faint.',
-      {
-        time: clock(at),
-      },
+      { time: clock(at) },
     ),
   };
 }
@@ -156,12 +151,12 @@ function instantOf({ session }: Live, n: number | null): number | null {
 }
 
 /** Scrolls the picture to a record that was selected elsewhere, such as in the event list. */
-function reveal(live: Live, n: number | null, room: number): void {
+function reveal(live: Live, n: number | null, capacity: number): void {
   const at = instantOf(live, n);
   if (at === null) return;
   const { span, diagram } = visibleMessages(live);
   if (at < span.from || at > span.to)
-    setMessagesOptions(live, { range: rangeUpTo(diagram, at, room), isHeld: true });
+    setMessagesOptions(live, { range: rangeUpTo(diagram, at, capacity), isHeld: true });
 }
 
 function emptyWords(
@@ -194,10 +189,10 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const { session, source } = live;
   const { focus, range } = useMessagesOptions();
   const [ref, size] = useSize<HTMLDivElement>();
-  const asked = useWhy(({ open }) =>
+  const whySubject = useWhy(({ open }) =>
     open === null || open.about.type === 'traffic' ? null : open.about,
   );
-  const selection = useViewer((viewer) => viewer.selection) ?? asked;
+  const selection = useViewer((viewer) => viewer.selection) ?? whySubject;
   const n = selectedRecord(selection);
   const past = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);
   const reasons = useMemo(
@@ -225,11 +220,8 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const choose = (figure: PlacedItem | null): void => {
     if (figure === null) return select(null);
     if (range === null) setMessagesOptions(live, { range: shown.range, isHeld: true });
-    select({
-      type: 'event',
-      key: `${figure.n}`,
-      via: { n: figure.n, text: itemWords(figure.item) },
-    });
+    const via = { n: figure.n, text: itemWords(figure.item) };
+    select({ type: 'event', key: `${figure.n}`, via });
   };
   const now = source.shownAt();
   return (

@@ -1,5 +1,4 @@
-// Draws a grid with a square for each possible crash during a commit. The row shows which node crashes, and the column
-// shows when.
+// Draws a grid with a square for each possible crash during a commit: a row per node, and a column per moment.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -26,12 +26,12 @@ interface Props extends StepRowProps {
 
 const DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
 
-export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): ReactNode {
+export function MovableRow({ id, shown, drag, onWhy, onEdit, ...rowProps }: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const index = stepIds(shown).indexOf(id);
   const step = shown.steps[index];
   if (step === undefined) return null;
-  const { op } = look.row;
+  const { op } = rowProps.row;
   const move = (direction: -1 | 1): void => {
     const moved = movedOnePlace(shown, id, direction);
     if (moved !== null) showSchedule(moved);
@@ -58,7 +58,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
         <button
           type="button"
           className="step-grip"
-          aria-label={rowText(look.row)}
+          aria-label={rowText(rowProps.row)}
           title={t('The up and down arrows move this step.')}
           onKeyDown={onKeyDown}
           // Keep the menu from opening on pointer down, because the press may turn into a drag.
@@ -109,7 +109,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
   );
   return (
     <StepRow
-      {...look}
+      {...rowProps}
       lead={menu}
       data-step={printStep(step)}
       data-dragged={drag.dragged === id || undefined}

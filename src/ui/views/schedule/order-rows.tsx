@@ -49,8 +49,8 @@ export function OrderRows({ isWide, ...props }: Props): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const phone = useScreenKind().phone && !isWide;
   const { list, error, offered } = props.orders;
-  const room = (size?.width ?? Infinity) - (phone ? 0 : BESIDE_SQUARES);
-  const isBar = list.orders.length * SQUARE_MIN > room;
+  const available = (size?.width ?? Infinity) - (phone ? 0 : BESIDE_SQUARES);
+  const isBar = list.orders.length * SQUARE_MIN > available;
   return (
     <div
       ref={ref}
@@ -67,31 +67,26 @@ export function OrderRows({ isWide, ...props }: Props): ReactNode {
   );
 }
 
-function OrderRow({
-  plan,
-  orders,
-  onOpen,
-  mode,
-  isBar,
-  isStopped,
-}: Props & {
+interface RowProps extends Props {
   readonly mode: Mode;
   readonly isBar: boolean;
   readonly isStopped: boolean;
-}): ReactNode {
+}
+
+function OrderRow({ plan, orders, onOpen, mode, isBar, isStopped }: RowProps): ReactNode {
   const { list, rows, modes, ask } = orders;
   const row = rows[mode] ?? [];
   const counts = countOutcomes(row);
   const done = OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0);
   const isChosen = mode === plan.mode;
   const current = list.orders.indexOf(interleavingOf(plan.schedule));
-  const textOf = (place: number): string =>
-    printSchedule(inOrder(plan.schedule, list.orders[place] ?? ''));
-  const open = (place: number): void => onOpen(mode, list.orders[place] ?? '');
+  const textOf = (index: number): string =>
+    printSchedule(inOrder(plan.schedule, list.orders[index] ?? ''));
+  const open = (index: number): void => onOpen(mode, list.orders[index] ?? '');
   const title = MODE_TITLES[mode]();
   const squares = (): ReactNode =>
-    list.orders.map((order, place) => {
-      const outcome = row[place];
+    list.orders.map((order, index) => {
+      const outcome = row[index];
       const words = outcome === undefined ? t('not run yet') : OUTCOME_WORDS[outcome]();
       return (
         <button
@@ -99,15 +94,15 @@ function OrderRow({
           type="button"
           className="square"
           data-outcome={outcome}
-          title={textOf(place)}
+          title={textOf(index)}
           aria-label={t('{mode}, order {number}: {outcome}', {
             mode: title,
-            number: place + 1,
+            number: index + 1,
             outcome: words,
           })}
-          aria-current={isChosen && place === current}
-          tabIndex={isChosen && place === Math.max(0, current) ? 0 : -1}
-          onClick={() => open(place)}
+          aria-current={isChosen && index === current}
+          tabIndex={isChosen && index === Math.max(0, current) ? 0 : -1}
+          onClick={() => open(index)}
         />
       );
     });

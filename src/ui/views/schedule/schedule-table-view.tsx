@@ -61,10 +61,7 @@ const SLIDE_SCALE_MAX = 1.3;
 const COLUMN_SLACK = 80;
 
 /** The transaction numbers of the columns (at least two), and the number of the next transaction that can be added. */
-function numbersFor(schedule: Schedule): {
-  readonly txns: number[];
-  readonly next: number | undefined;
-} {
+function numbersFor(schedule: Schedule): { txns: number[]; next: number | undefined } {
   const used = txnsOf(schedule);
   const all = [...used, ...[1, 2, 3, 4].filter((txn) => !used.includes(txn))];
   const txns = all.slice(0, Math.max(2, used.length));
@@ -77,16 +74,17 @@ function scaleFor(
   { width, height }: Size,
   { fits, canAdd, turns }: Props,
 ): number | null {
-  const across = width / (stepsLayout(table, 0).width + SCROLLBAR);
+  const widthFit = width / (stepsLayout(table, 0).width + SCROLLBAR);
   const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
-  const feet = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR : 0;
-  const down = height / (tallest + BAR + feet);
+  const footer = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR : 0;
+  const heightFit = height / (tallest + BAR + footer);
   // Scale up only as long as the columns still have room for full labels.
-  const roomy = width / (width / across + table.clients.length * COLUMN_SLACK);
-  if (fits !== undefined) return Math.min(SLIDE_SCALE_MAX, across, Math.max(1, roomy), down);
+  const labelFit = width / (width / widthFit + table.clients.length * COLUMN_SLACK);
+  if (fits !== undefined)
+    return Math.min(SLIDE_SCALE_MAX, widthFit, Math.max(1, labelFit), heightFit);
   const least = SCALE_MIN * typeScale();
   const most = typeScale();
-  return across < least * SCALE_MIN ? null : Math.min(most, across, Math.max(least, down));
+  return widthFit < least * SCALE_MIN ? null : Math.min(most, widthFit, Math.max(least, heightFit));
 }
 
 const hasFault = (table: ScheduleTable | undefined): boolean =>
@@ -138,7 +136,7 @@ export function ScheduleTableView(props: Props): ReactNode {
         {box ? (
           <StepsColumns {...parts} width={box.width - SCROLLBAR} />
         ) : (
-          <StepsList {...parts} feet={parts.feet && { ...parts.feet, adders: null }} />
+          <StepsList {...parts} footer={parts.footer && { ...parts.footer, adders: null }} />
         )}
       </div>
     </div>
@@ -182,8 +180,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
       );
     },
     clientHead: (client, style) => {
-      // With only one transaction, the second column is used for adding steps, or for the client that reads after a
-      // crash.
+      // With only one transaction, the second column is for adding steps, or for the client that reads after a crash.
       const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
       const name = isUsed
         ? nameOfTxn(txnAt(client))
@@ -215,11 +212,11 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         )}
       </div>
     ),
-    asking:
+    keyPrompt:
       adder && adding && adding.does !== 'scan' && adding.does !== 'start'
         ? { key: adding.key, choose: (key) => chooseKey(adder, key) }
         : null,
-    feet:
+    footer:
       adder === undefined
         ? turnFooters(turns, txnAt)
         : {

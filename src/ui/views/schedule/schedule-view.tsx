@@ -34,7 +34,7 @@ const WIDTH_MIN = 740;
 const WIDE = 900;
 
 export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactNode {
-  const asked = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
+  const spec = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
   const edition = useScene(({ scene }) => scene && editionOf(scene));
   const fit = phone ? 1 : Math.min(1, width / WIDTH_MIN);
   // The table and the squares already scale with the page's font size.
@@ -44,45 +44,44 @@ export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactN
     <div
       className="schedule-view"
       style={size}
-      data-show={asked?.show}
+      data-show={spec?.show}
       data-narrow={width < WIDE || undefined}
     >
-      {asked === undefined || edition === null ? (
+      {spec === undefined || edition === null ? (
         <Caption what={t('Only a lesson’s step with a schedule has this picture.')} />
       ) : (
-        <StepPicture asked={asked} edition={edition} />
+        <StepPicture spec={spec} edition={edition} />
       )}
     </div>
   );
 }
 
-function StepPicture({
-  asked,
-  edition,
-}: {
+interface StepProps {
   /** The schedule that the lesson step specifies, and what to show of it. */
-  readonly asked: StepSchedule;
+  readonly spec: StepSchedule;
   readonly edition: number;
-}): ReactNode {
-  const { text, mode, show } = asked;
-  const read = useMemo(() => planOfStep({ text, mode }, edition), [text, mode, edition]);
-  if (!read.ok)
-    return <Caption what={t('Loom could not open this schedule.')} then={read.reason} />;
+}
+
+function StepPicture({ spec, edition }: StepProps): ReactNode {
+  const { text, mode, show } = spec;
+  const parsed = useMemo(() => planOfStep({ text, mode }, edition), [text, mode, edition]);
+  if (!parsed.ok)
+    return <Caption what={t('Loom could not open this schedule.')} then={parsed.reason} />;
   const Picture = show === 'turns' ? TurnsPicture : RunsPicture;
-  return <Picture asked={asked} plan={read.plan} />;
+  return <Picture spec={spec} plan={parsed.plan} />;
 }
 
 interface PictureProps {
-  readonly asked: StepSchedule;
+  readonly spec: StepSchedule;
   readonly plan: RunPlan;
 }
 
-function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
+function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
   const { given, shown, choice, undo, restart } = useTurns(plan);
   const { outcome = null, order = null, schedule = plan.schedule } = shown?.answer ?? {};
   useEffect(() => {
-    if (outcome === 'wrong' && order !== null) noteWrongOrder(asked.text, order);
-  }, [asked.text, outcome, order]);
+    if (outcome === 'wrong' && order !== null) noteWrongOrder(spec.text, order);
+  }, [spec.text, outcome, order]);
   const isHarmless = outcome !== null && outcome !== 'wrong';
   const { phone } = useScreenKind();
   const button = (
@@ -106,8 +105,7 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
       <TableWithRoles schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
         what={wordsOf(shown).what}
-        // Leave out the run's explanation, so that the caption keeps its height and the buttons above it stay under the
-        // pointer.
+        // Omit the run's explanation, so that the caption keeps its height and the buttons above stay under the pointer.
         then={shown?.error ?? null}
         {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
         isWrong={outcome === 'wrong'}
@@ -119,23 +117,20 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
 }
 
-/**
- * Returns the plan to show, and its setter. It uses the interleaving that the student found, until they pick another in
- * the grid.
- */
-function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
-  const found = useFoundOrder(asked.text);
+/** The plan to show, and its setter. It uses the interleaving that the student found until they pick another in the grid. */
+function useChosenPlan({ spec, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
+  const found = useFoundOrder(spec.text);
   const first = useMemo(
     () =>
       isOrderOf(plan.schedule, found) ? { ...plan, schedule: inOrder(plan.schedule, found) } : plan,
     [plan, found],
   );
-  const [picked, pick] = useState<{ readonly asked: StepSchedule; readonly plan: RunPlan }>();
-  return [picked?.asked === asked ? picked.plan : first, (other) => pick({ asked, plan: other })];
+  const [picked, pick] = useState<{ readonly spec: StepSchedule; readonly plan: RunPlan }>();
+  return [picked?.spec === spec ? picked.plan : first, (other) => pick({ spec, plan: other })];
 }
 
 function RunsPicture(props: PictureProps): ReactNode {
-  const { show, mode, compare = [] } = props.asked;
+  const { show, mode, compare = [] } = props.spec;
   const [plan, choose] = useChosenPlan(props);
   const modes = MODES.filter((each) => each === mode || compare.includes(each));
   const hasCrashes = show === 'crash' || show === 'crashes';

@@ -1,5 +1,4 @@
-// Lets the user build a schedule with the mouse, by prompting for a new step's kind, key and value, or for a key's
-// initial value.
+// Lets the user build a schedule with the mouse. It prompts for a step's kind, key and value, or a key's initial value.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -54,10 +53,7 @@ export function chooseKey(adder: Adder, key: Bytes): void {
   else add(adder, { txn, does, key });
 }
 
-/**
- * Adds a write step. A relative value such as `+10` means `x+10`, and first adds a read of the key if the transaction has
- * none.
- */
+/** Adds a write step. A relative value such as `+10` means `x+10`, so a read of the key is added first if there is none. */
 function addWrite(
   adder: Adder,
   step: ScheduleStep & { does: 'write' | 'insert' },
@@ -75,15 +71,13 @@ function addWrite(
   add(adder, ...read, { ...step, value: `${printKey(key)}${text}` });
 }
 
-export function AddButton({
-  adder,
-  txn,
-  label,
-}: {
+interface ButtonProps {
   readonly adder: Adder;
   readonly txn: number;
   readonly label: string;
-}): ReactNode {
+}
+
+export function AddButton({ adder, txn, label }: ButtonProps): ReactNode {
   const opener = (
     <Button
       look="text"
@@ -107,13 +101,7 @@ export function AddButton({
 /** The keys suggested for a new schedule. */
 const FIRST_KEYS = ['x', 'y'];
 
-export function AddPrompt({
-  adder,
-  style,
-}: {
-  readonly adder: Adder;
-  readonly style?: CSSProperties;
-}): ReactNode {
+export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSProperties }): ReactNode {
   const { schedule, adding, setAdding, onEdit } = adder;
   if (adding === null) return null;
   const form = (

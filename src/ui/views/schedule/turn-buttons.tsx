@@ -20,7 +20,7 @@ export const TURN_FOOTER_HEIGHT = 88;
 export function turnFooters(
   turns: TurnChoice | undefined,
   txnAt: (client: string) => number,
-): TableParts['feet'] {
+): TableParts['footer'] {
   if (turns === undefined) return null;
   const { programs } = turns;
   return {

@@ -5,34 +5,34 @@ import { useEffect, useRef, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';
 import { beginWork } from '../../../browser/protocol/pending-work.ts';
 
-export interface NewestResult<Ask, Answer> {
-  readonly ask: Ask;
+export interface NewestResult<Args, Answer> {
+  readonly ask: Args;
   /** Null if the work failed. */
   readonly answer: Answer | null;
   readonly error: string | null;
 }
 
 /** `ask` and `work` must have stable identities across renders. */
-export function useNewest<Ask, Answer>(
-  ask: Ask | null,
-  work: (ask: Ask) => Promise<Answer>,
-): NewestResult<Ask, Answer> | null {
-  const [answered, setAnswered] = useState<NewestResult<Ask, Answer> | null>(null);
-  const turn = useRef<Promise<void>>(null);
+export function useNewest<Args, Answer>(
+  request: Args | null,
+  work: (request: Args) => Promise<Answer>,
+): NewestResult<Args, Answer> | null {
+  const [result, setAnswered] = useState<NewestResult<Args, Answer> | null>(null);
+  const queue = useRef<Promise<void>>(null);
   useEffect(() => {
-    if (ask === null) return undefined;
+    if (request === null) return undefined;
     let isCurrent = true;
     const end = beginWork('schedule');
     const run = async (): Promise<void> => {
       try {
-        if (isCurrent) setAnswered({ ask, answer: await work(ask), error: null });
+        if (isCurrent) setAnswered({ ask: request, answer: await work(request), error: null });
       } catch (error) {
-        setAnswered({ ask, answer: null, error: errorText(error) });
+        setAnswered({ ask: request, answer: null, error: errorText(error) });
       }
       end();
     };
-    turn.current = turn.current?.then(run) ?? run();
+    queue.current = queue.current?.then(run) ?? run();
     return () => void (isCurrent = false);
-  }, [ask, work]);
-  return ask && answered;
+  }, [request, work]);
+  return request && result;
 }

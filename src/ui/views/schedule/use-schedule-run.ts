@@ -1,5 +1,4 @@
-// Collects everything that the workers compute for the open schedule: its picture, its squares (other runs), and the
-// selected crash.
+// Collects what the workers compute for the open schedule: its picture, its squares (other runs) and the selected crash.
 
 import { useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -43,13 +42,10 @@ export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): b
     : orders.modes.every((mode) => orders.rows[mode]?.includes(undefined) === false);
 }
 
-const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
-  experimentThreads().work('schedulePicture', ask);
+const draw = (args: RunPictureArgs): Promise<RunPicture> =>
+  experimentThreads().work('schedulePicture', args);
 
-/**
- * Other interleavings and crashes are run only if `needsSquares` is set. The interleavings run in the given `modes`, or
- * in all modes by default.
- */
+/** Other interleavings and crashes run only if `needsSquares` is set. The interleavings run in `modes` (by default, all). */
 export function useScheduleRun(
   plan: RunPlan,
   crashes: ScheduleRoute['crashes'],
@@ -64,24 +60,24 @@ export function useScheduleRun(
   const isCurrent =
     changed.plan === plan &&
     (changed.crash === undefined || (showsCrashes && changed.crash.txn === txn));
-  const ask = useMemo(
+  const args = useMemo(
     (): RunPictureArgs => (isCurrent ? changed : { plan }),
     [isCurrent, changed, plan],
   );
-  const shown = useNewest(hasSteps(plan) ? ask : null, draw);
+  const shown = useNewest(hasSteps(plan) ? args : null, draw);
   // Wait for the picture first, so that fast typing does not start a search on every keystroke.
   const isDrawn = needsSquares && shown?.ask.plan === plan;
   const pick = (crash: ScheduleCrash | undefined): void => change({ plan, crash });
   return {
     plan,
     shown,
-    onFold: (step, isOpen) => change({ ...ask, folds: { ...ask.folds, [step]: isOpen } }),
+    onFold: (step, isOpen) => change({ ...args, folds: { ...args.folds, [step]: isOpen } }),
     orders: useOrderSquares(plan, isDrawn && !showsCrashes, modes),
     crashes: {
       ...useCrashSquares(plan, txn, isDrawn && showsCrashes),
       isShown: showsCrashes,
       txn,
-      picked: ask.crash,
+      picked: args.crash,
       pick,
     },
   };

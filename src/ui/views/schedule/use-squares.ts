@@ -21,21 +21,18 @@ import { MODES, type Mode } from '../../../sim/mark.ts';
 type Rows = Partial<Record<Mode, readonly (OrderOutcome | undefined)[]>>;
 
 interface OrderResults {
-  /**
-   * A cache key for the transactions' programs. It ignores the current order of their steps, because the grid is the same
-   * whichever order is selected.
-   */
+  /** A cache key for the transactions' programs. It ignores the order of their steps, which does not affect the grid. */
   readonly programs: string;
   readonly rows: Rows;
   /** The modes that the user asked to run. With many orders, the other modes do not run automatically. */
-  readonly asked: readonly Mode[];
+  readonly requested: readonly Mode[];
   readonly error: string | null;
 }
 
 const emptyResults = (programs: string): OrderResults => ({
   programs,
   rows: {},
-  asked: [],
+  requested: [],
   error: null,
 });
 
@@ -48,7 +45,6 @@ export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {
   readonly offered: readonly Mode[];
   /** The modes that have run or will run. */
   readonly modes: readonly Mode[];
-  /** Adds a mode to those that run. */
   readonly ask: (mode: Mode) => void;
 }
 
@@ -58,26 +54,23 @@ async function runMissing(
   modes: readonly Mode[],
   signal: AbortSignal,
 ): Promise<void> {
-  const places = new Map(orders.map((order, place) => [order, place]));
+  const indexes = new Map(orders.map((order, index) => [order, index]));
   for (const mode of modes) {
     const known = useOrderResults.getState().rows[mode];
-    const row = orders.map((_, place) => known?.[place]);
-    const missing = orders.filter((_, place) => row[place] === undefined);
+    const row = orders.map((_, index) => known?.[index]);
+    const missing = orders.filter((_, index) => row[index] === undefined);
     await runEveryOrder({ ...plan, mode }, missing, {
       threads: experimentThreads(),
       signal,
       onResult: (order, { outcome }) => {
-        row[places.get(order) ?? 0] = outcome;
+        row[indexes.get(order) ?? 0] = outcome;
         useOrderResults.setState(({ rows }) => ({ rows: { ...rows, [mode]: [...row] } }));
       },
     });
   }
 }
 
-/**
- * Runs the schedule in every order and returns the outcomes so far. Nothing runs while `isEnabled` is false, which leaves
- * the workers free for other work.
- */
+/** Runs the schedule in every order and returns the outcomes so far. Unless `isEnabled`, it leaves the workers free. */
 export function useOrderSquares(
   plan: RunPlan,
   isEnabled: boolean,
@@ -86,10 +79,10 @@ export function useOrderSquares(
   const { schedule, mode, edition, without } = plan;
   const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without]);
   const stored = useOrderResults();
-  const { rows, asked, error } = stored.programs === programs ? stored : emptyResults(programs);
+  const { rows, requested, error } = stored.programs === programs ? stored : emptyResults(programs);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The list depends only on the programs.
   const list = useMemo(() => listOrders(schedule), [programs]);
-  const others = list.orders.length > ALL_MODES_MAX ? asked : offered;
+  const others = list.orders.length > ALL_MODES_MAX ? requested : offered;
   const modes = [...new Set([mode, ...others])];
   const modesKey = modes.join();
   useEffect(() => {
@@ -110,7 +103,7 @@ export function useOrderSquares(
     error,
     offered,
     modes,
-    ask: (added) => useOrderResults.setState({ asked: [...asked, added] }),
+    ask: (added) => useOrderResults.setState({ requested: [...requested, added] }),
   };
 }
 

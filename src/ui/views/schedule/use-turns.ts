@@ -19,16 +19,16 @@ export interface Turns {
   readonly restart: () => void;
 }
 
-const draw = (ask: TurnRequest): Promise<TurnPicture> =>
-  experimentThreads().work('scheduleTurns', ask);
+const draw = (args: TurnRequest): Promise<TurnPicture> =>
+  experimentThreads().work('scheduleTurns', args);
 
 /** `plan` must have a stable identity, because a new plan restarts the run. The turns in `first` are played at the start. */
 export function useTurns(plan: RunPlan, first = ''): Turns {
   const [chosen, choose] = useState<TurnRequest>({ plan, given: first });
-  const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
-  const { given } = ask;
-  const answered = useNewest(ask, draw);
-  const shown = answered?.ask.plan === plan ? answered : null;
+  const args = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
+  const { given } = args;
+  const result = useNewest(args, draw);
+  const shown = result?.ask.plan === plan ? result : null;
   const programs = shown?.answer?.programs;
   const give = (who: number): void => {
     // Count the clicks that the picture does not show yet, so that fast clicking cannot run past the end of a program.

@@ -16,21 +16,25 @@ import { ClientHead, KeyHead } from './step-heads.tsx';
 import { keyOfRow, StepRow, type OnFold } from './step-row.tsx';
 import type { StepRowProps, TableParts } from './table-parts.ts';
 
-interface LiveTools {
+interface LiveOptions {
   readonly canAct: boolean;
   readonly onFold: OnFold;
 }
 
-export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactNode): TableParts {
+export function useLiveParts(
+  table: StepsTable,
+  options: LiveOptions,
+  adders: ReactNode,
+): TableParts {
   const live = useLive();
   const draft = useSteps((steps) => (steps.draft?.does === 'scan' ? null : steps.draft));
-  const { canAct } = tools;
+  const { canAct } = options;
   const keys = table.stacks.map(({ key }) => key);
   const newest = table.rows.findLast(({ type, step }) => step !== undefined && type !== 'planned');
   return {
     table,
     row: (look) => (
-      <LiveRow key={keyOfRow(look.row)} {...look} {...tools} isNewest={look.row === newest} />
+      <LiveRow key={keyOfRow(look.row)} {...look} {...options} isNewest={look.row === newest} />
     ),
     clientHead: (client, style) => (
       <ClientHead
@@ -44,8 +48,8 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
     keyHead: (stack, style) => (
       <KeyHead key={stack.key} stack={stack} canAct={canAct} style={style} />
     ),
-    asking: draft && { key: draft.key, choose: (key) => chooseKey(live, draft, key) },
-    feet: canAct
+    keyPrompt: draft && { key: draft.key, choose: (key) => chooseKey(live, draft, key) },
+    footer: canAct
       ? {
           column: (client, style) => (
             <StepButtons key={client} client={client} keys={keys} style={style} />
@@ -57,10 +61,9 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
   };
 }
 
-function LiveRow({
-  canAct,
-  ...look
-}: StepRowProps & LiveTools & { readonly isNewest: boolean }): ReactNode {
+type LiveRowProps = StepRowProps & LiveOptions & { readonly isNewest: boolean };
+
+function LiveRow({ canAct, ...look }: LiveRowProps): ReactNode {
   const live = useLive();
   const { op, undo } = look.row;
   const onWhy =
@@ -79,14 +82,13 @@ function LiveRow({
   );
 }
 
-/** The list layout has room for only one client's buttons at a time. */
-function TurnButtons({
-  clients,
-  keys,
-}: {
+interface TurnProps {
   readonly clients: readonly NodeId[];
   readonly keys: readonly Bytes[];
-}): ReactNode {
+}
+
+/** The list layout has room for only one client's buttons at a time. */
+function TurnButtons({ clients, keys }: TurnProps): ReactNode {
   const [chosen, choose] = useState('c1');
   const client = clients.includes(chosen) ? chosen : 'c1';
   return (

@@ -32,10 +32,9 @@ export function Prompt({ title, onSubmit, onCancel, children }: PromptProps): Re
   );
 }
 
-export const Field = ({
-  label,
-  ...input
-}: ComponentProps<'input'> & { readonly label: string }): ReactNode => (
+type FieldProps = ComponentProps<'input'> & { readonly label: string };
+
+export const Field = ({ label, ...input }: FieldProps): ReactNode => (
   <input
     className="input"
     aria-label={label}

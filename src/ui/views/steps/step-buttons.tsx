@@ -160,22 +160,19 @@ function Commit({ column: { client, isOpen, mode } }: { readonly column: StepCol
   );
 }
 
-function Waiting({
-  column: { client, state, reason, help },
-}: {
-  readonly column: StepColumn;
-}): ReactNode {
+function Waiting({ column }: { readonly column: StepColumn }): ReactNode {
+  const { client, state, reason, help } = column;
   const live = useLive();
-  const goOn = (toEnd: boolean): Promise<void> =>
+  const resume = (toEnd: boolean): Promise<void> =>
     takeStep(live, client, { does: 'commit', stepwise: !toEnd });
   if (state === 'down') return null;
   if (state === 'held')
     return (
       <>
-        <Button look="primary small" icon="step" onClick={() => void goOn(false)}>
+        <Button look="primary small" icon="step" onClick={() => void resume(false)}>
           {t('Next step')}
         </Button>
-        <Button look="small" onClick={once(() => goOn(true))}>
+        <Button look="small" onClick={once(() => resume(true))}>
           {t('Finish the commit')}
         </Button>
       </>

@@ -29,16 +29,13 @@ interface HeadProps {
   readonly style?: CSSProperties | undefined;
 }
 
-export function ClientHead({
-  client,
-  canAct,
-  style,
-  isEmpty = false,
-}: HeadProps & {
+interface ClientHeadProps extends HeadProps {
   readonly client: NodeId;
   /** Whether the table shows none of the client's steps, in which case the header names no transaction. */
   readonly isEmpty?: boolean;
-}): ReactNode {
+}
+
+export function ClientHead({ client, canAct, style, isEmpty = false }: ClientHeadProps): ReactNode {
   const live = useLive();
   const column = useColumn(client);
   const { mode, state, isRunning, help } = column;
@@ -73,11 +70,8 @@ const PATHS = {
   onePc: () => [t('one-phase commit'), t('One request commits it, if its keys share a Region.')],
 } as const;
 
-export function ModeMenu({
-  column: { client, name, mode, isOpen },
-}: {
-  readonly column: StepColumn;
-}): ReactNode {
+export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode {
+  const { client, name, mode, isOpen } = column;
   const options = useSteps(({ ways }) => ways[client]) ?? {};
   const next = options.mode ?? mode;
   const paths = ['asyncCommit', 'onePc'] as const;
@@ -135,13 +129,9 @@ export function ModeMenu({
   );
 }
 
-export function KeyHead({
-  stack,
-  canAct,
-  style,
-}: HeadProps & { readonly stack: KeyStack }): ReactNode {
+export function KeyHead({ stack, canAct, style }: HeadProps & { stack: KeyStack }): ReactNode {
   const { key, leader } = stack;
-  const home = leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
+  const location = leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
   return (
     <div className="step-head step-key-head" style={style}>
       <code className="ellipsis" title={shown(key)}>
@@ -150,8 +140,8 @@ export function KeyHead({
       {canAct ? (
         <Menu
           opener={
-            <Button look="text" aria-label={`${shown(key)} ${home}`}>
-              {home}
+            <Button look="text" aria-label={`${shown(key)} ${location}`}>
+              {location}
               <Icon name="down" size={12} />
             </Button>
           }
@@ -159,7 +149,7 @@ export function KeyHead({
           <KeyItems stack={stack} />
         </Menu>
       ) : (
-        <span>{home}</span>
+        <span>{location}</span>
       )}
     </div>
   );

@@ -24,13 +24,12 @@ function writeOf(does: 'write' | 'insert', key: Bytes, typed: string): ManualSte
   return { does, key, value: bytesOfPrintable(typed.replace(/^=(?=[+-]\d+$)/, '')) };
 }
 
-export function StepPrompt({
-  draft,
-  keys,
-}: {
+interface Props {
   readonly draft: StepDraft;
   readonly keys: readonly Bytes[];
-}): ReactNode {
+}
+
+export function StepPrompt({ draft, keys }: Props): ReactNode {
   const live = useLive();
   const { client, does, key } = draft;
   const verb = STEP_VERBS[does]();

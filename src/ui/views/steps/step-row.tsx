@@ -19,16 +19,8 @@ interface Props extends StepRowProps, Omit<ComponentProps<'li'>, 'style'> {
   readonly lead?: ReactNode;
 }
 
-export function StepRow({
-  row,
-  isNamed,
-  isNewest,
-  onFold,
-  onWhy,
-  lead,
-  children,
-  ...item
-}: Props): ReactNode {
+export function StepRow(props: Props): ReactNode {
+  const { row, isNamed, isNewest, onFold, onWhy, lead, children, ...item } = props;
   const { type, label, note, value, why, fold, step } = row;
   if (type === 'gap') return null;
   const text = rowText(row);

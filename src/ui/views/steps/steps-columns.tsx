@@ -25,11 +25,8 @@ const cell = ({ left, width }: ColumnSpan): { marginLeft: number; width: number 
   width,
 });
 
-export function StepsColumns({
-  width,
-  ...parts
-}: TableParts & { readonly width: number }): ReactNode {
-  const { table, clientHead, keyHead, older, asking, feet } = parts;
+export function StepsColumns({ width, ...parts }: TableParts & { width: number }): ReactNode {
+  const { table, clientHead, keyHead, older, keyPrompt, footer } = parts;
   const { clients, stacks, rows } = table;
   const layout = stepsLayout(table, width);
   const { middle, top } = layout;
@@ -52,7 +49,7 @@ export function StepsColumns({
       {older}
       <div className="steps-body" style={{ minHeight: layout.height }}>
         {stacks.map((stack) => (
-          <Stack key={stack.key} stack={stack} layout={layout} asking={asking} />
+          <Stack key={stack.key} stack={stack} layout={layout} keyPrompt={keyPrompt} />
         ))}
         <ol aria-label={t('Steps')}>
           {rows.map((row, place) => {
@@ -75,11 +72,11 @@ export function StepsColumns({
           ))}
         </svg>
       </div>
-      {feet && (
+      {footer && (
         <footer className="steps-feet">
-          {clients.map((client) => feet.column(client, cell(layout.client(client))))}
+          {clients.map((client) => footer.column(client, cell(layout.client(client))))}
           <div className="steps-adders" style={cell(between)}>
-            {feet.adders}
+            {footer.adders}
           </div>
         </footer>
       )}
@@ -100,40 +97,27 @@ const TONES: Readonly<Record<StepLine['type'], string>> = {
   circle: 'fault',
 };
 
-const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: StepLine }): ReactNode => (
-  <g data-tone={TONES[type]} data-type={type}>
-    <path d={path} />
-    {dot && <circle cx={dot.x} cy={dot.y} r={3.5} />}
-    {tip && (
-      <polygon
-        points={[
-          tip.x,
-          tip.y,
-          tip.x - tip.way * 8,
-          tip.y - 4.5,
-          tip.x - tip.way * 8,
-          tip.y + 4.5,
-        ].join()}
-      />
-    )}
-  </g>
-);
+function Arrow({ line: { type, path, dot, tip } }: { readonly line: StepLine }): ReactNode {
+  const back = tip && tip.x - tip.way * 8;
+  return (
+    <g data-tone={TONES[type]} data-type={type}>
+      <path d={path} />
+      {dot && <circle cx={dot.x} cy={dot.y} r={3.5} />}
+      {tip && <polygon points={[tip.x, tip.y, back, tip.y - 4.5, back, tip.y + 4.5].join()} />}
+    </g>
+  );
+}
 
-/**
- * Draws a key's versions and locks. When a step is prompting for a key, a click picks this one. Keyboard users have a
- * button in the prompt instead.
- */
-function Stack({
-  stack,
-  layout,
-  asking,
-}: {
+interface StackProps {
   readonly stack: KeyStack;
   readonly layout: StepsLayout;
-  readonly asking: TableParts['asking'];
-}): ReactNode {
+  readonly keyPrompt: TableParts['keyPrompt'];
+}
+
+/** Draws a key's versions and locks. During a key prompt, a click picks this key (the prompt has buttons too). */
+function Stack({ stack, layout, keyPrompt }: StackProps): ReactNode {
   const { key, versions, locks } = stack;
-  const reach = (from: number, to: number | null, gap: number): object =>
+  const extent = (from: number, to: number | null, gap: number): object =>
     to === null
       ? { top: layout.top(from), bottom: gap }
       : { top: layout.top(from), height: layout.top(to) - layout.top(from) - gap };
@@ -144,14 +128,14 @@ function Stack({
       role="img"
       aria-label={stackText(stack)}
       data-names={`key:${textOf(key)}`}
-      data-target={(asking && (asking.key ?? key) === key) || undefined}
-      onClick={() => asking?.choose(key)}
+      data-target={(keyPrompt && (keyPrompt.key ?? key) === key) || undefined}
+      onClick={() => keyPrompt?.choose(key)}
     >
       {versions.map(({ commitTs, value, stamp, from, isNew }, i) => (
         <div
           key={commitTs}
           className="key-version"
-          style={reach(from, versions[i + 1]?.from ?? null, 2)}
+          style={extent(from, versions[i + 1]?.from ?? null, 2)}
           data-new={isNew || undefined}
           data-missing={value === null || undefined}
         >
@@ -168,7 +152,7 @@ function Stack({
           key={`${startTs}/${from}`}
           className="key-lock"
           // A lock that ends without a new version extends into the row that removed it.
-          style={reach(
+          style={extent(
             from,
             to,
             to === null || versions.some((version) => version.from === to) ? 5 : -22,

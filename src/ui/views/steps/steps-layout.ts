@@ -45,26 +45,26 @@ function heightOf({ type, why, client }: StepsRow, above: StepsRow | undefined):
 const clampRounded = (least: number, value: number, most: number): number =>
   Math.round(Math.max(least, Math.min(value, most)));
 
-export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number): StepsLayout {
+export function stepsLayout({ clients, stacks, rows }: StepsTable, available: number): StepsLayout {
   const count = stacks.length;
   const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
   const keyWidth = clampRounded(
     84,
-    (room - fixed - 64 - clients.length * 280) / Math.max(1, count),
+    (available - fixed - 64 - clients.length * 280) / Math.max(1, count),
     120,
   );
-  const rest = room - fixed - count * keyWidth;
+  const rest = available - fixed - count * keyWidth;
   const clientWidth = clampRounded(CLIENT_MIN, (rest - 64) / clients.length, 320);
   const sideGap = clampRounded(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
   const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * sideGap;
-  const start = MARGIN + Math.max(0, Math.floor((room - whole) / 2));
+  const start = MARGIN + Math.max(0, Math.floor((available - whole) / 2));
   const middle = {
     left: start + clientWidth + sideGap,
     width: Math.max(0, count * (keyWidth + KEY_GAP) - KEY_GAP),
   };
   const tops = [0];
-  for (const [place, row] of rows.entries())
-    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[place - 1]));
+  for (const [index, row] of rows.entries())
+    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[index - 1]));
   const height =
     (tops.at(-1) ?? 0) +
     (stacks.some(({ locks }) => locks.some(({ to }) => to === null)) ? TAIL : 0);
@@ -73,11 +73,11 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
     height,
     middle,
     client: (client) => {
-      const place = clients.indexOf(client) - 1;
+      const index = clients.indexOf(client) - 1;
       const left =
-        place < 0
+        index < 0
           ? start
-          : middle.left + middle.width + sideGap + place * (clientWidth + CLIENT_GAP);
+          : middle.left + middle.width + sideGap + index * (clientWidth + CLIENT_GAP);
       return { left, width: clientWidth };
     },
     key: (key) => ({
@@ -101,10 +101,10 @@ export interface StepLine {
 function anchorOf(
   layout: StepsLayout,
   { client, isPart }: StepsRow,
-  place: number,
+  index: number,
 ): Point & { way: number } {
   const { left, width } = layout.client(client ?? '');
-  const y = layout.top(place) + 15;
+  const y = layout.top(index) + 15;
   return left < layout.middle.left
     ? { x: left + width, y, way: 1 }
     : { x: left + (isPart ? INDENT : 0), y, way: -1 };
@@ -114,26 +114,26 @@ const edgeOf = ({ left, width }: ColumnSpan, way: number): number =>
   way > 0 ? left : left + width;
 
 export function stepLinesOf(table: StepsTable, layout: StepsLayout): StepLine[] {
-  return table.rows.flatMap((row, place) => [
+  return table.rows.flatMap((row, index) => [
     ...row.links.flatMap((link, i) =>
-      lineOf(table, layout, place, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
+      lineOf(table, layout, index, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
     ),
-    ...bracketOf(layout, row, place),
-    ...circleOf(table, layout, row, place),
+    ...bracketOf(layout, row, index),
+    ...cycleOf(table, layout, row, index),
   ]);
 }
 
 function lineOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,
-  place: number,
+  index: number,
   link: KeyLink,
 ): Omit<StepLine, 'id'>[] {
   const { key, type, commitTs } = link;
-  const row = rows[place];
+  const row = rows[index];
   const { versions, locks = [] } = stacks.find((stack) => stack.key === key) ?? {};
   if (row === undefined || versions === undefined) return [];
-  const anchor = anchorOf(layout, row, place);
+  const anchor = anchorOf(layout, row, index);
   const { way } = anchor;
   const edge = edgeOf(layout.key(key), way);
   // A line that crosses another key of the same row passes below that key's text.
@@ -141,30 +141,24 @@ function lineOf(
   const isLocking = row.links.some((other) => other.type === 'lock');
   if (type !== 'read' && type !== 'ask' && type !== 'met') {
     const y = anchor.y + (isBehind ? 11 : 0);
-    return [
-      {
-        type,
-        path: `M${anchor.x} ${y}H${edge}`,
-        dot: { x: anchor.x, y },
-        tip: { x: edge, y, way },
-      },
-    ];
+    const dot = { x: anchor.x, y };
+    return [{ type, path: `M${anchor.x} ${y}H${edge}`, dot, tip: { x: edge, y, way } }];
   }
   const y = anchor.y + (isLocking ? 10 : 0);
   const tip = { x: anchor.x, y, way: -way };
   const x = edge + way * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
   // Find how far down the version that was read stays visible: until the next version or a lock covers it.
-  const end = Math.min(versions[read + 1]?.from ?? Infinity, place + 1);
+  const end = Math.min(versions[read + 1]?.from ?? Infinity, index + 1);
   const top = versions[read]?.from ?? Infinity;
   const seenTo = locks.reduceRight(
     (limit, { from, to }) =>
-      top < from && from < Math.min(limit, place) && (to ?? Infinity) >= Math.min(limit - 1, place)
+      top < from && from < Math.min(limit, index) && (to ?? Infinity) >= Math.min(limit - 1, index)
         ? from
         : limit,
     end,
   );
-  if (read < 0 || seenTo > place)
+  if (read < 0 || seenTo > index)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
   // Start the arrow at the version's last visible point, and run it down beside the later versions.
   const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
@@ -173,31 +167,31 @@ function lineOf(
   return [{ type, path, dot: { x, y: from }, tip }];
 }
 
-function bracketOf(layout: StepsLayout, { id, bracket = [] }: StepsRow, place: number): StepLine[] {
+function bracketOf(layout: StepsLayout, { id, bracket = [] }: StepsRow, index: number): StepLine[] {
   const [first] = bracket;
   if (first === undefined) return [];
   const { left } = layout.key(first);
   const right = edgeOf(layout.key(bracket.at(-1) ?? first), -1);
   return [
-    { id, type: 'bracket', path: `M${left - 3} ${layout.top(place) + 11}v-7H${right + 3}v7` },
+    { id, type: 'bracket', path: `M${left - 3} ${layout.top(index) + 11}v-7H${right + 3}v7` },
   ];
 }
 
 /** Draws a deadlock's cycle. Each wait continues from its lock to the row in which that lock's holder waits. */
-function circleOf(
+function cycleOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,
   { id, circle = [] }: StepsRow,
   last: number,
 ): StepLine[] {
   const waits = circle.flatMap(({ startTs, key }) => {
-    const place = rows.findLastIndex(
+    const index = rows.findLastIndex(
       (row, i) =>
         i <= last && row.startTs === startTs && row.links.some((link) => link.key === key),
     );
-    const row = rows[place];
+    const row = rows[index];
     return row && stacks.some((stack) => stack.key === key)
-      ? { key, ...anchorOf(layout, row, place) }
+      ? { key, ...anchorOf(layout, row, index) }
       : [];
   });
   if (waits.length < circle.length) return [];

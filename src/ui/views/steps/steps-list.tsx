@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { TableParts } from './table-parts.ts';
 
-export function StepsList({ table, row, keyHead, older, after, feet }: TableParts): ReactNode {
+export function StepsList({ table, row, keyHead, older, after, footer }: TableParts): ReactNode {
   const { stacks, rows } = table;
   return (
     <div className="steps-sheet" data-list>
@@ -31,13 +31,13 @@ export function StepsList({ table, row, keyHead, older, after, feet }: TablePart
           );
         })}
       </header>
-      {feet?.adders && <div className="steps-adders">{feet.adders}</div>}
+      {footer?.adders && <div className="steps-adders">{footer.adders}</div>}
       {older}
       <ol className="step-list" aria-label={t('Steps')}>
         {rows.map((each, place) => row({ row: each, isNamed: true }, place))}
       </ol>
       {after && <div className="steps-adders">{after}</div>}
-      {feet && <footer className="steps-feet">{feet.list}</footer>}
+      {footer && <footer className="steps-feet">{footer.list}</footer>}
     </div>
   );
 }

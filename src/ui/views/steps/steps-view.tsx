@@ -57,8 +57,8 @@ export function StepsView(props: ViewProps): ReactNode {
 }
 
 function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
-  const [ask, setAsk] = useState<StepsTableOptions>({});
-  const table = useTable(ask);
+  const [options, setOptions] = useState<StepsTableOptions>({});
+  const table = useTable(options);
   const canAct = useRoute(isOnBench);
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
   const scroller = useRef<HTMLDivElement>(null);
@@ -71,7 +71,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
     followed.current = scrollKey;
     scroller.current.scrollTop = scroller.current.scrollHeight;
   }, [scrollKey]);
-  const Form = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
+  const Layout = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
   const live = useLive();
   const everyOrder = offersSchedules(live) && (
     <Button look="text" onClick={() => void openAsSchedule(live)}>
@@ -82,10 +82,14 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
     table,
     {
       canAct,
-      onFold: (step, isOpen) => setAsk({ ...ask, folds: { ...ask.folds, [step]: isOpen } }),
+      onFold: (step, isOpen) =>
+        setOptions({ ...options, folds: { ...options.folds, [step]: isOpen } }),
     },
-    <Adders table={table} onKey={(key) => setAsk({ ...ask, keys: [...(ask.keys ?? []), key] })}>
-      {Form === StepsColumns && everyOrder}
+    <Adders
+      table={table}
+      onKey={(key) => setOptions({ ...options, keys: [...(options.keys ?? []), key] })}
+    >
+      {Layout === StepsColumns && everyOrder}
     </Adders>,
   );
   // An audience cannot scroll sideways, so in a presentation the columns shrink to fit.
@@ -95,7 +99,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
       {hiddenTransactions > 0 && (
         <Button
           look="text"
-          onClick={() => setAsk({ ...ask, older: (ask.older ?? 0) + OLDER_AT_ONCE })}
+          onClick={() => setOptions({ ...options, older: (options.older ?? 0) + OLDER_AT_ONCE })}
         >
           {t('{count, plural, one {# earlier transaction} other {# earlier transactions}}', {
             count: hiddenTransactions,
@@ -118,36 +122,34 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
       tabIndex={canAct ? undefined : 0}
       style={{ width: width / fit, height: height / fit, scale: `${scale * fit}` }}
     >
-      <Form {...parts} width={width / fit - SCROLLBAR} older={older} after={everyOrder} />
+      <Layout {...parts} width={width / fit - SCROLLBAR} older={older} after={everyOrder} />
       <PictureVerdict verdict={verdict === null ? '' : verdictWords(verdict)[0]} />
     </div>
   );
 }
 
-const joining = (node: NodeId): Command => ({ type: 'join', node, labels: [] });
+const joinCommand = (node: NodeId): Command => ({ type: 'join', node, labels: [] });
 
-function Adders({
-  table,
-  onKey,
-  children,
-}: {
+interface AddersProps {
   readonly table: StepsTable;
   readonly onKey: (key: Bytes) => void;
   readonly children: ReactNode;
-}): ReactNode {
+}
+
+function Adders({ table, onKey, children }: AddersProps): ReactNode {
   const { session, source } = useLive();
   const [proposed, propose] = useState<string | null>(null);
-  const [hasAsked, setHasAsked] = useState(false);
+  const [hasPrompted, setHasPrompted] = useState(false);
   const node = ALL_CLIENTS.find((client) => !table.clients.includes(client));
-  // Clients must join in order, so first add any that have a column but have not joined yet, as c2 may.
+  // Clients must join in order, so first add any that have a column but have not joined yet, such as c2.
   const join = (last: NodeId): Promise<void> =>
     actAll(
       session,
-      [joining(last)],
-      table.clients.filter((each) => !(each in source.world.nodes)).map(joining),
+      [joinCommand(last)],
+      table.clients.filter((each) => !(each in source.world.nodes)).map(joinCommand),
     );
-  const ask = (): void => {
-    setHasAsked(true);
+  const prompt = (): void => {
+    setHasPrompted(true);
     for (const name of freeNames(source.world))
       if (table.stacks.every(({ key }) => key !== name)) return propose(name);
   };
@@ -170,7 +172,7 @@ function Adders({
     );
   return (
     <>
-      <Button look="text" autoFocus={hasAsked} onClick={ask}>
+      <Button look="text" autoFocus={hasPrompted} onClick={prompt}>
         {t('+ Key')}
       </Button>
       {node !== undefined && (

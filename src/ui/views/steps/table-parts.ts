@@ -18,23 +18,20 @@ export interface StepRowProps {
 /** The row and header functions must return elements with React keys. */
 export interface TableParts {
   readonly table: StepsTable;
-  readonly row: (look: StepRowProps, place: number) => ReactNode;
+  readonly row: (props: StepRowProps, index: number) => ReactNode;
   readonly clientHead: (client: NodeId, style: CSSProperties) => ReactNode;
   readonly keyHead: (stack: KeyStack, style?: CSSProperties) => ReactNode;
   /** The note about omitted transactions and keys. */
   readonly older?: ReactNode;
   /** Shown after the newest row in the list layout. */
   readonly after?: ReactNode;
-  /**
-   * Set while a step is prompting for a key, which the user can pick by clicking its version stack. `key` is the current
-   * choice.
-   */
-  readonly asking?: {
+  /** Set while a step prompts for a key, which the user can pick by clicking its versions. `key` is the current choice. */
+  readonly keyPrompt?: {
     readonly key: Bytes | undefined;
     readonly choose: (key: Bytes) => void;
   } | null;
-  /** The footer, or null if the user cannot act. */
-  readonly feet: {
+  /** Null if the user cannot act. */
+  readonly footer: {
     /** The buttons under a client's column. */
     readonly column: (client: NodeId, style: CSSProperties) => ReactNode;
     /** The buttons that add a key or a column. */

@@ -31,17 +31,17 @@ const showsNewestOnly = (state: SceneState): boolean =>
   shownParts(state.scene, stepShown(state)).includes('newest');
 
 /** `ask` must have a stable identity across renders. */
-export function useTable(ask: StepsTableOptions): StepsTable {
+export function useTable(options: StepsTableOptions): StepsTable {
   const scene = useScene();
   return useStageModel(
     (world, now) =>
       stepsTable(world, now, {
-        ...ask,
-        keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(ask.keys ?? [])],
+        ...options,
+        keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(options.keys ?? [])],
         isNewestOnly: showsNewestOnly(scene),
         ...(hidesVerdict(scene) && { verdict: null }),
         perspectiveAt: (at, command) => perspectiveAt(scene, at, command),
       }),
-    [ask, scene],
+    [options, scene],
   );
 }

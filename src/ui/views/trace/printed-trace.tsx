@@ -1,5 +1,4 @@
-// Prints a trace's top-level rows and their times in a handout. The totals are omitted, because they might answer the
-// question.
+// Prints a trace's top-level rows and their times in a handout. It omits the totals, which might answer the question.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

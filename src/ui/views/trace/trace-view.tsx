@@ -1,5 +1,4 @@
-// The Trace view. It shows an operation or transaction as a waterfall of spans, and marks any faults injected while it
-// ran.
+// The Trace view, which shows an operation or transaction as a waterfall of spans, with any faults injected meanwhile.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -58,7 +57,7 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
             key={key}
             traceKey={key}
             trace={found.trace}
-            room={Math.max(ROWS_MIN, height / ROW)}
+            maxRows={Math.max(ROWS_MIN, height / ROW)}
           />
           {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
           <PictureVerdict
@@ -102,34 +101,32 @@ interface SpansProps {
   readonly trace: Trace;
   readonly traceKey: string;
   /** The approximate number of visible rows. */
-  readonly room: number;
+  readonly maxRows: number;
 }
 
-function Spans({ trace, traceKey: key, room }: SpansProps) {
+function Spans({ trace, traceKey: key, maxRows }: SpansProps) {
   const live = useLive();
   const scene = useScene();
   const selected = useStep(key)?.id ?? null;
   const box = useRef<HTMLDivElement>(null);
-  const isAsked = useRoute(tracedIn) !== undefined;
+  const isRequested = useRoute(tracedIn) !== undefined;
   useEffect(() => {
     // Focus the trace, because the control that opened it has unmounted. Skip this if the focus is in the trace panel.
-    if (isAsked && document.activeElement?.closest('.trace-panel') === null)
+    if (isRequested && document.activeElement?.closest('.trace-panel') === null)
       box.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
-  }, [isAsked]);
+  }, [isRequested]);
   const { spans } = trace;
   const end = Math.max(trace.to, ...spans.map(({ to }) => to));
   // A span that took most of the time starts expanded, unless that would push the response out of view.
   const isMain = (span: TraceSpan): boolean =>
     span.isDeciding &&
     2 * lengthOf(span) > lengthOf(trace) &&
-    spans.length + span.children.length <= room;
-  const marks = trace.marks.map(({ given, at }): WaterfallMark => {
-    return {
-      at,
-      label: commandClause(given, perspectiveAt(scene, at, given.command)),
-      tone: 'fault',
-    };
-  });
+    spans.length + span.children.length <= maxRows;
+  const marks = trace.marks.map(({ given, at }): WaterfallMark => ({
+    at,
+    label: commandClause(given, perspectiveAt(scene, at, given.command)),
+    tone: 'fault',
+  }));
   return (
     <div className="trace-spans" ref={box}>
       <Waterfall

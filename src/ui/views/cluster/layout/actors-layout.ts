@@ -32,16 +32,16 @@ export function planActors(
   const usual = clamp(110, area.width * share, 300);
   const pdWidth =
     pd === null ? -GAP : Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
-  const fitting = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
-  const perLine = Math.max(1, fitting(area.width + GAP));
+  const fit = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
+  const perLine = Math.max(1, fit(area.width + GAP));
   const boxes: [string, Box][] = [];
   let y = area.y;
-  const place = (line: typeof clients, room: number): void => {
+  const place = (line: typeof clients, available: number): void => {
     const even = Math.min(
       pd === null && !hasSteps && line.length === 1 && (line[0]?.steps.length ?? 0) < 2
         ? WIDEST_ALONE
         : Infinity,
-      room / line.length,
+      available / line.length,
     );
     const isShared = line.some(({ startTs }) => startTs !== null);
     const idle = line.filter(
@@ -56,14 +56,14 @@ export function planActors(
       x += pitch;
     }
   };
-  let left = clients;
-  for (; left.length > fitting(area.width - pdWidth); y += height + GAP) {
-    place(left.slice(0, perLine), area.width + GAP);
-    left = left.slice(perLine);
+  let remaining = clients;
+  for (; remaining.length > fit(area.width - pdWidth); y += height + GAP) {
+    place(remaining.slice(0, perLine), area.width + GAP);
+    remaining = remaining.slice(perLine);
   }
-  place(left, area.width - pdWidth);
+  place(remaining, area.width - pdWidth);
   if (pd === null) return { boxes, bottom: y + height };
-  const width = left.length === 0 && isNarrow(area.width) ? area.width : pdWidth;
+  const width = remaining.length === 0 && isNarrow(area.width) ? area.width : pdWidth;
   const x = area.x + area.width - width;
   boxes.push([idOf.pd, { x, y, width, height }]);
   if (pd.members.length === 0) boxes.push([pd.node, { x, y, width, height }]);
@@ -89,29 +89,29 @@ export function placeSteps(
   cardWidth: number,
   fontSize = 14,
 ): PlacedStep[] {
-  const room = cardWidth - 2 * ACTOR_PADDING;
+  const available = cardWidth - 2 * ACTOR_PADDING;
   const current = Math.max(
     0,
     steps.findLastIndex(({ state }) => state !== 'to-do'),
   );
-  const worded = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
+  const labeled = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
     steps.map((step, index) => {
       const words = isLong(index) ? step.words : step.shortWords;
       return { index, words, state: step.state, width: textWidth(words, fontSize, true) + 18 };
     });
-  const long = worded(() => true);
-  const short = worded(() => false);
+  const long = labeled(() => true);
+  const short = labeled(() => false);
   const alone = long.slice(current, current + 1);
   const isStuck = alone.some(({ state }) => state === 'blocked' || state === 'failed');
   const choices = [
     long,
-    worded((i) => i === current),
+    labeled((i) => i === current),
     ...(isStuck ? [alone, short] : [short, alone]),
   ];
-  const fitting = choices.find((row) => sum(row, ({ width }) => width + STEP_GAP) <= room);
-  return (fitting ?? short.slice(current, current + 1)).map((step, i, row) => ({
+  const fit = choices.find((row) => sum(row, ({ width }) => width + STEP_GAP) <= available);
+  return (fit ?? short.slice(current, current + 1)).map((step, i, row) => ({
     ...step,
     x: ACTOR_PADDING + sum(row.slice(0, i), ({ width }) => width + STEP_GAP),
-    width: Math.min(room, step.width),
+    width: Math.min(available, step.width),
   }));
 }

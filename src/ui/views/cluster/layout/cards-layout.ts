@@ -1,5 +1,4 @@
-// Lays out the replicas in the cluster picture. Each replica is drawn as a card, and its keys as tiles on that card. The
-// stores have already been positioned by a `PicturePlan`, either in a ring or in columns.
+// Lays out the cluster picture's replicas (cards) and their keys (tiles), within the stores that a `PicturePlan` has placed.
 
 import type {
   CardModel,
@@ -41,8 +40,8 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   const { height } = plan.card;
   const width = store === undefined ? plan.card.width : widthOn(plan, store);
   const isLow = height < (plan.detail === 'logs' ? 86 : 74);
-  const high = plan.shape === 'ring' && height >= 130 ? 40 : 31;
-  const head = isLow ? 22 : height < (plan.detail === 'plain' ? 100 : 110) ? 26 : high;
+  const tallHead = plan.shape === 'ring' && height >= 130 ? 40 : 31;
+  const head = isLow ? 22 : height < (plan.detail === 'plain' ? 100 : 110) ? 26 : tallHead;
   const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;
   const log = logHeight(plan, width, height - head - padding);
   const usual = isNarrow(plan.width)
@@ -62,10 +61,7 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...topicSpace };
 }
 
-/**
- * Returns how many keys and log entries each replica's card shows. All replicas in a row show the same keys, so the
- * smallest card sets the limit.
- */
+/** How many keys and log entries each card shows. A row's cards all show the same keys, so the smallest sets the limit. */
 export function sharedSpace(plan: PicturePlan): Pick<CardSpace, 'tiles' | 'perCut' | 'cells'> {
   const { tiles, perCut, cells } = cardSpace(plan);
   const fitting = plan.stores.map((store) => cardSpace(plan, store).tiles);
@@ -97,7 +93,7 @@ export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layou
   const boxes = new Map(plan.boxes);
   const { height, inset } = plan.card;
   // Limit the width of tiles, because a single tile that filled a plain card would look like the card itself.
-  const widest = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
+  const maxTileWidth = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
   const led = new Map<RegionId, OpenRow>();
   for (const card of cards) {
     const { store, parts, region } = card;
@@ -120,7 +116,7 @@ export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layou
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
       : parts;
     for (const { row, tiles } of runs) {
-      const across = Math.min(width - 2 * padding, tiles.length * widest);
+      const across = Math.min(width - 2 * padding, tiles.length * maxTileWidth);
       const area = {
         x: x + (width - across) / 2,
         y: plan.cardTop(store, row) + head,

@@ -10,21 +10,18 @@ import { boxIn, idOf, isNarrow } from './layout.ts';
 import type { DrawnCluster, PictureLine } from './lines.ts';
 import { steppedPath, curveThrough, topOf } from './routes.ts';
 
-/**
- * Returns the stores to draw a client's line to: the store it last contacted or, if a partition separates them, the
- * leaders on its own side.
- */
+/** The stores that a client has a line to: the one it last contacted or, if that is cut off, the leaders on its own side. */
 function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: DrawnCluster): NodeId[] {
   const { groups, groupedBy, rows, stripes } = overview;
-  const near = layout.plan.stores.filter(
+  const reachable = layout.plan.stores.filter(
     (store) =>
       !groups.some((it) => it.stores.includes(store) && it.actors?.includes(node) === false),
   );
-  if (asked && asked.region === rows[0]?.region && near.includes(asked.store)) return [asked.store];
-  const leaders = near.filter((store) => stripes[store]?.[0] === 'leader');
-  // If the client's side of a partition has no leader, draw a line to the first store there. That is enough to show
-  // which side the client is on.
-  return leaders.length === 0 && groupedBy === 'side' ? near.slice(0, 1) : leaders;
+  if (asked && asked.region === rows[0]?.region && reachable.includes(asked.store))
+    return [asked.store];
+  const leaders = reachable.filter((store) => stripes[store]?.[0] === 'leader');
+  // If the client's side of a partition has no leader, one line to any store there is enough to show which side it is on.
+  return leaders.length === 0 && groupedBy === 'side' ? reachable.slice(0, 1) : leaders;
 }
 
 /** In the ring layout, returns a line from each client to its store. Lines that would be hard to follow are omitted. */
@@ -39,8 +36,8 @@ export function requestLines(drawn: DrawnCluster): PictureLine[] {
     if (lane === null || status !== 'up' || waits.length > 0 || isFaulty) return [];
     const { y, height } = boxIn(boxes, from);
     const isBehindOthers = y + 2 * height < plan.laneY;
-    const winds = lane.length > 2 && lane[1]?.y !== plan.laneY;
-    if (isBehindOthers || winds) return [];
+    const isWinding = lane.length > 2 && lane[1]?.y !== plan.laneY;
+    if (isBehindOthers || isWinding) return [];
     const isDown = heads.some((head) => head.node === to && head.status === 'down');
     return {
       id: `${from}-${to}`,

@@ -1,5 +1,4 @@
-// Lays out the whole cluster as a table: stores are columns, and each Region's row is either open or collapsed to a thin
-// stripe.
+// Lays out the whole cluster as a table, with a column per store and a row per Region. A collapsed row is a thin stripe.
 
 import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -50,10 +49,7 @@ export function widthsOf(overview: Overview, even: number): number[] {
   return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }
 
-/**
- * Checks whether the picture shows an external program's requests. It then uses columns, because a ring has no room for
- * their labels.
- */
+/** Whether the picture shows an external program's requests. Their labels do not fit in a ring, so it uses columns. */
 export const isAboutRequests = ({ clients, topic }: Overview): boolean =>
   topic !== 'answers' && clients.some(({ name }) => name !== undefined);
 
@@ -133,26 +129,25 @@ function frameOf(overview: Overview, size: LayoutSpace) {
       cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
     thread: isTight || (overview.topic === 'locks' && rows.length > 2) ? 12 : THREAD,
-    name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
-    room: size.height - top - storeHead - BOTTOM_MARGIN - spaces * CAPTION,
+    labelHeight: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
+    free: size.height - top - storeHead - BOTTOM_MARGIN - spaces * CAPTION,
   };
 }
 
 /** Returns the total height for the collapsed rows: their usual thickness, capped at about half of the space. */
-const stripesHeight = (count: number, room: number): number =>
-  Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
+const stripesHeight = (count: number, free: number): number =>
+  Math.min(count * STRIPE.usual, Math.max(free / 2, 60));
 
 /** The number of rows that can be open at once. */
 export function rowsThatFit(overview: Overview, size: LayoutSpace): number {
-  const { room, name, lowest } = frameOf(overview, size);
+  const { free, labelHeight, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
-  // Always keep two rows open, because a split or transfer involves two. Lessons on locks need three, for async commit's
-  // key lists.
-  const always = overview.topic === 'locks' ? 3 : 2;
-  if (count <= always || count * (lowest + THREAD + name) <= room) return count;
-  const row = (count > MANY ? CARD.usual : lowest) + THREAD + name;
+  // Always keep two rows open, because a split or transfer involves two. Lock lessons need three, for async commit.
+  const minOpen = overview.topic === 'locks' ? 3 : 2;
+  if (count <= minOpen || count * (lowest + THREAD + labelHeight) <= free) return count;
+  const row = (count > MANY ? CARD.usual : lowest) + THREAD + labelHeight;
   let open = 1;
-  while ((open + 1) * row + stripesHeight(count - open - 1, room) <= room) open++;
+  while ((open + 1) * row + stripesHeight(count - open - 1, free) <= free) open++;
   return open;
 }
 
@@ -188,16 +183,17 @@ export function planColumns(
   open: readonly Bytes[],
 ): PicturePlan {
   const frame = frameOf(overview, size);
-  const { column, columns, storeHead, room, name, width } = frame;
+  const { column, columns, storeHead, free, labelHeight, width } = frame;
   const widths = overview.minor ? columns.map((it) => it.width) : [];
   const closed = rows.length - open.length;
-  const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
+  const share = (free - stripesHeight(closed, free)) / Math.max(1, open.length) - labelHeight;
   const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
-  const own = cardHeights(overview.topic, rows.length);
-  const most = own?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
+  const forTopic = cardHeights(overview.topic, rows.length);
+  const most = forTopic?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
   const card = Math.floor(clamp(frame.lowest, share - (closed > 0 ? THREAD : frame.thread), most));
-  const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
-  const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
+  const gap = closed > MANY ? THREAD : clamp(frame.thread, share - card, 56);
+  const pitch = labelHeight + card + gap;
+  const spare = Math.max(stripesHeight(closed, free), free - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
   const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (row) =>
     open.includes(row) ? pitch : stripe,
@@ -218,6 +214,6 @@ export function planColumns(
     caption: frame.caption,
     gutter: frame.gutter,
     card: { width: Math.max(column, ...widths) - 2 * inset, height: card, inset },
-    cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + name,
+    cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + labelHeight,
   };
 }

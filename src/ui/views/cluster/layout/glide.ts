@@ -1,6 +1,5 @@
-// Computes the glide (animated transition) from one cluster layout to the next. Every box has a start and an end, and the
-// same rules apply in both directions, so a merge is a split played backward. A frame depends only on the two layouts and
-// the glide's progress.
+// Computes the glide (animated transition) between two cluster layouts. The rules are symmetric, so a merge is a split
+// played backward. A frame depends only on the two layouts and the glide's progress.
 
 import { equalPlain } from '../../../../base/plain.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
@@ -18,10 +17,7 @@ export interface Glide {
   readonly ends: Boxes;
   /** The cards that are not in the new layout. They are drawn without their contents until they disappear. */
   readonly leaving: readonly CardModel[];
-  /**
-   * The Regions that get a leader handover animation. It is skipped if the old leader is cut off or still thinks that it
-   * leads.
-   */
+  /** The Regions whose leader handover is animated. Excludes those whose old leader is cut off or still thinks it leads. */
   readonly elected: readonly RegionId[];
 }
 
@@ -46,10 +42,7 @@ export function rescaled(boxes: Boxes, from: PicturePlacement, to: PicturePlacem
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
 
-/**
- * Computes the transition between two layouts. `from` has the boxes now on screen, which may be partway through another
- * transition.
- */
+/** Computes the transition between two layouts. `from` has the boxes now on screen, which may still be moving. */
 export function glideBetween(from: Layout, to: Layout): Glide {
   const starts = new Map(from.boxes);
   const ends = new Map(to.boxes);
@@ -81,16 +74,17 @@ export function glideBetween(from: Layout, to: Layout): Glide {
   return { starts, ends, leaving, elected };
 }
 
-/** Returns the boxes at progress `part` (0 to 1) of the transition. */
-export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
+/** Returns the boxes at a given `progress`, from 0 to 1. */
+export function boxesAt({ starts, ends }: Glide, progress: number): Boxes {
   // Ease out but not in, so that the motion does not stall when a new layout interrupts it.
-  const eased = Math.sin((part * Math.PI) / 2);
+  const eased = Math.sin((progress * Math.PI) / 2);
   return new Map([...ends].map(([id, end]) => [id, boxBetween(starts.get(id) ?? end, end, eased)]));
 }
 
 export const tileIds = ({ store, parts }: CardModel): string[] =>
   parts.flatMap(({ tiles }) => tiles.map(({ bound }) => idOf.tile(store, bound)));
 
+/** The cards on the same store whose key ranges overlap this card's. */
 const relativesOf = (card: CardModel, { cards }: Layout): CardModel[] =>
   cards.filter((other) => other.store === card.store && regionsOverlap(card, other));
 
@@ -116,9 +110,10 @@ function shareOf(card: CardModel, whole: CardModel, own: Layout, other: Layout):
   const lines = new Set(tileIds(whole).map((id) => boxIn(other.boxes, id).y));
   const isVertical = whole.parts.length > 1 || lines.size > 1;
   const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
-  const marks =
+  const bounds =
     whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
-  const before = (bound: string): number => marks.filter((it) => it < bound).length / marks.length;
+  const before = (bound: string): number =>
+    bounds.filter((it) => it < bound).length / bounds.length;
   const from = before(card.startKey);
   const share = (card.endKey === '' ? 1 : before(card.endKey)) - from;
   return isVertical

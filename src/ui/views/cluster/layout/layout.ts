@@ -11,10 +11,7 @@ import type { Overview } from '../../../../projections/pictures/cluster/overview
 
 export type Boxes = ReadonlyMap<string, Box>;
 
-/**
- * Builds the ids of the layout's boxes. A node's box simply uses the node's own id. For a store, that box is its whole
- * container.
- */
+/** Builds the ids of the layout's boxes. A node's box (for a store, its whole frame) uses the node's id. */
 export const idOf = {
   pd: 'planner',
   row: (startKey: Bytes): string => `row/${startKey}`,
@@ -76,10 +73,7 @@ export interface PicturePlan {
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
   /** The top of a store's card in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
-  /**
-   * Set if the ring is drawn as two stacks, and describes the gap between them. The gap's width is 0 unless there is a
-   * network partition.
-   */
+  /** The gap between the stacks, if the ring is drawn as two stacks. Its width is 0 unless the network is partitioned. */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
 }
 

@@ -79,10 +79,7 @@ export function pictureLinesOf(
   return [...threads(drawn), ...labeled.toReversed()];
 }
 
-/**
- * Returns the lines that join each Region's replicas. They are solid between running replicas on the same side of a
- * partition, and otherwise dashed.
- */
+/** The lines that join each Region's replicas: solid between running replicas that no partition separates, else dashed. */
 function threads({ overview, rows, layout: { plan, cards }, routes }: DrawnCluster): PictureLine[] {
   if (plan.shape === 'ring') return [];
   const { sides = [plan.stores] } = overview;
@@ -139,9 +136,12 @@ function linkLines({
     );
     if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || isApart) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
-    const isAside = leaders.length > 0 && !leaders.includes(a.node) && !leaders.includes(b.node);
+    const isBetweenFollowers =
+      leaders.length > 0 && !leaders.includes(a.node) && !leaders.includes(b.node);
     const isIdle =
-      (isAside && linked.length > 3 && !plan.tear) || a.replicas === 0 || b.replicas === 0;
+      (isBetweenFollowers && linked.length > 3 && !plan.tear) ||
+      a.replicas === 0 ||
+      b.replicas === 0;
     const mark = isDashed ? 'link-down' : 'link';
     return line(a.node, b.node, { tone: 'plain', mark, isDashed, isIdle });
   });
@@ -151,8 +151,8 @@ function linkLines({
 /** The arrows are stacked vertically, so that they read in order. */
 const arrowLines = ({ routes }: DrawnCluster, arrows: readonly Arrow[]): PictureLine[] =>
   arrows.flatMap(({ from, to, words, tone }, i): PictureLine | [] => {
-    const down = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
-    const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + down }));
+    const offset = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
+    const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + offset }));
     if (lane === undefined) return [];
     const look = { tone, mark: 'message', isDashed: false } as const;
     return { id: `arrow/${i}`, lane, words, ...look };
@@ -163,10 +163,7 @@ function stepLines({ routes }: DrawnCluster, step: ShownStep | null): PictureLin
   const { from, to, words, isRefused, isAnswered } = step.exchange;
   const lane = routes.link(from, to);
   if (lane === null) return [];
-  const look = {
-    tone: isRefused ? 'fault' : 'replication',
-    mark: 'why',
-    isDashed: !isAnswered,
-  } as const;
+  const tone = isRefused ? 'fault' : 'replication';
+  const look = { tone, mark: 'why', isDashed: !isAnswered } as const;
   return [{ id: 'why', lane, words: `${step.number} · ${words}`, ...look }];
 }

@@ -10,7 +10,6 @@ export type OpenRowMap = ReadonlyMap<Bytes, boolean>;
 
 export interface OpenRowOptions {
   readonly rows: readonly Bytes[];
-  /** The maximum number of open rows. */
   readonly room: number;
   /** The rows that the user or a lesson asked for, which open immediately. */
   readonly chosen: readonly Bytes[];
@@ -24,12 +23,11 @@ export function nextOpenRows(before: OpenRowMap, options: OpenRowOptions): OpenR
   const { rows, room, chosen, eventful, isHeld } = options;
   const exists = new Set([...rows, ...chosen]);
   const open = [...before.keys()];
-  const young = open.filter((row) => isHeld || before.get(row));
-  const candidates = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
+  const locked = open.filter((row) => isHeld || before.get(row));
+  const candidates = new Set([...chosen, ...locked, ...eventful, ...open, ...rows]);
   const next = [...candidates].filter((row) => exists.has(row)).slice(0, room);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
-  // Only rows that were chosen or have activity stay open for a minimum time. A row that merely fills spare space can
-  // close at once.
+  // Only chosen or active rows stay open for a minimum time. A row that merely fills spare space can close at once.
   const isNew = (row: Bytes): boolean =>
     before.get(row) ?? (chosen.includes(row) || eventful.includes(row));
   return new Map(next.map((row) => [row, isNew(row)]));

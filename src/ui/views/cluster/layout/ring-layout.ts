@@ -1,5 +1,4 @@
-// The layout of one Region: its stores form a ring, with room for their messages between them. A partition pulls the
-// ring apart into two stacks.
+// Lays out one Region's stores in a ring, with space for messages between them. A partition splits it into two stacks.
 
 import { max, range } from 'd3';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
@@ -29,15 +28,15 @@ type Place = readonly [across: number, level: number];
  * Lays out the ring. Returns null if columns would be clearer: when there are zones or both raw and transactional keys,
  * during the first split, or when the window is too short.
  */
-export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | null {
-  const sides = sidesOf(overview, room);
+export function planRing(overview: Overview, size: LayoutSpace): PicturePlan | null {
+  const sides = sidesOf(overview, size);
   if (sides === null || sides.flat().length === 0) return null;
-  const { detail = 'usual' } = room;
+  const { detail = 'usual' } = size;
   const stores = sides.flat();
   const isPartitioned = sides.length > 1;
-  const narrow = isNarrow(room.width);
-  const across = Math.min(1100, room.width - 2 * marginOf(room.width));
-  const left = (room.width - across) / 2;
+  const narrow = isNarrow(size.width);
+  const across = Math.min(1100, size.width - 2 * marginOf(size.width));
+  const left = (size.width - across) / 2;
   const apart = across * (detail === 'plain' ? 0.3 : 0.2);
   const between = narrow ? 32 : isPartitioned ? clamp(120, across * 0.29, 300) : apart;
   const widest =
@@ -46,19 +45,19 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
   const hasAnswers = overview.topic === 'answers';
   const area = {
     x: left,
-    y: room.height > (hasAnswers ? 560 : 660) ? 20 : 4,
+    y: size.height > (hasAnswers ? 560 : 660) ? 20 : 4,
     width: across,
-    height: room.height,
+    height: size.height,
   };
-  const parted =
+  const bySide =
     overview.groupedBy === 'side'
       ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
       : null;
   // Put a single client directly above the top store, so that the reader sees the client's response first.
   const isAbove = hasAnswers && overview.clients.length === 1 && !overview.pd;
   const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
-  const actors = parted ?? planActors(overview, line);
-  const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
+  const actors = bySide ?? planActors(overview, line);
+  const hasCompany = bySide === null && overview.groups[0]?.company !== undefined;
   const caption = isPartitioned ? CAPTION * (hasCompany ? 2 : 1) : 0;
   const places = isPartitioned ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
@@ -69,11 +68,11 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
   const lane =
     actors.boxes.length === 0
       ? 16
-      : clamp(room.height < 480 && !hasFault ? 16 : 34, room.height / levels - 280, 64);
+      : clamp(size.height < 480 && !hasFault ? 16 : 34, size.height / levels - 280, 64);
   const footer = RING_FOOTER + (isPartitioned ? CAPTION : 0);
-  const free = room.height - actors.bottom - lane - caption - footer;
-  const least = isPartitioned ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
-  const fitting = (free - (levels - 1) * least) / levels;
+  const free = size.height - actors.bottom - lane - caption - footer;
+  const minGap = isPartitioned ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
+  const fitting = (free - (levels - 1) * minGap) / levels;
   // If the cards would be too short, fall back to columns. A phone scrolls instead, because its action bar changes the
   // available height on every tap, which would keep switching the layout.
   if (fitting < MIN_CARD_HEIGHT && !narrow) return null;
@@ -85,11 +84,11 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     ),
   );
   const spare = Math.max(0, free - levels * height);
-  const gap = clamp(least, spare / Math.max(1, levels - 1), isPartitioned ? 16 : across * 0.3);
+  const gap = clamp(minGap, spare / Math.max(1, levels - 1), isPartitioned ? 16 : across * 0.3);
   // Center the ring if there are no clients or PD above it. Move a single store down to make room for its link's label.
   const share = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
-  const drop = Math.max(0, spare - (levels - 1) * gap) * share;
-  const top = actors.bottom + lane + caption + drop;
+  const offset = Math.max(0, spare - (levels - 1) * gap) * share;
+  const top = actors.bottom + lane + caption + offset;
   const boxes = new Map(actors.boxes);
   stores.forEach((store, i) => {
     const [part, level] = places[i] ?? [0, 0];
@@ -100,8 +99,8 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     shape: 'ring',
     ...(overview.topic === 'stores' && { topic: overview.topic }),
     detail,
-    width: room.width,
-    height: Math.max(room.height, Math.floor(top + levels * (height + gap) - gap + footer)),
+    width: size.width,
+    height: Math.max(size.height, Math.floor(top + levels * (height + gap) - gap + footer)),
     boxes,
     stores,
     laneY: actors.bottom + lane / 2,
@@ -113,7 +112,7 @@ export function planRing(overview: Overview, room: LayoutSpace): PicturePlan | n
     ...(isPartitioned && {
       tear: {
         width: overview.groups.length > 1 ? across - 2 * width : 0,
-        partsActors: parted !== null,
+        partsActors: bySide !== null,
       },
     }),
   };

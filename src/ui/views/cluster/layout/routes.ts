@@ -1,5 +1,4 @@
-// Computes the paths that messages and lines take through the cluster picture, and the positions along them where a label
-// covers nothing.
+// Computes the paths of messages and lines in the cluster picture, and where along them a label would cover nothing.
 
 import { range } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -70,7 +69,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   const isStore = (node: NodeId): boolean => plan.stores.includes(node);
   const isRing = plan.shape === 'ring';
   const { caption } = plan;
-  const solids = [
+  const occupied = [
     ...cards.map((card) => boxIn(boxes, idOf.card(card))),
     ...nodes.map((node) => {
       const box = boxIn(boxes, node);
@@ -85,10 +84,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   ];
   const anchorOf = (node: NodeId): Point => (isStore(node) ? topOf : bottomOf)(boxIn(boxes, node));
 
-  /**
-   * Returns the first leg of a message's path to `other` when the stores form two stacks: from `node` into the gap (tear)
-   * between them.
-   */
+  /** With two stacks, the first leg of the path to `other`: from `node` into the gap (tear) between the stacks. */
   function toTear(node: NodeId, other: NodeId): Lane {
     const middle = plan.width / 2;
     const centre = centreOf(boxIn(boxes, isStore(node) ? node : other));
@@ -132,15 +128,16 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     const row = rows.findLast((each) => each.region === region);
     if (row === undefined) return null;
     if (isRing) return link(from, to);
-    const mine = cards.filter((card) => card.endKey === row.endKey);
-    const bottom = Math.max(0, ...mine.map((card) => bottomOf(boxIn(boxes, idOf.card(card))).y));
+    const rowCards = cards.filter((card) => card.endKey === row.endKey);
+    const bottom = Math.max(
+      0,
+      ...rowCards.map((card) => bottomOf(boxIn(boxes, idOf.card(card))).y),
+    );
     const y = bottom || plan.cardTop(from, row.startKey) + plan.card.height;
     const { y: top, height } = boxIn(plan.boxes, idOf.row(row.startKey));
     const below = top + height - plan.cardTop(from, row.startKey) - plan.card.height;
-    return steppedPath({ ...anchorOf(from), y }, y + Math.min(20, below / 2), {
-      ...anchorOf(to),
-      y,
-    });
+    const [start, end] = [anchorOf(from), anchorOf(to)];
+    return steppedPath({ ...start, y }, y + Math.min(20, below / 2), { ...end, y });
   }
 
   const labelAt = ({ x, y }: Point, width: number): Box => ({
@@ -149,7 +146,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     width,
     height: LABEL_HEIGHT,
   });
-  const isClear = (box: Box): boolean => !solids.some((solid) => overlaps(solid, box));
+  const isClear = (box: Box): boolean => !occupied.some((other) => overlaps(other, box));
   // Cache the lanes, because every message looks up its path in every frame.
   const lanes = new Map<string, Lane | null>();
   return {

@@ -44,10 +44,7 @@ export function topicGrid(
 export const largePerLine = ({ height }: Size, count: number): number =>
   Math.ceil(count / Math.max(1, Math.floor((height + GAP) / LARGE.height)));
 
-/**
- * Lays out small key tiles so that `limit` keys fill the card; more are squeezed in. Keys after a pending split start a
- * new row.
- */
+/** Lays out small tiles so that `limit` keys fill the card; more are squeezed in. A pending split starts a new row. */
 export function smallTiles(
   area: Box,
   tiles: readonly TileModel[],

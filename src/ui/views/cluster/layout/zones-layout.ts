@@ -1,5 +1,4 @@
-// Divides the cluster picture's width among zones. Each zone has its stores' columns, with its clients and PD members
-// above them.
+// Divides the cluster picture's width among zones. Each has its stores' columns, below its clients and PD members.
 
 import { max, sum } from 'd3';
 import type { StoreGroup } from '../../../../projections/pictures/cluster/columns.ts';
@@ -27,7 +26,7 @@ export const GAP = { narrow: 32, wide: 80 };
 export const BRIDGE = 30;
 const ACTOR = { narrowest: 104, widest: 348, columns: 0.7 };
 
-interface Placed extends StoreGroup {
+interface PlacedZone extends StoreGroup {
   readonly x: number;
   readonly width: number;
 }
@@ -66,7 +65,7 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   const widths = widthsOf(overview, column);
   const columns: Pick<Box, 'x' | 'width'>[] = [];
   let x = margin + gutter;
-  const zones = groups.map((group, i): Placed => {
+  const zones = groups.map((group, i): PlacedZone => {
     const left = x;
     const count = group.stores.length;
     const spare = (shareOf(group) - count) * column;
@@ -81,30 +80,27 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   });
   const bridge = zoneLinks.some(({ from, to }) => to > from + 1) ? BRIDGE : 0;
   const hasActors = groups.some(({ actors = [] }) => actors.length > 0);
-  const roof = bridge + LABEL_HEIGHT + 6;
+  const contentTop = bridge + LABEL_HEIGHT + 6;
   return {
     gutter,
     column,
     columns,
     width: Math.max(size.width, Math.floor(x + margin)),
     actors: hasActors
-      ? actorsInside(zones, roof, actorHeight(size))
+      ? actorsInside(zones, contentTop, actorHeight(size))
       : actorsAbove(overview, size, margin + gutter),
     caption: hasActors ? 0 : bridge + LABEL_HEIGHT,
     captions: (top) =>
       zones.map((zone, i) => {
-        const y = (hasActors ? roof : top) - LABEL_HEIGHT;
+        const y = (hasActors ? contentTop : top) - LABEL_HEIGHT;
         return [idOf.zone(i), { x: zone.x, y, width: zone.width, height: LABEL_HEIGHT }];
       }),
   };
 }
 
-/**
- * Places each zone's clients and PD members. Rows fill from the bottom, so that the first clients' requests do not cross
- * other cards.
- */
-function actorsInside(zones: readonly Placed[], top: number, height: number): ActorsPlan {
-  const perLine = ({ actors = [], width }: Placed): number =>
+/** Places each zone's clients and PD members, bottom row first, so that the first clients' requests cross no cards. */
+function actorsInside(zones: readonly PlacedZone[], top: number, height: number): ActorsPlan {
+  const perLine = ({ actors = [], width }: PlacedZone): number =>
     clamp(1, Math.floor(width / ACTOR.narrowest), actors.length);
   const lines = max(zones, (zone) => Math.ceil((zone.actors?.length ?? 0) / perLine(zone))) ?? 0;
   const bottom = top + lines * (height + CARD_GAP) - CARD_GAP;

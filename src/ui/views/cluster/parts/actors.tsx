@@ -17,7 +17,7 @@ import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './store-frames.tsx';
 
 /** Cards narrower than this omit their static labels. */
-const ROOMY = 116;
+const MIN_WIDTH = 116;
 
 export const Actors = ({
   overview: { clients, pd },
@@ -48,7 +48,8 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   // On a phone, do not make the transaction a separate button, because the card is too small for two touch targets.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
-  const showsPrompt = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;
+  const showsPrompt =
+    !useInScene() && steps.length === 0 && status === 'up' && box.width >= MIN_WIDTH;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =
@@ -144,7 +145,8 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
             data-node={node}
           >
             <span className="actor-head ellipsis">
-              {member ? <strong>{member.name}</strong> : name} {own.width >= ROOMY && t('planner')}
+              {member ? <strong>{member.name}</strong> : name}{' '}
+              {own.width >= MIN_WIDTH && t('planner')}
             </span>
             <span className="actor-doing">{clippedToLines(does, own)}</span>
           </button>

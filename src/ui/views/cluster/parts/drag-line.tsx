@@ -10,16 +10,14 @@ export interface Drag extends Segment {
   readonly tone: 'plain' | 'replication' | 'fault';
 }
 
-const DROP_WIDTH = 280;
-
-export function DragLine({
-  drag,
-  width,
-}: {
+interface Props {
   readonly drag: Drag;
   readonly width: number;
-}): ReactNode {
-  const { from, to, tone, words } = drag;
+}
+
+const DROP_WIDTH = 280;
+
+export function DragLine({ drag: { from, to, tone, words }, width }: Props): ReactNode {
   const left = clamp(0, to.x - DROP_WIDTH / 2, width - DROP_WIDTH);
   return (
     <div className="cluster-drag" data-tone={tone}>

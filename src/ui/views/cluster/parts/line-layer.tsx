@@ -19,7 +19,7 @@ interface Props {
 
 export function LineLayer({ lines, children }: Props): ReactNode {
   const selected = entityOf(useViewer((viewer) => viewer.selection));
-  const asLink = ({ from, to }: NonNullable<PictureLine['link']>) => ({
+  const linkAttributes = ({ from, to }: NonNullable<PictureLine['link']>) => ({
     'data-selected': isSameEntity(selected, { type: 'link', from, to, both: true }) || undefined,
     'data-names': namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
   });
@@ -34,7 +34,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
             data-mark={mark}
             data-idle={isIdle || undefined}
             data-link={link && id}
-            {...(link && asLink(link))}
+            {...(link && linkAttributes(link))}
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
             <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />

@@ -70,8 +70,7 @@ export function MessageLayer({
     const all = (visibility.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        // In lessons, hide CheckLeader and routine reports to PD. They have no line to travel along, and would look like
-        // specks.
+        // Lessons hide CheckLeader and routine reports to PD, which have no line to follow and would look like specks.
         !(
           isInScene &&
           (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
@@ -80,8 +79,7 @@ export function MessageLayer({
         (visibility.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
-    // While time runs, routine messages (ticks) are animated outside React. When it is paused, they become selectable
-    // like any other message.
+    // While time runs, ticks are animated outside React. When it is paused, they are selectable like any other message.
     routine.current = all.filter(isTick);
     const drawn = (visibility.playing ? all.filter((flight) => !isTick(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))

@@ -11,9 +11,6 @@ export const styleOf = ({ x, y, width, height }: Box, origin?: Point): CSSProper
   height,
 });
 
-/**
- * Builds the `data-names` attribute, by which lessons highlight an entity. It is space-separated, so names containing a
- * space are dropped.
- */
+/** Builds the space-separated `data-names` attribute that lessons highlight by. Names that contain a space are dropped. */
 export const namesOf = (...names: readonly (string | false)[]): string =>
   names.filter((name) => name !== false && !/\s/.test(name)).join(' ');

@@ -74,9 +74,9 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const inner = box.width - 2 * room.padding - 4 - indent;
   const timer = props.hasNumbers && status !== 'down' && inner > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
-  // The color already identifies a follower or candidate, so its first note can replace the role.
-  const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
-  const head = fitting([...wordings, ...alone, role], size - 1, inner - timer);
+  // The color already identifies a follower or candidate, so a note can replace the role.
+  const noteOnly = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
+  const head = fitting([...wordings, ...noteOnly, role], size - 1, inner - timer);
   const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
   const free = inner - textWidth(head, size, true);
   const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;

@@ -49,7 +49,7 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 };
 
 /** Describes the progress of a write that is still only in the log. */
-function placeWords({ state, outcome, isCalm }: TileModel): string[] {
+function progressWords({ state, outcome, isCalm }: TileModel): string[] {
   if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
   return [outcome === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
 }
@@ -58,41 +58,41 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const { key, owner } = tile;
   const isWeak = tile.emphasis === 'weak';
   const isLow = box.height < LOW_TILE;
-  const room = box.width - 8;
+  const inner = box.width - 8;
   const nameSize = !isWeak && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
-  const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
+  const letters = Math.floor((isLow ? inner * 0.6 : inner) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
-  const beside = room - codeWidth(name, nameSize) - 6;
+  const beside = inner - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
-  const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
+  const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= inner);
   const named = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
   // If there is no room for the status line, show the lock's expiry in preference to its role.
-  const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
+  const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
-  const tagRoom = box.width < 170 ? beside : beside - 30;
+  const tagWidth = box.width < 170 ? beside : beside - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [...life, ...tags, ...(news && isWeak ? [] : placeWords(tile))].find(
-    (words) => !isLow && textWidth(words, tagSize, true) <= tagRoom,
+  const tag = [...expiry, ...tags, ...(news && isWeak ? [] : progressWords(tile))].find(
+    (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
   );
-  const { before, main, after: waiting } = valuesOf(tile);
-  const width = isLow ? beside : room;
+  const { before, main, after: pending } = valuesOf(tile);
+  const width = isLow ? beside : inner;
   // To avoid truncation on a narrow tile, show a dash for a missing value and omit the arrow before the pending one.
   const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
   const now = tile.state === 'absent' && !fits(main) ? '–' : main;
   const after =
-    main === '' && tile.state !== 'undone' && !fits(waiting)
+    main === '' && tile.state !== 'undone' && !fits(pending)
       ? nextWords(tile.next ?? null)
-      : waiting;
-  const then = before + after;
-  // The pending value uses a smaller font than the current value, but at least 12 px.
+      : pending;
+  const extra = before + after;
+  // The extra text (such as the pending value) uses a smaller font than the current value, but at least 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
       width / (textWidth(now, 1, true) + 0.75 * textWidth(small, 1, true)),
       (width - textWidth(small, 12, true)) / (textWidth(now, 1, true) || 0.1),
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
-  const hasNext = then !== '' && (sizeFor(then) >= (hasOwnLine ? 16 : 12) || now === '');
+  const hasNext = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || now === '');
   const largest =
     isLow || tile.instead !== null
       ? 16
@@ -107,7 +107,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
         <code>{name}</code>
         {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
       </span>
-      <b style={{ fontSize: Math.floor(clamp(12, sizeFor(hasNext ? then : ''), largest)) }}>
+      <b style={{ fontSize: Math.floor(clamp(12, sizeFor(hasNext ? extra : ''), largest)) }}>
         {hasNext && before && <small>{before}</small>}
         {now}
         {hasNext && after && <small>{after}</small>}
@@ -123,14 +123,14 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
 }
 
 export function ReplicaKey(rawProps: Props): ReactNode {
-  // Until the lesson reveals the total, hide that a read would get this lock's pending value, which would give it away.
+  // Until the lesson reveals the total, do not show that a read would return this lock's pending value. That is a spoiler.
   const isSecret = useIsAhead('mark:total') && rawProps.tile.isNextRead === true;
   const props = isSecret
     ? { ...rawProps, tile: { ...rawProps.tile, isNextRead: false, news: [t('still locked')] } }
     : rawProps;
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
   const { key, space, state, next, lock, owner, print } = tile;
-  const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
+  const pending = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
   const isLarge = print
@@ -151,10 +151,10 @@ export function ReplicaKey(rawProps: Props): ReactNode {
         style={styleOf(box)}
         aria-label={spokenTile(tile)}
         aria-description={
-          lock && series([waiting, role[0], tile.news[0]].flatMap((it) => it || []))
+          lock && series([pending, role[0], tile.news[0]].flatMap((it) => it || []))
         }
         aria-pressed={isSelected}
-        title={`${spokenTile(tile)} ${waiting ?? ''}`.trim()}
+        title={`${spokenTile(tile)} ${pending ?? ''}`.trim()}
         data-key={key}
         data-space={space}
         data-mark={tile.outcome === 'decided' ? 'decided' : MARKS[state]}

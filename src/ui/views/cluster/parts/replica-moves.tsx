@@ -7,10 +7,7 @@ import { boxIn } from '../layout/layout.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
 import { styleOf } from './place.ts';
 
-/**
- * Returns the arrows for snapshots and replica moves. They share a path, so a snapshot's arrow replaces the move's until
- * it is installed.
- */
+/** The arrows for snapshots and replica moves. They share a path, so a snapshot in transit replaces the move's arrow. */
 export function moveLines({
   overview,
   rows,
@@ -47,12 +44,8 @@ export function MoveEnds({
       if (cards.some((it) => it.store === store && it.parts.some(({ row }) => row === startKey)))
         return null;
       const { x, width } = boxIn(boxes, store);
-      const box = {
-        x: x + inset,
-        y: plan.cardTop(store, startKey),
-        width: width - 2 * inset,
-        height,
-      };
+      const y = plan.cardTop(store, startKey);
+      const box = { x: x + inset, y, width: width - 2 * inset, height };
       return (
         <p key={store + startKey} className="move-end" style={styleOf(box)}>
           {store === move?.to ? t('will move here') : t('was here')}

@@ -47,17 +47,17 @@ export function ReplicaTable(props: Props): ReactNode {
   const cell = (card: CardModel): ReactNode => {
     const box = boxIn(boxes, idOf.card(card));
     const inside = (tile: Box): Box => ({ ...tile, x: tile.x - box.x - 1, y: tile.y - box.y - 1 });
-    const room = cardSpace(plan, card.store);
-    const name = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
+    const space = cardSpace(plan, card.store);
+    const header = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
     return (
       <Cell
         key={card.store}
         {...look}
         card={card}
         box={box}
-        room={room}
+        room={space}
         places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
-        indent={name ? name.box.width - plan.card.inset - room.padding : 0}
+        indent={header ? header.box.width - plan.card.inset - space.padding : 0}
         column={plan.stores.indexOf(card.store) + 2}
         isSelected={isWhole && card.store === store && card.region === region}
         isOutlined={outlined.includes(idOf.card(card))}

@@ -1,5 +1,4 @@
-// Renders the label of an open row in the cluster picture: its key range (a link to the Region), its id, its status, and
-// the number of keys not shown.
+// Renders an open row's label: its key range (a link to the Region), id, status, and the number of keys not shown.
 
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -34,12 +33,10 @@ function moreWords({ more: count, isComplete }: OpenRow): string | null {
   return count === 0 ? null : t('{count, plural, one {# more key} other {# more keys}}', { count });
 }
 
+type SizeProps = NonNullable<OpenRow['size']> & { isLow: boolean };
+
 /** The meter extends past the limit, because a Region keeps growing until its leader checks its size. */
-function Size({
-  count,
-  limit,
-  isLow,
-}: NonNullable<OpenRow['size']> & { isLow: boolean }): ReactNode {
+function Size({ count, limit, isLow }: SizeProps): ReactNode {
   const scale = Math.max(limit * 1.5, count);
   const tone = count >= limit ? 'lock' : 'commit';
   return (
@@ -57,10 +54,7 @@ export const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen
 export const useIsRegionSelected = (region: RegionId): boolean =>
   useViewer(({ selection }) => selection?.type === 'region' && selection.region === region);
 
-/**
- * A link that opens the Region, where cards have more room. Inside a Region it opens the Keys view, provided there are
- * tabs for getting back.
- */
+/** Opens the Region, whose cards are larger. Inside a Region it opens the Keys view, if there are tabs for getting back. */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
   const { phone } = useScreenKind();
   const hasTabs = useRoute(isOnBench) && !phone;

@@ -50,10 +50,7 @@ export function StoreFrames({ overview, layout: { plan, boxes, cards } }: DrawnC
   );
 }
 
-/**
- * With up to this many rows, a store's replicas can be counted at a glance, so its header shows no meter and usually no
- * count.
- */
+/** With this few rows, a store's replicas can be counted at a glance, so its header has no meter and usually no count. */
 const FEW_ROWS = 3;
 
 export interface PlacedStoreHeader {
@@ -76,11 +73,8 @@ export function useStoreHeaders(
     overview.rows.length > 1 && overview.scope === 'cluster' && plan.stores.length > 3;
   const isCounted = overview.rows.length > FEW_ROWS || isUneven;
   return plan.stores.map((node) => {
-    const {
-      remark: own = null,
-      replicas = 0,
-      work,
-    } = overview.heads.find((it) => it.node === node) ?? {};
+    const header = overview.heads.find((it) => it.node === node);
+    const { remark: own = null, replicas = 0, work } = header ?? {};
     const store = boxIn(boxes, node);
     const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
     const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
@@ -124,10 +118,8 @@ export function useStoreHeaders(
 export function StoreHeaders(
   props: DrawnCluster & { readonly heads: readonly PlacedStoreHeader[] },
 ): ReactNode {
-  const {
-    overview,
-    layout: { plan, cards },
-  } = props;
+  const { overview } = props;
+  const { plan, cards } = props.layout;
   const selected = useSelectedNode();
   const { heads, rows } = overview;
   const isCounted = rows.length > FEW_ROWS;

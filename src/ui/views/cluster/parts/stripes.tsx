@@ -116,14 +116,14 @@ export function Stripes(props: Props): ReactNode {
 
 const AXIS_LINE = 16;
 /** A stripe at least this tall shows its row's name, which goes above the stripe if there is no gutter. */
-const NAMED = 28;
+const MIN_NAMED_HEIGHT = 28;
 
 /** Labels the start keys of collapsed rows wherever there is room for a line of text. */
 function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { words?: string })[] {
-  let free = 0;
+  let nextY = 0;
   return closed.flatMap((each, i) => {
     const { row, box, index } = each;
-    if (box.height >= NAMED) {
+    if (box.height >= MIN_NAMED_HEIGHT) {
       const width = (gutter || box.width) - 8;
       const place = gutter > 0 ? { y: box.y + (box.height - AXIS_LINE) / 2 } : { x: box.x + 4 };
       const words = fitting(rowNames(row), 14, width);
@@ -131,8 +131,8 @@ function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { wo
     }
     if (gutter === 0) return [];
     const rows = Math.ceil(12 / box.height) - 1;
-    if (box.y < free || closed[i + rows]?.index !== index + rows) return [];
-    free = box.y + (box.height >= 14 ? 0 : box.height >= 8 ? 20 : 44);
+    if (box.y < nextY || closed[i + rows]?.index !== index + rows) return [];
+    nextY = box.y + (box.height >= 14 ? 0 : box.height >= 8 ? 20 : 44);
     const y = box.y + Math.max(-2, (box.height - AXIS_LINE) / 2);
     return { ...each, box: { ...box, y, width: gutter - 14, height: AXIS_LINE } };
   });
@@ -158,10 +158,10 @@ function paint(
   ];
   const paths = new Map(order.map((color) => [color, new Path2D()]));
   const add = (color: string, x: number, width: number, row: Box): void => {
-    const name = gutter === 0 && row.height >= NAMED ? AXIS_LINE : 0;
-    const height = row.height - name;
+    const labelHeight = gutter === 0 && row.height >= MIN_NAMED_HEIGHT ? AXIS_LINE : 0;
+    const height = row.height - labelHeight;
     const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 24);
-    const top = row.y + name + (height - thickness) / 2;
+    const top = row.y + labelHeight + (height - thickness) / 2;
     if (thickness < 4) paths.get(color)?.rect(x, top, width, thickness);
     else paths.get(color)?.roundRect(x, top, width, thickness, 3);
   };

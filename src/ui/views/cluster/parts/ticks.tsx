@@ -1,5 +1,4 @@
-// Draws heartbeats as small ticks while time runs. Each is a Web Animation, so the browser keeps moving it while the
-// frame loop is idle.
+// Draws heartbeats as small ticks while time runs. They are Web Animations, so they move even while the frame loop is idle.
 
 import { range } from 'd3';
 import { useRef, useState, type ReactNode } from 'react';
@@ -56,9 +55,9 @@ export function Ticks({ flights, routes, speed }: Props): ReactNode {
       const element = [...(pool.current?.children ?? [])].find((it) => !ticks.has(it));
       if (element) ticks.set(element, { trip, animation: animate(element, trip) });
     }
-    const runs = isLive && isIdling() && !isReduced;
+    const isPlaying = isLive && isIdling() && !isReduced;
     for (const { trip, animation } of ticks.values())
-      syncAnimation(animation, (1000 * (now - trip.sentAt)) / speed, runs);
+      syncAnimation(animation, (1000 * (now - trip.sentAt)) / speed, isPlaying);
   });
   return (
     <div ref={pool} className="cluster-ticks">
@@ -78,20 +77,20 @@ function tripOf(flight: Flight, routes: Routes, speed: Micros): Trip | null {
 
 function animate(element: Element, { lane, end, steps }: Trip): Animation {
   const pieces = lane.length > 2 ? 24 : 1;
-  let turn = 0;
+  let angle = 0;
   const transform = range(pieces + 1).map((i) => {
     const { x, y, heading } = pointOn(lane, (end * i) / pieces);
     // A tick looks the same upside down, so rotate it by the smallest equivalent angle.
-    turn = heading + 180 * Math.round((turn - heading) / 180);
+    angle = heading + 180 * Math.round((angle - heading) / 180);
     // Untranslated: this is CSS.
-    return `translate(${x}px, ${y}px) rotate(${turn}deg)`;
+    return `translate(${x}px, ${y}px) rotate(${angle}deg)`;
   });
   // Untranslated: this is CSS.
   return element.animate({ transform }, { duration: steps * STEP_MS, easing: `steps(${steps})` });
 }
 
-function syncAnimation(animation: Animation, due: number, runs: boolean): void {
-  if (!runs) {
+function syncAnimation(animation: Animation, due: number, isPlaying: boolean): void {
+  if (!isPlaying) {
     animation.pause();
     animation.currentTime = due;
     return;

@@ -15,7 +15,7 @@ import { useShown } from '../../../state/cluster/live.ts';
 
 interface Props {
   readonly card: CardModel;
-  /** Whether to show leases and all election timers, instead of only the timers of replicas that miss a leader. */
+  /** Whether to show leases and all election timers. Otherwise a timer appears only when heartbeats are overdue. */
   readonly isAlways: boolean;
   /** The width available for the text. */
   readonly room: number;
@@ -29,11 +29,8 @@ function wordings({ kind, left }: TimeLeft, mayBeBare: boolean): string[] {
 }
 
 /** The timer is updated outside React, because every heartbeat resets it. */
-export function Timer({
-  card: { store, region, status, notes },
-  isAlways,
-  room,
-}: Props): ReactNode {
+export function Timer({ card, isAlways, room }: Props): ReactNode {
+  const { store, region, status, notes } = card;
   const source = useShown();
   const bar = useRef<HTMLElement>(null);
   const label = useRef<HTMLElement>(null);

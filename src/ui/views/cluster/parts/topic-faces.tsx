@@ -23,10 +23,7 @@ interface Props {
   readonly box: Box;
 }
 
-/**
- * Renders a small tile with only the key's name. When shortened, a numbered key keeps its end, which is the part that
- * differs, and other keys keep their start.
- */
+/** A small tile with only the key's name. A long name keeps its start, or its end if it is numbered, since that differs. */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
@@ -64,14 +61,14 @@ export function PrintedFace(props: Props): ReactNode {
   const lines = tile.print?.lines ?? [tile.news, role].filter((wordings) => wordings.length > 0);
   const hasCheck = Boolean(tile.check) && box.height >= WITH_CHECK;
   const height = box.height - (hasCheck ? 26 : 0);
-  const grown = Math.floor(clamp(16, Math.min(height / 6, box.width / 15), 24));
-  const size = box.width < 140 ? 12 : height >= 90 ? grown : 14;
-  const room = box.width - (tile.print ? 6 : 16);
+  const largeSize = Math.floor(clamp(16, Math.min(height / 6, box.width / 15), 24));
+  const size = box.width < 140 ? 12 : height >= 90 ? largeSize : 14;
+  const inner = box.width - (tile.print ? 6 : 16);
   const name = shortKey(shown(tile.key), 8);
   const { before, main, after } = valuesOf(tile);
   const width =
     codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
-  const largest = Math.min((height - 12) / 1.2 - 2 * size, (room - 20) / width);
+  const largest = Math.min((height - 12) / 1.2 - 2 * size, (inner - 20) / width);
   return (
     <span className="tile-face" style={{ fontSize: size }}>
       <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>
@@ -81,7 +78,7 @@ export function PrintedFace(props: Props): ReactNode {
       </b>
       {lines.map((wordings, i) => (
         <span key={i} className="tile-print">
-          {wordings.find((words) => textWidth(words, size) <= room) ?? wordings.at(-1)}
+          {wordings.find((words) => textWidth(words, size) <= inner) ?? wordings.at(-1)}
         </span>
       ))}
       {hasCheck && <Check {...props} />}

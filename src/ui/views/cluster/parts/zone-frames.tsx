@@ -99,17 +99,14 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
   readonly isCut?: boolean;
 }
 
-/**
- * Renders a zone's name or a link's delay. In a lesson it is clickable only if the step lets the user toggle the link, or
- * the challenge allows partitions.
- */
+/** A zone's name or a link's delay. In a lesson it is clickable only if the step or challenge allows cutting the link. */
 function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const tools = useContext(ZoneTools);
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
-  const places = [`zones:${a}-${b}`, `zones:${b}-${a}`];
-  const handle = useScene(tryShown)?.handles.find(({ on }) => places.includes(on ?? ''));
+  const refs = [`zones:${a}-${b}`, `zones:${b}-${a}`];
+  const handle = useScene(tryShown)?.handles.find(({ on }) => refs.includes(on ?? ''));
   const button = { ...look, 'aria-label': look.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;

@@ -17,10 +17,9 @@ interface Ends {
   readonly onlyCuts: boolean;
 }
 
-export const ZoneMenu = ({
-  opener,
-  ...ends
-}: Ends & { readonly opener: ReactElement }): ReactNode => (
+type Props = Ends & { readonly opener: ReactElement };
+
+export const ZoneMenu = ({ opener, ...ends }: Props): ReactNode => (
   <Menu opener={opener}>
     <DropdownMenu.Label className="small-heading menu-label">
       {t('Links {zones}', { zones: zonePair(ends.a, ends.b) })}

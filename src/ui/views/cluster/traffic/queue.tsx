@@ -1,5 +1,4 @@
-// Draws the requests waiting at a store as a pile above it: a dot for each queued request, and a square for each write
-// that is waiting for a key.
+// Draws a store's waiting requests as a pile above it: a dot per queued request, and a square per write waiting for a key.
 
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -55,10 +54,7 @@ interface QueueLayout {
   readonly place: CSSProperties;
 }
 
-/**
- * Lays out a queue's pile and its two counts (queued, and waiting for a key). If they do not fit beside the pile, only
- * the larger goes above it.
- */
+/** Lays out the pile and its counts (queued, and waiting for a key). If they do not fit beside it, the larger goes above. */
 function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): QueueLayout {
   const count = queued + keyWaits.count;
   const middle = box.width / 2;
@@ -68,8 +64,8 @@ function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props)
   const hasQueueLabel = queued >= COUNTED && (isBeside || !hasKeyLabel);
   const queueLabel = hasQueueLabel ? `${isTight ? queued : waitingWords(queued)}` : null;
   const size = isTight ? 12 : 14;
-  const keyLabelIn = (room: number): string | null =>
-    hasKeyLabel ? fitting(keyWaitWordings(keyWaits), size, 2 * room) : null;
+  const keyLabelIn = (width: number): string | null =>
+    hasKeyLabel ? fitting(keyWaitWordings(keyWaits), size, 2 * width) : null;
   if (isBeside) {
     const pile = pileOf(count, box.width - 2 * (countWidth() - OVERHANG), PILE);
     const left = middle + pile.width / 2 + 4;

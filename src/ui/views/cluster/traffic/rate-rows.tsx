@@ -21,27 +21,27 @@ const TWO_LINES = 52;
 export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   const { card, box } = props;
   const { role, notes, rates = [], received, snapshotFrom } = card;
-  const isHigh = box.height >= TWO_LINES;
+  const isTall = box.height >= TWO_LINES;
   const padding = box.width < 100 ? 3 : box.width < 112 ? 5 : 8;
   const inner = box.width - 2 * padding - 2;
-  const size = isHigh && inner > 220 ? 20 : 14;
+  const size = isTall && inner > 220 ? 20 : 14;
   const shortest = rates.at(-1) ?? '';
-  const beside = (words: string): number =>
-    inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
+  const widthBeside = (words: string): number =>
+    inner - (isTall || words === '' ? 0 : textWidth(words, 14, true) + 4);
   // If the role and the rate do not both fit, drop the role, because the card's color already shows it.
-  const last = shortest === '' ? role : '';
+  const fallback = shortest === '' ? role : '';
   // In a short row, mention an incoming snapshot on the card, because its arrow has no room for a label.
   const details =
-    snapshotFrom && !isHigh
+    snapshotFrom && !isTall
       ? [t('Snapshot from {store}', { store: nodeName(snapshotFrom) }), t('snapshot')]
       : notes.slice(0, 1).map((note) => `${role} · ${note}`);
-  const head = fitting([...details, role, last], 14, beside(shortest));
-  const rate = fitting(isHigh ? rates : rates.slice(-2), size, beside(head));
+  const head = fitting([...details, role, fallback], 14, widthBeside(shortest));
+  const rate = fitting(isTall ? rates : rates.slice(-2), size, widthBeside(head));
   return (
     <StoreCard
       {...cellOf(props, rates[0])}
       style={{ ...styleOf(box), padding: `0 ${padding}px` }}
-      data-rate={isHigh ? 'below' : 'beside'}
+      data-rate={isTall ? 'below' : 'beside'}
       data-thin={box.height < 16 || undefined}
       data-names={namesOf((shortest !== '' || card.status === 'leader') && 'mark:rate')}
     >

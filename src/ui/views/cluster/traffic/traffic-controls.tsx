@@ -22,7 +22,7 @@ const RATE_STEP = 10;
 /** A rate set with the arrow keys is applied after this long without a key press. */
 const KEYS_DEBOUNCE_MS = 600;
 /** How long to wait for a change to take effect in the cluster before discarding the optimistic value. */
-const SHOWN_MS = 1000;
+const PENDING_MS = 1000;
 
 interface Props extends TrafficSender {
   readonly load: Load;
@@ -41,7 +41,7 @@ function usePendingLoad({ client, load, isRunning }: Props): [Load, Change] {
     setPending(next);
     await act(session, { type: 'load', client, load: next });
     // Clear the pending value after a timeout, because a rejected change never takes effect.
-    postpone(SHOWN_MS, () => setPending((newest) => (newest === next ? null : newest)));
+    postpone(PENDING_MS, () => setPending((newest) => (newest === next ? null : newest)));
   };
   return [pending ?? load, (change) => void issue(changedLoad(pending ?? load, change))];
 }
@@ -54,7 +54,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   const [shortLabel, fullLabel] = isRunning
     ? [t('Stop'), t('Stop the traffic')]
     : [t('Start'), t('Start the traffic')];
-  const power = (
+  const toggle = (
     <Button
       look={isRunning ? 'small' : 'primary small'}
       className="traffic-power"
@@ -82,7 +82,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
       >
         <SenderName client={client}>{isRunning ? t('Clients want') : t('Clients sent')}</SenderName>
         {fields}
-        {power}
+        {toggle}
       </div>
     );
   return (
@@ -94,7 +94,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
           {t('Change')}
         </Button>
       ) : (
-        power
+        toggle
       )}
       <Modal
         open={isOpen}
@@ -104,7 +104,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
       >
         <div className="traffic-controls" data-stopped={!isRunning || undefined}>
           {fields}
-          {power}
+          {toggle}
         </div>
       </Modal>
     </>
@@ -121,10 +121,10 @@ function Rate({ rate, change, children }: RateProps): ReactNode {
   const [held, setHeld] = useState<number | null>(null);
   // Keep the latest value in a ref, because the pointer can be released before its last move has rendered.
   const newest = useRef<number | null>(null);
-  const cancelRest = useRef<Cancel>(undefined);
-  useEffect(() => () => cancelRest.current?.(), []);
+  const cancelDebounce = useRef<Cancel>(undefined);
+  useEffect(() => () => cancelDebounce.current?.(), []);
   const hold = (value: number | null): void => {
-    cancelRest.current?.();
+    cancelDebounce.current?.();
     newest.current = value;
     setHeld(value);
   };
@@ -132,17 +132,17 @@ function Rate({ rate, change, children }: RateProps): ReactNode {
     if (newest.current !== null && newest.current !== rate) change({ rate: newest.current });
     hold(null);
   };
-  const rest = (): void => {
-    cancelRest.current?.();
-    cancelRest.current = postpone(KEYS_DEBOUNCE_MS, release);
+  const debounce = (): void => {
+    cancelDebounce.current?.();
+    cancelDebounce.current = postpone(KEYS_DEBOUNCE_MS, release);
   };
-  const says = t('{rate} a second', { rate: held ?? rate });
+  const text = t('{rate} a second', { rate: held ?? rate });
   return (
     <div className="traffic-rate">
       <Slider
         className="slider"
         name={t('Requests a second')}
-        says={says}
+        says={text}
         value={Math.max(RATE_STEP, held ?? rate)}
         min={RATE_STEP}
         max={RATE_MAX}
@@ -150,10 +150,10 @@ function Rate({ rate, change, children }: RateProps): ReactNode {
         onChoose={hold}
         onPointerUp={release}
         onPointerCancel={() => hold(null)}
-        onKeyUp={rest}
+        onKeyUp={debounce}
         onBlur={release}
       />
-      <span aria-hidden="true">{says}</span>
+      <span aria-hidden="true">{text}</span>
       {children}
     </div>
   );

@@ -35,8 +35,8 @@ export const PILE = 52;
 /** The number of lines that the controls need, or 0 if they open in a bottom sheet. */
 export function controlLines(width: number, load: Load | null): number {
   // With a mix of reads and writes, the two buttons also show percentages, which takes more width.
-  const room = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
-  return load?.kind !== 'traffic' || room < 590 ? 0 : room < 960 ? 2 : 1;
+  const available = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
+  return load?.kind !== 'traffic' || available < 590 ? 0 : available < 960 ? 2 : 1;
 }
 
 export const queueId = (store: NodeId): string => `queue/${store}`;
@@ -65,9 +65,9 @@ function planActors(overview: Overview, size: LayoutSpace): ActorsPlan {
   let left = x + width + 4;
   const boxes = others.toReversed().map((node): [string, Box] => {
     const isIdle = overview.clients.some((it) => it.node === node && it.steps.length === 0);
-    const own = isIdle ? Math.min(120, pitch) : pitch;
-    left -= own;
-    return [node, { x: left, y: 6, width: own - 4, height: line }];
+    const nodeWidth = isIdle ? Math.min(120, pitch) : pitch;
+    left -= nodeWidth;
+    return [node, { x: left, y: 6, width: nodeWidth - 4, height: line }];
   });
   const y = others.length > 0 || size.hasCorner ? line + 11 : 4;
   const sender = overview.traffic?.sender;
@@ -92,8 +92,7 @@ function frameOf(overview: Overview, size: LayoutSpace) {
       : spreadStores(overview, size, narrow ? TOUCH_TARGET : undefined);
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
-  // The space for messages above the queues. In a very short picture, such as a lesson on a phone, it fits only a queue's
-  // count.
+  // The space for messages above the queues. In a very short picture (a lesson on a phone), only a queue's count fits.
   const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const footer = 6 + (hasCosts ? NOTE : 4);
@@ -110,22 +109,19 @@ function frameOf(overview: Overview, size: LayoutSpace) {
     top: above + queue,
     queue,
     storeHead,
-    foot: footer,
+    footer,
     laneY: actors.bottom + lane / 2,
     name,
-    room: free - queue,
+    free: free - queue,
   };
 }
 
-/**
- * Returns how many rows to expand: all if they fit, and otherwise only the `chosen` ones, so that rows never move on
- * their own.
- */
+/** How many rows to expand: all if they fit, and otherwise only the `chosen` ones, so that rows never move unprompted. */
 export function rowsThatFit(overview: Overview, size: LayoutSpace, chosen: number): number {
-  const { room, name } = frameOf(overview, size);
+  const { free, name } = frameOf(overview, size);
   const count = overview.rows.length;
-  if (count === 1 || count * (ROW.lowest + name) <= room) return count;
-  return Math.min(chosen, Math.max(1, Math.floor(room / 2 / (ROW.usual + name))));
+  if (count === 1 || count * (ROW.lowest + name) <= free) return count;
+  return Math.min(chosen, Math.max(1, Math.floor(free / 2 / (ROW.usual + name))));
 }
 
 export function planTraffic(
@@ -135,19 +131,19 @@ export function planTraffic(
   open: readonly Bytes[],
 ): PicturePlan {
   const frame = frameOf(overview, size);
-  const { column, room, name, queue, caption } = frame;
+  const { column, free, name, queue, caption } = frame;
   const closed = rows.length - open.length;
-  const share = closed > 0 ? ROW.usual : Math.floor(room / Math.max(1, open.length)) - name;
+  const share = closed > 0 ? ROW.usual : Math.floor(free / Math.max(1, open.length)) - name;
   const row = clamp(ROW.lowest, share, ROW.highest);
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
-  const spare = Math.max(Math.min(40, 5 * closed), room - open.length * (row + name));
+  const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (row + name));
   const stripe = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
   const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (startKey) =>
     open.includes(startKey) ? row + name : stripe,
   );
-  const height = Math.max(size.height, Math.floor(bottom + frame.foot));
+  const height = Math.max(size.height, Math.floor(bottom + frame.footer));
   for (const store of stores)
-    boxes.set(store, { ...boxIn(boxes, store), height: height - frame.foot + 4 - frame.top });
+    boxes.set(store, { ...boxIn(boxes, store), height: height - frame.footer + 4 - frame.top });
   for (const store of queue > 0 ? stores : [])
     boxes.set(queueId(store), {
       ...boxIn(boxes, store),
@@ -183,9 +179,10 @@ export interface Pile {
 
 /** Lays out a queue as a pile of dots, which shrink as it grows. Dots that do not fit even at the smallest size are omitted. */
 export function pileOf(count: number, width: number, height: number): Pile {
-  const holds = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch);
-  const pitch = [13, 10, 8, 6, 5, 4].find((each) => holds(each) >= count) ?? 3;
-  const drawn = Math.min(count, holds(pitch));
+  const capacity = (pitch: number): number =>
+    Math.floor(width / pitch) * Math.floor(height / pitch);
+  const pitch = [13, 10, 8, 6, 5, 4].find((each) => capacity(each) >= count) ?? 3;
+  const drawn = Math.min(count, capacity(pitch));
   const perLine = clamp(
     Math.max(1, Math.ceil(drawn / Math.floor(height / pitch))),
     Math.min(7, drawn),

@@ -1,5 +1,4 @@
-// The parts of the cluster picture that are needed only under traffic. Get them from `useTraffic`, because a direct
-// import would load them immediately.
+// The cluster picture's parts for traffic. Get them from `useTraffic`, because a direct import would load them eagerly.
 
 export { TRAFFIC as topic } from '../../../../projections/pictures/cluster/traffic/traffic-topic.ts';
 export { RateCard, RateRowName } from './rate-rows.tsx';

@@ -1,5 +1,4 @@
-// Turns a traffic statistic into a button that opens a “Why?” explanation of where the time goes. Where that panel is
-// unavailable, it is plain text.
+// Turns a traffic statistic into a button that opens the “Why?” panel on latency. Without that panel, it is plain text.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

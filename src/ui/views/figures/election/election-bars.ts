@@ -34,24 +34,23 @@ export function isOvertaken(wait: TimerWait, { rounds }: ElectionFacts): boolean
 function waitStyle(wait: TimerWait, { store }: ElectionStore, props: ElectionProps): BarStyle {
   const { facts, isMarked } = props;
   const time = duration(wait.length);
+  const timed = [t('waits {time}', { time }), time];
   const timerRef = `timer:${store}`;
   const plain = { hue: 'cloth', look: 'solid' } as const;
   if (facts.firsts.includes(wait)) {
     const refs = ['mark:first'];
-    if (!isMarked('mark:first'))
-      return { ...plain, labels: [t('waits {time}', { time }), time], refs };
-    const labels =
-      facts.firsts.length > 1 ? [t('waits {time}', { time }), time] : [t('Ends first'), t('First')];
+    if (!isMarked('mark:first')) return { ...plain, labels: timed, refs };
+    const labels = facts.firsts.length > 1 ? timed : [t('Ends first'), t('First')];
     return { hue: 'election', look: 'solid', labels, refs, isMarked: true };
   }
-  if (wait.end === 'ran-out') return { ...plain, labels: [t('waits {time}', { time }), time] };
+  if (wait.end === 'ran-out') return { ...plain, labels: timed };
   if (isOvertaken(wait, facts))
     return { ...plain, labels: [t('still waiting'), t('waits')], refs: [timerRef] };
   if (wait.end !== 'running') return { ...plain, labels: [t('waits')] };
   // The bar shows only the elapsed time, so the timer's full length is written at its end instead.
   const labels = [t('waits')];
-  const isPointed = isMarked(timerRef) || isMarked('mark:timers');
-  return { ...plain, labels, refs: [timerRef, 'mark:timers'], isMarked: isPointed };
+  const isHighlighted = isMarked(timerRef) || isMarked('mark:timers');
+  return { ...plain, labels, refs: [timerRef, 'mark:timers'], isMarked: isHighlighted };
 }
 
 function barStyleOf(span: TimerSpan, elector: ElectionStore, props: ElectionProps): BarStyle {

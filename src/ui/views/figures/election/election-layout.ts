@@ -74,10 +74,7 @@ const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
 /** Time reserved for the election after a store comes back, so that the axis does not have to grow during a drag. */
 const AFTER_RETURN: Micros = 2_600_000;
-/**
- * The time reserved after a store comes back if PreVote is on. It is shorter, because no election follows, only the
- * client's write.
- */
+/** With PreVote on, no election follows a store's return, only the client's write, so less time is reserved. */
 const AFTER_QUIET_RETURN: Micros = 700_000;
 const MIN_SPAN: Micros = 2_000_000;
 
@@ -125,13 +122,13 @@ function endOf(
   deadlines: readonly Deadline[],
 ) {
   const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
-  const reach = grips.flatMap(({ held, at }) =>
+  const furthest = grips.flatMap(({ held, at }) =>
     held.values.map((value) => at(value) + (held.place === 'heal' ? after : 0)),
   );
   const last = Math.max(
     facts.to,
     facts.from + MIN_SPAN,
-    ...reach,
+    ...furthest,
     ...deadlines.map(({ at }) => at),
   );
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
@@ -160,10 +157,9 @@ export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): Na
 function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const { facts, room, narrow } = props;
   const count = Math.max(1, facts.stores.length);
-  // Reserve space for the ballots whenever there are handles, so that the lanes do not move if a drag makes the only
-  // round disappear.
-  const mayOpen = props.handles.length > 0 && !facts.show.includes('no-ballots');
-  const hasStacks = facts.opened.length > 0 || mayOpen;
+  // With handles, always reserve space for ballots, so that the lanes stay put if a drag removes the only round.
+  const mayHaveBallots = props.handles.length > 0 && !facts.show.includes('no-ballots');
+  const hasStacks = facts.opened.length > 0 || mayHaveBallots;
   const at = (part: number) => {
     const between = (least: number, most: number): number => least + (most - least) * part;
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);

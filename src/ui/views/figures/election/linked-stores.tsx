@@ -1,5 +1,4 @@
-// Draws the Election figure's stores, each linked to all the others, for lesson steps that have not introduced timers
-// yet.
+// Draws the Election figure's stores, each linked to all the others, for lesson steps that come before timers.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -38,14 +37,14 @@ export function LinkedStores(props: ElectionProps): ReactNode {
       {stores.map((elector, i) => {
         const { name, status, refs } = nameCardOf(elector, props);
         const box = boxOf(props, i);
-        const own = data?.stores[i];
+        const copy = data?.stores[i];
         const size = Math.max(12, Math.min(20, box.width / 11, box.height / 6));
         return (
           <HtmlBox key={name} refs={refs} box={box} size={size} isMarked={refs.some(isMarked)}>
             <StoreCard look={cardLook(elector.standing)} name={name} words={status}>
               <p className="election-copy">
-                {data && own ? (
-                  <b>{dataWords(data, own)}</b>
+                {data && copy ? (
+                  <b>{dataWords(data, copy)}</b>
                 ) : narrow ? (
                   t('a copy')
                 ) : (

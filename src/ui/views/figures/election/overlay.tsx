@@ -34,14 +34,14 @@ function requestsOf(
   if (!round || !candidacy || rival || !from || facts.show.includes('heartbeats')) return [];
   return candidacy.votes.flatMap(({ voter, at, state }) => {
     const to = laneOf(layout, voter);
-    const isUnheard = at === null && state !== 'asked';
-    if (to === undefined || to === from || isUnheard) return [];
+    const isUnanswered = at === null && state !== 'asked';
+    if (to === undefined || to === from || isUnanswered) return [];
     const ends = [x(candidacy.at), x(at ?? Math.min(facts.to, candidacy.at + 40_000))] as const;
     return [{ ...between(from, to, ends), isDashed: at === null }];
   });
 }
 
-function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
+function heartbeatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   if (!facts.show.includes('heartbeats')) return [];
   const { x } = layout.lanes;
   const leaderAt = (at: number) =>
@@ -69,10 +69,10 @@ function leadNote(
 ): NoteRequest[] {
   const { facts, narrow, isMarked } = props;
   const [first, second] = facts.firsts;
-  const own = facts.stores.find(({ spans }) => spans.some((span) => span === first));
-  const lane = laneOf(layout, own?.store ?? '');
+  const owner = facts.stores.find(({ spans }) => spans.some((span) => span === first));
+  const lane = laneOf(layout, owner?.store ?? '');
   const [next] = layout.deadlines
-    .filter(({ store }) => store !== own?.store)
+    .filter(({ store }) => store !== owner?.store)
     .toSorted((a, b) => a.at - b.at);
   if (!first || second || !lane || !next || next.at <= first.to || !isMarked('mark:first'))
     return [];
@@ -93,10 +93,10 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   const { facts, room, narrow, isMarked, layout } = props;
   const { x } = layout.lanes;
   const radius = narrow ? 9 : 15;
-  const isHeld = (span: unknown) => layout.grips.some(({ wait }) => wait === span);
+  const hasHandle = (span: unknown) => layout.grips.some(({ wait }) => wait === span);
   const clocks = facts.stores.flatMap(({ store, spans }) =>
     spans
-      .filter((span) => span.kind === 'wait' && span.end === 'ran-out' && !isHeld(span))
+      .filter((span) => span.kind === 'wait' && span.end === 'ran-out' && !hasHandle(span))
       .map(({ to }) => ({ x: x(to), y: laneOf(layout, store)?.y ?? 0 })),
   );
   const remainders = layout.deadlines.map(({ store, from, at, length }) => {
@@ -104,7 +104,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
     return { store, length, from: { x: x(from), y }, to: { x: x(at), y } };
   });
   const requests = requestsOf(props, layout);
-  const beats = beatsOf(props, layout);
+  const beats = heartbeatsOf(props, layout);
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
     ...remainders.map(({ to }) => around(to, radius)),

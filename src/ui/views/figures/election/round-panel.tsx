@@ -71,13 +71,13 @@ function Stack(props: StackProps): ReactNode {
   const ballot = (vote: Vote, box: Box): ReactNode => {
     const [state, name] = VOTES[vote.state];
     const mark = round === facts.opened.at(-1) || state === 'refused' ? name : null;
-    const room = box.width - height - largest / 2;
+    const textSpace = box.width - height - largest / 2;
     const wordings = ballotWords(vote, round);
-    const { size } = fitted(wordings, [small, largest], room);
+    const { size } = fitted(wordings, [small, largest], textSpace);
     return (
       <Markable key={vote.voter} refs={mark === null ? [] : [mark]}>
         <Ballot {...box} state={state} size={size} isMarked={mark !== null && isMarked(mark)}>
-          {fitting(wordings, small, room)}
+          {fitting(wordings, small, textSpace)}
         </Ballot>
       </Markable>
     );
@@ -107,7 +107,7 @@ function Stack(props: StackProps): ReactNode {
 
 /** The line that a stack must reach, with its label at the end. */
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
-  const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
+  const isHighlighted = isMarked('mark:majority') && round === facts.opened.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
   const { text, size } = fitted(wordings, [minFontSize(narrow), box.height - 4], box.width - 20);
   const x = box.x + box.width;
@@ -115,7 +115,7 @@ function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): Reac
   const to = { x: x - textWidth(text, size, true) - 6, y };
   return (
     <Markable refs={['mark:majority']}>
-      <Line from={{ x: box.x, y }} to={to} kind={isPointed ? 'heavy' : 'dashed'} />
+      <Line from={{ x: box.x, y }} to={to} kind={isHighlighted ? 'heavy' : 'dashed'} />
       <Label x={x} y={y} size={size} weight={600} anchor="end" hue="election" text={text} />
     </Markable>
   );
@@ -138,7 +138,8 @@ function Panel(props: PanelProps): ReactNode {
   const rows = isBeside ? Math.max(above, below) : above + below;
   const free = box.height - head - foot - line - pad / 3;
   const slot = Math.min(narrow || facts.opened.length > 1 ? 46 : 70, free / Math.max(1, rows));
-  const floor = box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
+  const baseline =
+    box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
   const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
   const column = (width + gap) / (candidacies.length + Number(isBeside)) - gap;
   const titles = roundTitles(round, facts);
@@ -146,6 +147,8 @@ function Panel(props: PanelProps): ReactNode {
   const title = fitted(wordings, [small, Math.min(head - 8, isMarked(term) ? 28 : 24)], width);
   const isNewest = round === facts.opened.at(-1);
   const x = box.x + pad;
+  const lineY = baseline - slot * (round.needed ?? 0) - line - 2;
+  const lineBox = { x, y: lineY, width: isBeside ? column : width, height: line };
   return (
     <>
       <Markable refs={[term]}>
@@ -166,10 +169,10 @@ function Panel(props: PanelProps): ReactNode {
         </text>
       </Markable>
       {candidacies.map((candidacy, i) => {
-        const base = { x: x + i * (column + gap), y: floor, width: column, height: foot };
+        const base = { x: x + i * (column + gap), y: baseline, width: column, height: foot };
         const list = isBeside
-          ? { ...base, x: x + column + gap, y: floor - below * slot }
-          : { ...base, y: floor + foot };
+          ? { ...base, x: x + column + gap, y: baseline - below * slot }
+          : { ...base, y: baseline + foot };
         return (
           <Stack
             key={candidacy.store}
@@ -182,17 +185,7 @@ function Panel(props: PanelProps): ReactNode {
           />
         );
       })}
-      {hasLine && (
-        <MajorityLine
-          {...props}
-          box={{
-            x,
-            y: floor - slot * (round.needed ?? 0) - line - 2,
-            width: isBeside ? column : width,
-            height: line,
-          }}
-        />
-      )}
+      {hasLine && <MajorityLine {...props} box={lineBox} />}
     </>
   );
 }
@@ -202,13 +195,13 @@ export function Rounds(props: Props): ReactNode {
   const { facts, room, narrow, isSecret, layout } = props;
   const { stacks: all, lanes } = layout;
   const small = minFontSize(narrow);
-  const [gap, reach] = narrow ? [8, 6] : [24, 14];
+  const [gap, overhang] = narrow ? [8, 6] : [24, 14];
   const share = (all.width + gap) / facts.opened.length - gap;
   let freeTo = room.width;
   // Place the newest round first, because its caption has priority.
   return facts.opened.toReversed().map((round, age) => {
-    const left = lanes.x(round.from) - reach;
-    const right = Math.min(room.width, lanes.x(round.to) + reach);
+    const left = lanes.x(round.from) - overhang;
+    const right = Math.min(room.width, lanes.x(round.to) + overhang);
     const hasList = hasListBeside(props, round) && rowsOf(facts, round, isSecret).below > 0;
     const idealWidth = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
     const width = facts.opened.length > 1 ? share : Math.min(share, idealWidth);

@@ -42,20 +42,13 @@ function ReadDurations({ facts: { times }, room, narrow, isMarked }: Props): Rea
   const lanes = times.map(({ kind, client, store, took }): FigureLane => {
     const ref = `mark:${kind}-read`;
     const time = duration(took);
-    const route = [client, nodeName(store), ...(kind === 'follower' ? [t('leader')] : [])].join(
-      ' → ',
-    );
+    const hops = [client, nodeName(store), ...(kind === 'follower' ? [t('leader')] : [])];
+    const route = hops.join(' → ');
     const labels = [t('{time}: {way} and back', { time, way: route }), `${time} · ${route}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
     // Do not emphasize the bar on a phone, where the larger font would leave no room for the route.
-    const bar = {
-      key: kind,
-      from: 0,
-      to: took,
-      labels,
-      refs: [ref],
-      isMarked: !narrow && isMarked(ref),
-    };
+    const isLarge = !narrow && isMarked(ref);
+    const bar = { key: kind, from: 0, to: took, labels, refs: [ref], isMarked: isLarge };
     return {
       key: kind,
       named: { name: readName(kind), status: null, look: 'follower', refs: [] },
@@ -160,11 +153,11 @@ function RecentPast(props: Props): ReactNode {
   const { width } = room;
   const held = handles.find(({ place }) => place === 'read');
   const switches = handles.filter((each) => each !== held);
-  const agos = held?.values.map((value) => Number(value) || 0);
+  const ages = held?.values.map((value) => Number(value) || 0);
   const moments = read ? [read.moment] : facts.replicas.map(({ safeUntil }) => safeUntil);
-  const reach = Math.max(6, ...(agos ?? moments.map((at) => (now - (at ?? now)) / SECOND)));
-  const step = 2 * Math.ceil(reach / 8);
-  const steps = Math.ceil(reach / step);
+  const maxAge = Math.max(6, ...(ages ?? moments.map((at) => (now - (at ?? now)) / SECOND)));
+  const step = 2 * Math.ceil(maxAge / 8);
+  const steps = Math.ceil(maxAge / step);
   const rows = [...keyRows(props), ...(facts.showsReplicas ? replicaRows(props) : [])];
   const top = held ? HEAD : 3 * GAP;
   const free = room.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
@@ -188,13 +181,13 @@ function RecentPast(props: Props): ReactNode {
   const line = { from: { x, y: top - 2 * GAP }, to: { x, y: layout.bottom } };
   const hasLine = read !== null && read.moment !== null;
   const isAnswered = !isSecret && read !== null && (read.isAlone || read.refusedAt !== null);
-  const asked = isAnswered && layout.lanes.find(({ key }) => key === `store:${read.asked}`);
-  const helpers = layout.lanes.filter(
+  const target = isAnswered && layout.lanes.find(({ key }) => key === `store:${read.asked}`);
+  const fallbacks = layout.lanes.filter(
     (lane) =>
-      lane !== asked && fallbackStores(props).some((store) => lane.key === `store:${store}`),
+      lane !== target && fallbackStores(props).some((store) => lane.key === `store:${store}`),
   );
-  const spot = (ago: unknown) => ({
-    x: layout.x((read?.startedAt ?? now) - (Number(ago) || 0) * SECOND),
+  const spot = (age: unknown) => ({
+    x: layout.x((read?.startedAt ?? now) - (Number(age) || 0) * SECOND),
     y: HEAD / 2 - 2,
   });
   return (
@@ -210,9 +203,9 @@ function RecentPast(props: Props): ReactNode {
         <Notes notes={labelLanes(hasLine ? besideLine(layout, x) : layout, {})} />
         <Markable refs={['mark:read']}>
           {hasLine && <Line {...line} kind="strong" />}
-          {asked && read.isAlone && <Badge x={x} y={asked.y} icon="check" hue="commit" />}
-          {asked && !read.isAlone && <Badge x={x} y={asked.y} icon="close" hue="fault" />}
-          {helpers.map(({ key, y }) => (
+          {target && read.isAlone && <Badge x={x} y={target.y} icon="check" hue="commit" />}
+          {target && !read.isAlone && <Badge x={x} y={target.y} icon="close" hue="fault" />}
+          {fallbacks.map(({ key, y }) => (
             <Badge key={key} x={x} y={y} icon="check" hue="replication" />
           ))}
         </Markable>

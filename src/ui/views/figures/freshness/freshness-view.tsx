@@ -1,5 +1,4 @@
-// Renders the Freshness figure, which explains stale and follower reads. The cluster picture goes above it if there is
-// enough height.
+// Renders the Freshness figure, which explains stale and follower reads, below the cluster picture if that also fits.
 
 import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -38,7 +37,7 @@ export function FreshnessView(props: ViewProps): ReactNode {
   const lesson = useLessonOptions();
   // Draw the cluster from the same trial run as the lanes, because the live cluster catches up only after the drag stops.
   const run = useTriedRun();
-  const tried = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
+  const trial = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
   const facts = useFacts(FRESHNESS, useFigureOptions('freshness')) as FreshnessFacts;
   const replicas = facts.showsReplicas ? facts.replicas.length : 0;
   const spare = height - MIN_HEIGHTS.cluster - MIN_HEIGHTS.lanes - replicas * MIN_HEIGHTS.replica;
@@ -46,7 +45,7 @@ export function FreshnessView(props: ViewProps): ReactNode {
   return (
     <>
       {top > 0 && (
-        <DetachedContext value={tried ?? null}>
+        <DetachedContext value={trial ?? null}>
           <div style={{ position: 'relative', top: px(MARGIN) }}>
             <ClusterPicture
               {...lesson}

@@ -107,10 +107,10 @@ export function layOutLanes(plan: LanesPlan): LanesLayout {
   const { left, width, narrow, nameWidth, from, to, cuts = [] } = plan;
   const ends = [left + nameWidth + (narrow ? 6 : 14), left + width];
   const drawn = scaleLinear([from, to - cutBefore(cuts, to)], ends);
-  const bends = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
+  const breakpoints = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
   const x = scaleLinear(
-    bends,
-    bends.map((at) => drawn(at - cutBefore(cuts, at))),
+    breakpoints,
+    breakpoints.map((at) => drawn(at - cutBefore(cuts, at))),
   ).clamp(true);
   let { top } = plan;
   const lanes = plan.lanes.map((lane) => {

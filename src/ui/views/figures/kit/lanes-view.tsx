@@ -1,5 +1,4 @@
-// Draws a figure's lanes and their time axis. The Election, Timestamps, Race and Merge figures add their own marks on
-// top.
+// Draws a figure's lanes and time axis. The Election, Timestamps, Race and Merge figures draw more on top of them.
 
 import { pairs, ticks } from 'd3';
 import type { ReactNode } from 'react';
@@ -35,20 +34,20 @@ export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): R
 type KeyBarProps = Omit<PlacedBar, 'key' | 'from' | 'to' | 'look'> & { readonly narrow: boolean };
 
 /** `KeyTile` draws the value this much larger than the name. */
-const VALUE = 1.15;
+const VALUE_SCALE = 1.15;
 
 /** Draws a key as a bar spanning an interval in which its value or lock does not change. */
 export function KeyBar(props: KeyBarProps): ReactNode {
   const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
-  const most = Math.min(box.height - 8, (isMarked ? 24 : 18) * (narrow ? 0.7 : 1));
+  const maxSize = Math.min(box.height - 8, (isMarked ? 24 : 18) * (narrow ? 0.7 : 1));
   // The padlock overlaps a short bar, so leave room for it.
-  const room = box.width * 0.96 - (hue === 'lock' && box.width > 50 ? 22 : 6);
-  const { text, size } = fitted([...labels, ''], [minFontSize(narrow), most], room);
+  const textSpace = box.width * 0.96 - (hue === 'lock' && box.width > 50 ? 22 : 6);
+  const { text, size } = fitted([...labels, ''], [minFontSize(narrow), maxSize], textSpace);
   // A value's tile is only as long as its text, so that the locks stand out.
   const width =
     hue === 'lock' ? box.width : Math.min(box.width, textWidth(text, size, true) + 1.5 * size);
   return (
-    <HtmlBox refs={refs} box={{ ...box, width }} size={size / VALUE} isMarked={isMarked}>
+    <HtmlBox refs={refs} box={{ ...box, width }} size={size / VALUE_SCALE} isMarked={isMarked}>
       <KeyTile value={text} lock={hue === 'lock' ? { isPrimary } : undefined} />
     </HtmlBox>
   );
@@ -71,14 +70,8 @@ interface AxisProps {
 export const AXIS = 28;
 const TICKS_APART = 170;
 
-export function TimeAxis({
-  layout,
-  y,
-  zero = 0,
-  named = [],
-  until = Infinity,
-  avoid,
-}: AxisProps): ReactNode {
+export function TimeAxis(props: AxisProps): ReactNode {
+  const { layout, y, zero = 0, named = [], until = Infinity, avoid } = props;
   const { x, narrow } = layout;
   const sizes = [minFontSize(narrow)];
   const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };

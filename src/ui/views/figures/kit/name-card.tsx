@@ -41,26 +41,25 @@ export function NameCard(props: NameCardProps): ReactNode {
   const { name, status, look, refs, box, narrow, isMarked } = props;
   const isTall = !narrow && box.height >= 60;
   const small = minFontSize(narrow) + (isTall ? 1 : 0);
-  if (look === 'key')
+  if (look === 'key') {
+    const size = small + (isTall && name.length < 7 ? 5 : 2);
     return (
-      <HtmlBox
-        refs={refs}
-        box={box}
-        size={small + (isTall && name.length < 7 ? 5 : 2)}
-        isMarked={isMarked}
-      >
+      <HtmlBox refs={refs} box={box} size={size} isMarked={isMarked}>
         <KeyTile name={name} />
       </HtmlBox>
     );
-  const room = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
+  }
+  const inner = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
   const nameWidth = textWidth(name, NAME * small, true);
   // The status goes beside or below the name, and is omitted if it fits in neither place.
   const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
   const words =
-    status !== null && before + textWidth(status, small, look === 'leader') <= room ? status : null;
+    status !== null && before + textWidth(status, small, look === 'leader') <= inner
+      ? status
+      : null;
   // If there is no status, shrink a long name before truncating it.
   const size =
-    words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
+    words === null ? Math.max(small / NAME, small * Math.min(1, inner / nameWidth)) : small;
   return (
     <HtmlBox refs={refs} box={box} size={size} isMarked={isMarked}>
       <StoreCard look={look} name={name} words={words} data-stacked={isTall || undefined} />

@@ -25,7 +25,7 @@ export interface NoteRequest extends TextStyle {
   /** Font sizes from largest to smallest, to override the defaults. */
   readonly sizes?: readonly number[];
   readonly spots: Positions;
-  /** The fallback if no wording fits. */
+  /** Used if no wording fits. */
   readonly otherwise?: Note | null;
 }
 

@@ -25,13 +25,8 @@ interface FigureSvgProps extends Size {
   readonly narrow?: boolean;
 }
 
-export function FigureSvg({
-  width,
-  height,
-  children,
-  handles = [],
-  narrow = false,
-}: FigureSvgProps) {
+export function FigureSvg(props: FigureSvgProps) {
+  const { width, height, children, handles = [], narrow = false } = props;
   return (
     <div className="figure-sheet" style={{ width }}>
       <svg width={width} height={height} aria-hidden="true">
@@ -66,12 +61,10 @@ export const Markable = ({ refs, children }: { refs: readonly string[]; children
   </g>
 );
 
+type HtmlMarkableProps = ComponentProps<'div'> & { refs: readonly string[] };
+
 /** The equivalent of `Markable` for a figure that is laid out with CSS. */
-export const HtmlMarkable = ({
-  refs,
-  className = '',
-  ...rest
-}: ComponentProps<'div'> & { refs: readonly string[] }): ReactNode => (
+export const HtmlMarkable = ({ refs, className = '', ...rest }: HtmlMarkableProps): ReactNode => (
   <div className={`figure-thing ${className}`} {...useMarkable(refs)} {...rest} />
 );
 

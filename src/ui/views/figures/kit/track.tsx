@@ -5,18 +5,16 @@ import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { HandleRef } from './drawing.ts';
 import { FigureSvg } from './primitives.tsx';
 
+interface Props {
+  readonly held: HandleRef;
+  readonly width: number;
+  readonly narrow: boolean;
+}
+
 /** The height of a `Track`. */
 export const TRACK = 48;
 
-export function Track({
-  held,
-  width,
-  narrow,
-}: {
-  held: HandleRef;
-  width: number;
-  narrow: boolean;
-}) {
+export function Track({ held, width, narrow }: Props) {
   const widest = Math.max(
     ...held.values.map((value) => handleSize(held.label(value), narrow).width),
   );

@@ -46,19 +46,16 @@ interface WordBoxProps extends CellText {
 /** Two lines of text, in the largest font that fits the box. */
 export function WordBox(props: WordBoxProps): ReactNode {
   const { box, narrow, tone, state, main, note, refs, isLarge, isMarked } = props;
-  const least = minFontSize(narrow);
-  const room = box.width - (narrow ? 7 : 16);
-  const hasNote = note.length > 0 && box.height >= 2 * least + 10;
+  const minSize = minFontSize(narrow);
+  const inner = box.width - (narrow ? 7 : 16);
+  const hasNote = note.length > 0 && box.height >= 2 * minSize + 10;
   const idealSize = (narrow ? 14 : 20) + (isLarge || isMarked ? 8 : 0);
-  const tallest = hasNote ? (box.height - least - 10) / 1.25 : box.height - 8;
-  const first = fitted(main, [minFontSize(narrow), Math.min(idealSize, tallest)], room);
-  const second = fitted(
-    note,
-    [minFontSize(narrow), narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15],
-    room,
-  );
+  const tallest = hasNote ? (box.height - minSize - 10) / 1.25 : box.height - 8;
+  const first = fitted(main, [minSize, Math.min(idealSize, tallest)], inner);
+  const maxNoteSize = narrow || box.height <= 64 ? minSize : first.size >= 24 ? 17 : 15;
+  const second = fitted(note, [minSize, maxNoteSize], inner);
   // A label that is too long for one line, such as “compact the log”, wraps if the cell is tall enough.
-  const wraps = !main.includes(first.text) && box.height >= 4.5 * least;
+  const wraps = !main.includes(first.text) && box.height >= 4.5 * minSize;
   const under = hasNote && second.text;
   const style = { '--note-size': `${second.size}px` } as CSSProperties;
   const shared = { style, 'data-marked': isMarked || undefined };
@@ -122,11 +119,14 @@ function contentOf({ facts }: LogsContext, { store }: LogsRow, cell: LogsCell): 
   }
   const tone = cell.entry.isSetup ? 'cloth' : termHue(facts, term);
   const face = { state: 'disk', tone, main: [main], refs } as const;
-  const own = facts.read?.stores.find((each) => each.store === store);
+  const progress = facts.read?.stores.find((each) => each.store === store);
   // If no disk count is shown below the column, the entry itself says where it is stored.
-  if (own === undefined) return { ...face, note: [facts.showsCounts ? note : STATE_WORDS.disk()] };
+  if (progress === undefined)
+    return { ...face, note: [facts.showsCounts ? note : STATE_WORDS.disk()] };
   const word =
-    STATE_WORDS[index <= own.applied ? 'applied' : index <= own.commit ? 'committed' : 'disk']();
+    STATE_WORDS[
+      index <= progress.applied ? 'applied' : index <= progress.commit ? 'committed' : 'disk'
+    ]();
   return { ...face, note: [`${note} · ${word}`, word] };
 }
 
@@ -151,22 +151,21 @@ const incomingSnapshotContent = ({ facts }: LogsContext): CellContent => ({
 });
 
 interface RowCellsProps {
-  readonly sheet: LogsContext;
+  readonly context: LogsContext;
   readonly row: LogsRow;
   readonly at: number;
   /** The column whose empty cells are reserved for the handle and its drop targets. */
   readonly reserved: number | null;
 }
 
-export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
-  const { columns, marked, layout, isMarked, isSecret } = sheet;
+export function RowCells({ context, row, at, reserved }: RowCellsProps) {
+  const { columns, marked, layout, isMarked, isSecret } = context;
   const cells = columns.map((column) => column.cells[at] ?? null);
   const compacted = cells.findLastIndex((cell) => cell?.kind === 'compacted');
   const free = cells.findLastIndex((cell) => cell !== null) + 1;
   const tile = (face: CellContent, left: number, right: number, id: string) => {
-    // Outline a cell only for highlights that are specific to it, not for a whole column, term or log. A highlighted
-    // column is already drawn larger.
-    const own = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
+    // Outline a cell only if the highlight is specific to it, and not for a whole term, log or column (which is enlarged).
+    const specific = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
     return (
       <WordBox
         key={id}
@@ -174,7 +173,7 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
         box={boxOver(layout, [left, at], [right, at])}
         narrow={layout.narrow}
         isLarge={marked[left] === true && left === right}
-        isMarked={own.some(isMarked)}
+        isMarked={specific.some(isMarked)}
       />
     );
   };
@@ -184,26 +183,26 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
       {cells.map((cell, i) => {
         const isSent = cell?.kind === 'held' || cell?.kind === 'coming';
         const face =
-          cell === null || (isSent && i === reserved) ? null : contentOf(sheet, row, cell);
+          cell === null || (isSent && i === reserved) ? null : contentOf(context, row, cell);
         return face && tile(face, i, i, `${columns[i]?.from}`);
       })}
       {row.snapshot === 'coming' &&
         !isSecret &&
         free < cells.length &&
-        tile(incomingSnapshotContent(sheet), free, cells.length - 1, 'snapshot')}
+        tile(incomingSnapshotContent(context), free, cells.length - 1, 'snapshot')}
     </>
   );
 }
 
-const HEARD_HUES = {
+const RESULT_HUES = {
   waiting: 'lock',
   confirmed: 'commit',
   failed: 'fault',
   unknown: 'fault',
 } as const;
 
-export function ClientRow({ sheet }: { readonly sheet: LogsContext }) {
-  const { facts, columns, marked, layout, isMarked } = sheet;
+export function ClientRow({ context }: { readonly context: LogsContext }) {
+  const { facts, columns, marked, layout, isMarked } = context;
   const { narrow, client, cards } = layout;
   // The row shows the client that wrote most recently.
   const node = facts.writes?.[0]?.client;
@@ -230,7 +229,7 @@ export function ClientRow({ sheet }: { readonly sheet: LogsContext }) {
             key={from}
             box={grown({ ...span, ...client }, narrow ? -2 : -6, 0)}
             narrow={narrow}
-            tone={HEARD_HUES[write.heard]}
+            tone={RESULT_HUES[write.heard]}
             main={[resultLabel(write), shortResultLabel(write)]}
             note={[contentLabel(write.entry)]}
             refs={[ref]}

@@ -1,5 +1,4 @@
-// Draws the column annotations of the Logs figure: the entry indexes, the commit point, the majority, and the disk
-// counts.
+// Draws the Logs figure's column annotations: entry indexes, the commit point, the majority and the disk counts.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -17,8 +16,8 @@ import { boxOver } from './logs-layout.ts';
 import type { LogsContext } from './logs-context.ts';
 
 /** Draws the band for the committed entries behind `children` (the rows), and the commit line in front of them. */
-export function CommitBand({ sheet, children }: { sheet: LogsContext; children: ReactNode }) {
-  const { facts, columns, layout } = sheet;
+export function CommitBand({ context, children }: { context: LogsContext; children: ReactNode }) {
+  const { facts, columns, layout } = context;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
   const isShown = last >= 0 && facts.showsCommit;
   const { tab, foot, gap, narrow } = layout;
@@ -44,16 +43,14 @@ export function CommitBand({ sheet, children }: { sheet: LogsContext; children: 
   );
 }
 
-function Majority({
-  sheet,
-  at,
-  outcome,
-}: {
-  sheet: LogsContext;
-  at: number;
-  outcome: EntryOutcome;
-}) {
-  const { facts, columns, layout, isSecret } = sheet;
+interface ColumnProps {
+  readonly context: LogsContext;
+  readonly at: number;
+  readonly outcome: EntryOutcome;
+}
+
+function Majority({ context, at, outcome }: ColumnProps) {
+  const { facts, columns, layout, isSecret } = context;
   const { narrow, rowGap } = layout;
   const runs = runsOf(facts.rows.map(({ store }) => outcome.disks.includes(store)));
   const boxes = runs.map(([top, bottom]) =>
@@ -86,27 +83,19 @@ function Majority({
   );
 }
 
-function ColumnFooter({
-  sheet,
-  at,
-  outcome,
-}: {
-  sheet: LogsContext;
-  at: number;
-  outcome: EntryOutcome;
-}) {
-  const { facts, layout, marked, isSecret } = sheet;
+function ColumnFooter({ context, at, outcome }: ColumnProps) {
+  const { facts, layout, marked, isSecret } = context;
   const { narrow, foot } = layout;
   const box = boxOver(layout, [at, 0]);
   const x = box.x + box.width / 2;
-  const room = box.width - 6;
+  const inner = box.width - 6;
   const count = outcome.disks.length;
   const counts = [
     t('on {count, plural, =0 {no disk} one {# disk} other {# disks}}', { count }),
     t('{count, plural, one {# disk} other {# disks}}', { count }),
   ];
-  const most = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
-  const disks = fitted(counts, [minFontSize(narrow), most], room);
+  const maxSize = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
+  const disks = fitted(counts, [minFontSize(narrow), maxSize], inner);
   const { subject } = facts;
   // Name a lost write in the footer, because after a recovery it is no longer in any row.
   const lost =
@@ -114,7 +103,7 @@ function ColumnFooter({
   const words = lost
     ? [t('{write} is lost', { write: entryName(lost.entry) }), outcomeLabel(lost, facts.needed)]
     : [outcomeLabel(outcome, facts.needed), ''];
-  const note = fitted(words, [minFontSize(narrow), 15], room);
+  const note = fitted(words, [minFontSize(narrow), 15], inner);
   const hue = lost ? 'fault' : outcome.kind === 'committed' ? 'commit' : 'cloth';
   return (
     <>
@@ -136,8 +125,8 @@ function ColumnFooter({
 export const isCounted = ({ outcome, cells }: LogsColumn): boolean =>
   outcome !== null && !cells.some((cell) => cell?.kind === 'compacted');
 
-export function ColumnFrames({ sheet }: { readonly sheet: LogsContext }) {
-  const { facts, columns, marked, layout, isMarked } = sheet;
+export function ColumnFrames({ context }: { readonly context: LogsContext }) {
+  const { facts, columns, marked, layout, isMarked } = context;
   const { narrow } = layout;
   const isAboutRow = facts.rows.some(
     ({ store, snapshot }) => snapshot !== null || isMarked(`log:${store}`),
@@ -150,24 +139,23 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsContext }) {
       from === to
         ? [t('Entry {index}', { index: from }), `${from}`]
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
-    const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
-    const name = fitted(names, [minFontSize(narrow), most], box.width - 8);
-    // Outline the majority only for the entry under discussion. If every committed entry were outlined, none would stand
-    // out.
-    const isOpen = outcome?.disks.length !== facts.voters;
+    const maxSize = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
+    const name = fitted(names, [minFontSize(narrow), maxSize], box.width - 8);
+    // Outline the majority only for the entry under discussion. If all committed entries had one, none would stand out.
+    const isPartial = outcome?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
     const isInQuestion =
-      marked[at] === true ? isOpen || isMarked('mark:majority') : isOpen && isSubject;
+      marked[at] === true ? isPartial || isMarked('mark:majority') : isPartial && isSubject;
     return (
       <g key={from}>
         <Markable refs={[`entry:${from}`]}>
           <CenteredLabel x={centreOf(box).x} y={layout.heading} {...name} />
         </Markable>
         {outcome?.hasMajority === true && isInQuestion && (
-          <Majority sheet={sheet} at={at} outcome={outcome} />
+          <Majority context={context} at={at} outcome={outcome} />
         )}
         {facts.showsCounts && outcome !== null && (
-          <ColumnFooter sheet={sheet} at={at} outcome={outcome} />
+          <ColumnFooter context={context} at={at} outcome={outcome} />
         )}
       </g>
     );

@@ -30,14 +30,15 @@ import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.
 import { LOGS } from '../../../../projections/pictures/figures/logs/logs-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
-function LogRow(props: {
-  sheet: LogsContext;
-  row: LogsRow;
-  at: number;
-  copy: CopyHandlePlan | null;
-}) {
-  const { sheet, row, at, copy } = props;
-  const { layout, columns, isMarked } = sheet;
+interface RowProps {
+  readonly context: LogsContext;
+  readonly row: LogsRow;
+  readonly at: number;
+  readonly copy: CopyHandlePlan | null;
+}
+
+function LogRow({ context, row, at, copy }: RowProps) {
+  const { layout, columns, isMarked } = context;
   const store = `store:${row.store}`;
   const log = `log:${row.store}`;
   const last = columns.findLastIndex(({ from }) => from <= row.last);
@@ -54,7 +55,7 @@ function LogRow(props: {
         narrow={layout.narrow}
         isMarked={isMarked(store)}
       />
-      <RowCells sheet={sheet} row={row} at={at} reserved={copy?.column ?? null} />
+      <RowCells context={context} row={row} at={at} reserved={copy?.column ?? null} />
       {isMarked(log) && last >= 0 && (
         <Markable refs={[log]}>
           <Tile
@@ -83,7 +84,7 @@ function sideOf(
 }
 
 function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[]) {
-  const { facts, room, narrow, isMarked, handles } = props;
+  const { facts, narrow, isMarked, handles } = props;
   const { rows, subject, writes } = facts;
   const isAboutSubject = isMarked('mark:majority') || isMarked('mark:lost');
   const marked = columns.map(
@@ -96,7 +97,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[])
   const copy = held === undefined ? null : copyPlanOf(facts, columns, held);
   const side = sideOf(props, copy);
   const needs = {
-    room,
+    space: props.room,
     narrow,
     rows: rows.length,
     marked,
@@ -119,7 +120,7 @@ function bestPlan(props: DrawingProps<LogsFacts>) {
   return canDrop && !areReadable(few.needs) ? planFor(props, fewColumns.slice(1)) : few;
 }
 
-function aboutWords({ read, terms, rows }: LogsFacts): string {
+function subtitle({ read, terms, rows }: LogsFacts): string {
   if (read !== null)
     return t('a green line shows how far each store knows its log to be committed');
   if (rows.length === 1) return t('inside one store');
@@ -135,9 +136,9 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const { marked, side } = needs;
   const hasData = side === 'data' || side === 'read';
   const layout = logsLayout(needs);
-  const sheet = { facts, columns, marked, layout, isMarked, isSecret };
-  const switches = powerHandles(sheet, handles);
-  const placed = [...copyHandles(sheet, copy), ...switches];
+  const context = { facts, columns, marked, layout, isMarked, isSecret };
+  const switches = powerHandles(context, handles);
+  const placed = [...copyHandles(context, copy), ...switches];
   return (
     <FigureSvg width={layout.width} height={layout.height} narrow={layout.narrow} handles={placed}>
       {layout.title !== null && (
@@ -146,28 +147,28 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
           y={layout.title}
           width={layout.side.x + (hasData ? layout.side.width : 0) - layout.cards.x}
           narrow={false}
-          about={aboutWords(facts)}
+          about={subtitle(facts)}
         >
           {data === null ? t('Logs') : t('Logs and data')}
         </Title>
       )}
-      {read !== null && <ReadIndex sheet={sheet} read={read} />}
-      <CommitBand sheet={sheet}>
+      {read !== null && <ReadIndex context={context} read={read} />}
+      <CommitBand context={context}>
         {rows.map((row, at) => (
-          <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
+          <LogRow key={row.store} context={context} row={row} at={at} copy={copy} />
         ))}
       </CommitBand>
-      <ColumnFrames sheet={sheet} />
-      <ClientRow sheet={sheet} />
-      {read !== null && <CommitPoints sheet={sheet} read={read} />}
-      {read !== null && <ReadProgress sheet={sheet} read={read} />}
-      {data !== null && hasData && <DataColumn sheet={sheet} data={data} />}
-      {copy !== null && <DropTargets sheet={sheet} copy={copy} />}
+      <ColumnFrames context={context} />
+      <ClientRow context={context} />
+      {read !== null && <CommitPoints context={context} read={read} />}
+      {read !== null && <ReadProgress context={context} read={read} />}
+      {data !== null && hasData && <DataColumn context={context} data={data} />}
+      {copy !== null && <DropTargets context={context} copy={copy} />}
       {switches.map((handle) => (
-        <PowerTrack key={handle.held.name} sheet={sheet} handle={handle} />
+        <PowerTrack key={handle.held.name} context={context} handle={handle} />
       ))}
-      {side === 'winners' && <NextWinners sheet={sheet} />}
-      {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}
+      {side === 'winners' && <NextWinners context={context} />}
+      {side === 'link' && link !== null && <LinkBetween context={context} link={link} />}
     </FigureSvg>
   );
 }

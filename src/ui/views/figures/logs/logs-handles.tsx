@@ -45,13 +45,13 @@ function homeOf({ layout }: LogsContext, { column, source, home }: CopyHandlePla
   return centreOf(home === null ? { ...box, ...layout.side } : box);
 }
 
-export function DropTargets({ sheet, copy }: { sheet: LogsContext; copy: CopyHandlePlan }) {
-  const { facts, layout } = sheet;
-  const least = minFontSize(layout.narrow);
+export function DropTargets({ context, copy }: { context: LogsContext; copy: CopyHandlePlan }) {
+  const { facts, layout } = context;
+  const minSize = minFontSize(layout.narrow);
   const [first] = copy.targets;
   if (first === undefined) return null;
   const source = boxOver(layout, [copy.column, copy.source]);
-  const home = homeOf(sheet, copy);
+  const home = homeOf(context, copy);
   const isBetween = copy.home === copy.source + 1;
   // End the arrow at the handle if reaching the target would cross a row that already has the entry.
   const end = first === copy.source + 2 ? boxOver(layout, [copy.column, first]).y : home.y;
@@ -70,7 +70,7 @@ export function DropTargets({ sheet, copy }: { sheet: LogsContext; copy: CopyHan
       {copy.targets.map((row) => {
         const box = boxOver(layout, [copy.column, row]);
         const wordings = [t('Drop it here'), t('Drop here'), t('Here')];
-        const words = fitted(wordings, [least, least + 1], box.width - 4);
+        const words = fitted(wordings, [minSize, minSize + 1], box.width - 4);
         const drop = (): void => copy.held.move(facts.rows[row]?.store ?? '');
         return (
           <g key={row} className="logs-drop-place" onClick={drop}>
@@ -82,20 +82,20 @@ export function DropTargets({ sheet, copy }: { sheet: LogsContext; copy: CopyHan
   );
 }
 
-export function copyHandles(sheet: LogsContext, copy: CopyHandlePlan | null): FigureHandle[] {
+export function copyHandles(context: LogsContext, copy: CopyHandlePlan | null): FigureHandle[] {
   if (copy === null || copy.targets.length === 0) return [];
-  const { facts, layout } = sheet;
+  const { facts, layout } = context;
   const { narrow, gap } = layout;
   const { held, column, targets } = copy;
   const values = targets.map((row) => facts.rows[row]?.store ?? '');
   const boxOf = (value: HandleValue): Box =>
     boxOver(layout, [column, facts.rows.findIndex(({ store }) => store === value)]);
-  const room = copy.home === null ? layout.side.width : boxOf(values[0] ?? '').width;
+  const available = copy.home === null ? layout.side.width : boxOf(values[0] ?? '').width;
   const label = (value: HandleValue): string =>
-    handleSize(held.label(value), narrow).width <= room + gap ? held.label(value) : t('Copy');
+    handleSize(held.label(value), narrow).width <= available + gap ? held.label(value) : t('Copy');
   const spot = (value: HandleValue): Point => centreOf(boxOf(value));
   const name = held.label(values[0] ?? '');
-  return [{ held: { ...held, values, label }, spot, home: homeOf(sheet, copy), name }];
+  return [{ held: { ...held, values, label }, spot, home: homeOf(context, copy), name }];
 }
 
 export function powerHandles(
@@ -115,11 +115,11 @@ export function powerHandles(
   });
 }
 
-export function PowerTrack({ sheet, handle }: { sheet: LogsContext; handle: FigureHandle }) {
+export function PowerTrack({ context, handle }: { context: LogsContext; handle: FigureHandle }) {
   const { held, spot } = handle;
   const other = held.values.find((value) => value !== held.value) ?? '';
-  const height = handleSize('', sheet.layout.narrow).height - 8;
-  const box = { ...sheet.layout.side, y: spot(other).y - height / 2, height };
+  const height = handleSize('', context.layout.narrow).height - 8;
+  const box = { ...context.layout.side, y: spot(other).y - height / 2, height };
   return (
     <rect className="logs-power-track" {...box} rx={height / 2} onClick={() => held.move(other)} />
   );

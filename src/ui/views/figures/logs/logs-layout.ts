@@ -8,7 +8,7 @@ import type { Size } from '../../../components/use-size.ts';
 export type LogsSidePanel = 'winners' | 'link' | 'power' | 'copy' | 'data' | 'read';
 
 export interface LogsNeeds {
-  readonly room: Size;
+  readonly space: Size;
   readonly narrow: boolean;
   readonly rows: number;
   /** Whether each column is highlighted, which makes it wider than the others. */
@@ -52,9 +52,9 @@ export interface LogsLayout extends Size {
   readonly gap: number;
 }
 
-const SIDE_WIDTHS: Readonly<
-  Record<LogsSidePanel, readonly [phone: number, narrow: number, wide: number]>
-> = {
+type SideWidths = readonly [phone: number, narrow: number, wide: number];
+
+const SIDE_WIDTHS: Readonly<Record<LogsSidePanel, SideWidths>> = {
   winners: [78, 120, 226],
   link: [84, 110, 170],
   power: [80, 100, 130],
@@ -65,18 +65,18 @@ const SIDE_WIDTHS: Readonly<
 
 /** Below this width, a narrow figure uses its phone sizes. */
 const PHONE = 480;
-const MARKED = 1.3;
+const MARKED_SCALE = 1.3;
 
-function horizontalLayout({ room, narrow, marked, side }: LogsNeeds) {
-  const grade = narrow ? Number(room.width >= PHONE) : 2;
-  const gap = [8, 12, 22][grade] ?? 0;
+function horizontalLayout({ space, narrow, marked, side }: LogsNeeds) {
+  const tier = narrow ? Number(space.width >= PHONE) : 2;
+  const gap = [8, 12, 22][tier] ?? 0;
   const edge = narrow ? 4 : 6;
-  const cardWidth = [side === null ? 62 : 56, 72, 106][grade] ?? 0;
-  const sideWidth = side === null ? 0 : (SIDE_WIDTHS[side][grade] ?? 0);
-  const weights = marked.map((isMarked) => (isMarked ? MARKED - (narrow ? 0.1 : 0) : 1));
+  const cardWidth = [side === null ? 62 : 56, 72, 106][tier] ?? 0;
+  const sideWidth = side === null ? 0 : (SIDE_WIDTHS[side][tier] ?? 0);
+  const weights = marked.map((isMarked) => (isMarked ? MARKED_SCALE - (narrow ? 0.1 : 0) : 1));
   const fixed = 2 * edge + cardWidth + gap * (side === null ? 1.5 : 2) + sideWidth;
-  const unit = Math.min(narrow ? 130 : 220, (room.width - fixed) / Math.max(1, sum(weights)));
-  const x = edge + (room.width - fixed - unit * sum(weights)) / 2;
+  const unit = Math.min(narrow ? 130 : 220, (space.width - fixed) / Math.max(1, sum(weights)));
+  const x = edge + (space.width - fixed - unit * sum(weights)) / 2;
   const ends = cumsum(weights, (weight) => weight * unit);
   const columns = weights.map((weight, i) => ({
     x: x + cardWidth + gap + (ends[i - 1] ?? 0),
@@ -90,8 +90,8 @@ function horizontalLayout({ room, narrow, marked, side }: LogsNeeds) {
   };
 }
 
-function verticalLayout({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
-  const isLow = narrow || room.height < (hasRead ? 420 : 300) + 44 * rows;
+function verticalLayout({ space, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
+  const isLow = narrow || space.height < (hasRead ? 420 : 300) + 44 * rows;
   const title = isLow ? 0 : 40;
   const [tab, heading] = isLow ? [20, narrow ? 26 : 32] : [28, 36];
   const tag = !hasFoot ? 0 : isLow ? (narrow ? 18 : 22) : 27;
@@ -101,9 +101,9 @@ function verticalLayout({ room, narrow, rows, hasClient, hasRead, hasFoot }: Log
   const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,
-    Math.min(narrow ? 80 : 136, (room.height - fixed) / Math.max(1, rows)),
+    Math.min(narrow ? 80 : 136, (space.height - fixed) / Math.max(1, rows)),
   );
-  const height = Math.max(room.height, Math.floor(fixed + pitch * rows));
+  const height = Math.max(space.height, Math.floor(fixed + pitch * rows));
   const y = (height - fixed - pitch * rows) / 2;
   const rowGap = narrow || pitch < 64 ? 8 : 14;
   const top = y + title + tab + heading + tag;
@@ -125,7 +125,7 @@ export const areReadable = (needs: LogsNeeds): boolean =>
   horizontalLayout(needs).columns.every(({ width }) => width >= (needs.narrow ? 70 : 104));
 
 export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
-  width: needs.room.width,
+  width: needs.space.width,
   narrow: needs.narrow,
   ...horizontalLayout(needs),
   ...verticalLayout(needs),

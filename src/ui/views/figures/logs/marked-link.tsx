@@ -7,8 +7,8 @@ import { Arrow } from '../kit/primitives.tsx';
 import { WordBox } from './log-cells.tsx';
 import type { LogsContext } from './logs-context.ts';
 
-export function LinkBetween({ sheet, link }: { sheet: LogsContext; link: MarkedLink }) {
-  const { facts, layout, isMarked } = sheet;
+export function LinkBetween({ context, link }: { context: LogsContext; link: MarkedLink }) {
+  const { facts, layout, isMarked } = context;
   const { side, narrow, gap } = layout;
   const [from, to] = [link.from, link.to].map(
     (node) => layout.rows[facts.rows.findIndex(({ store }) => store === node)],

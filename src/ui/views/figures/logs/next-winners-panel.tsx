@@ -46,22 +46,26 @@ function outcomeWords(
   ];
 }
 
-function Votes({ sheet, prospect, box }: { sheet: LogsContext; prospect: VoteForecast; box: Box }) {
-  const { facts, layout, isMarked } = sheet;
+function Votes({
+  context,
+  forecast,
+  box,
+}: {
+  context: LogsContext;
+  forecast: VoteForecast;
+  box: Box;
+}) {
+  const { facts, layout, isMarked } = context;
   const { narrow } = layout;
   const least = minFontSize(narrow);
-  const { pad, xOf, width, line } = ballotsOf(sheet);
-  const isRival = rivalsIn(facts).includes(prospect.store);
+  const { pad, xOf, width, line } = ballotsOf(context);
+  const isRival = rivalsIn(facts).includes(forecast.store);
   const hasWords = box.height >= least + 22;
   const height = Math.min(narrow ? 16 : 36, box.height - (hasWords ? least + 12 : 6));
   const hasNames = !narrow && width >= 26 && height >= 26;
   const y = box.y + (box.height - height - (hasWords ? least + 7 : 0)) / 2;
-  const wordings = outcomeWords(sheet, prospect).slice(Number(narrow));
-  const words = fitted(
-    wordings,
-    [minFontSize(narrow), least + (isRival ? 3 : 0)],
-    box.width - pad - 3,
-  );
+  const wordings = outcomeWords(context, forecast).slice(Number(narrow));
+  const words = fitted(wordings, [least, least + (isRival ? 3 : 0)], box.width - pad - 3);
   return (
     <Markable refs={isRival ? ['mark:rival', 'mark:votes'] : ['mark:votes']}>
       {isRival && (
@@ -74,18 +78,11 @@ function Votes({ sheet, prospect, box }: { sheet: LogsContext; prospect: VoteFor
         />
       )}
       {range(facts.voters).map((i) => {
-        const voter = prospect.votes[i];
+        const voter = forecast.votes[i];
         const name = hasNames && voter !== undefined ? nodeName(voter) : undefined;
+        const state = voter === undefined ? 'missing' : 'given';
         return (
-          <Ballot
-            key={i}
-            x={xOf(i)}
-            y={y}
-            width={width}
-            height={height}
-            state={voter === undefined ? 'missing' : 'given'}
-            size={least}
-          >
+          <Ballot key={i} x={xOf(i)} y={y} width={width} height={height} state={state} size={least}>
             {name}
           </Ballot>
         );
@@ -104,10 +101,10 @@ function Votes({ sheet, prospect, box }: { sheet: LogsContext; prospect: VoteFor
   );
 }
 
-export function NextWinners({ sheet }: { readonly sheet: LogsContext }) {
-  const { facts, layout } = sheet;
+export function NextWinners({ context }: { readonly context: LogsContext }) {
+  const { facts, layout } = context;
   const { side, narrow, heading, tab } = layout;
-  const { pad, line } = ballotsOf(sheet);
+  const { pad, line } = ballotsOf(context);
   const x = side.x + pad;
   const names = [t('Who could win next?'), t('Could it win?'), t('Can win?')];
   const title = fitted(names, [minFontSize(narrow), narrow ? 13 : 20], side.width - pad);
@@ -137,10 +134,12 @@ export function NextWinners({ sheet }: { readonly sheet: LogsContext }) {
         </>
       )}
       {facts.rows.map(({ store }, at) => {
-        const prospect = facts.prospects.find((each) => each.store === store);
+        const forecast = facts.prospects.find((each) => each.store === store);
         const row = layout.rows[at];
-        if (prospect === undefined || row === undefined) return null;
-        return <Votes key={store} sheet={sheet} prospect={prospect} box={{ ...side, ...row }} />;
+        if (forecast === undefined || row === undefined) return null;
+        return (
+          <Votes key={store} context={context} forecast={forecast} box={{ ...side, ...row }} />
+        );
       })}
     </>
   );

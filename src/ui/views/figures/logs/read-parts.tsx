@@ -21,12 +21,12 @@ import { boxOver } from './logs-layout.ts';
 import type { LogsContext } from './logs-context.ts';
 
 interface Props {
-  readonly sheet: LogsContext;
+  readonly context: LogsContext;
   readonly read: NewestRead;
 }
 
 /** Draws each store's own commit index, which is what a read on that store depends on. */
-export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): ReactNode =>
+export const CommitPoints = ({ context: { layout, columns }, read }: Props): ReactNode =>
   read.stores.map(({ store, commit }, at) => {
     const last = columns.findLastIndex(({ to }) => to <= commit);
     if (last < 0) return null;
@@ -36,9 +36,15 @@ export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): React
   });
 
 /** Draws the value in each store's data and, if there is room, the client that is reading it. */
-export function DataColumn({ sheet, data }: { sheet: LogsContext; data: StoreData }): ReactNode {
-  const { read } = sheet.facts;
-  const { layout, isMarked } = sheet;
+export function DataColumn({
+  context,
+  data,
+}: {
+  context: LogsContext;
+  data: StoreData;
+}): ReactNode {
+  const { read } = context.facts;
+  const { layout, isMarked } = context;
   const { side, narrow, heading } = layout;
   const hasArrows = read === null && !narrow;
   const x = side.x + (narrow ? 0 : hasArrows ? 76 : 14);
@@ -80,7 +86,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsContext; data: StoreDat
                 />
               )}
             </HtmlBox>
-            {isAsked && !narrow && <Reader sheet={sheet} read={read} data={box} />}
+            {isAsked && !narrow && <Reader context={context} read={read} data={box} />}
           </g>
         );
       })}
@@ -88,7 +94,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsContext; data: StoreDat
   );
 }
 
-function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box }): ReactNode {
+function Reader({ context: { layout, isMarked }, read, data }: Props & { data: Box }): ReactNode {
   if (read.operation === null) return null;
   const { client, outcome } = read.operation;
   const box = { ...data, x: layout.side.x + layout.side.width - 84, width: 84 };
@@ -121,7 +127,7 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
   );
 }
 
-export function ReadIndex({ sheet: { layout, columns }, read }: Props): ReactNode {
+export function ReadIndex({ context: { layout, columns }, read }: Props): ReactNode {
   const span = layout.columns[columns.findIndex(({ to }) => to === read.attempt?.readIndex)];
   if (span === undefined) return null;
   const { tab, foot, narrow } = layout;
@@ -143,7 +149,7 @@ const STATUS_ICONS = {
   failed: { icon: 'close', tone: 'fault' },
 } as const;
 
-export function ReadProgress({ sheet: { layout, isMarked }, read }: Props): ReactNode {
+export function ReadProgress({ context: { layout, isMarked }, read }: Props): ReactNode {
   const { cards, side, client, narrow } = layout;
   if (read.operation === null) return null;
   const box = { ...client, x: cards.x, width: side.x + side.width - cards.x };

@@ -84,16 +84,13 @@ function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   );
 }
 
-/**
- * Renders a store's card. Text that does not fit is omitted, because the card's style and the figure's text version
- * convey it too.
- */
+/** Text that does not fit on the card is omitted, because the card's style and the figure's text version also convey it. */
 export function MajorityCard(props: Props): ReactNode {
   const { facts, card, width, size, isMarked, handles } = props;
   const ref = `store:${card.store}`;
   const status = statusWord(facts, card);
   const remark = width < SLIM ? null : remarkOf(facts, card);
-  const absence = width < SLIM ? null : placeholderText(facts, card);
+  const placeholder = width < SLIM ? null : placeholderText(facts, card);
   const held = handles.find(({ of }) => of === card.store);
   return (
     <HtmlMarkable
@@ -116,7 +113,7 @@ export function MajorityCard(props: Props): ReactNode {
             </strong>
           ))}
           <Value {...props} />
-          {absence && <p>{absence}</p>}
+          {placeholder && <p>{placeholder}</p>}
           {remark && <p data-tone={remark.hue}>{remark.text}</p>}
         </div>
       </StoreCard>

@@ -46,16 +46,9 @@ const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number,
 
 const gridSpan = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
 
-/**
- * Outlines a group of stores that need not be adjacent. It is shaped like a comb, with a tooth around each run of cards,
- * so that cards never have to move.
- */
-function Comb({
-  facts,
-  isMarked,
-  outline,
-  isLower,
-}: Props & { outline: Outline; isLower: boolean }): ReactNode {
+/** Outlines stores that need not be adjacent. The outline is a comb with a tooth per run of cards, so no card has to move. */
+function Comb(props: Props & { outline: Outline; isLower: boolean }): ReactNode {
+  const { facts, isMarked, outline, isLower } = props;
   const ref = `mark:${outline.mark}`;
   const runs = gridRuns(facts, outline.stores);
   return (
@@ -81,6 +74,7 @@ function Comb({
 function Overlap({ facts }: Props): ReactNode {
   const runs = gridRuns(facts, overlapOf(facts) ?? []);
   if (runs.length === 0) return null;
+  const offset = (runs[0]?.[0] ?? 1) - 1;
   return (
     <HtmlMarkable
       refs={['mark:both']}
@@ -89,10 +83,7 @@ function Overlap({ facts }: Props): ReactNode {
       style={gridSpan(runs[0]?.[0], runs.at(-1)?.[1])}
     >
       {runs.map(([from, to]) => (
-        <i
-          key={from}
-          style={gridSpan(from + 1 - (runs[0]?.[0] ?? 1), to + 1 - (runs[0]?.[0] ?? 1))}
-        />
+        <i key={from} style={gridSpan(from - offset, to - offset)} />
       ))}
       <p>{t('In both, so the write survives')}</p>
     </HtmlMarkable>

@@ -1,5 +1,4 @@
-// Draws the rows below the Majority figure's cards, aligned with the cards' columns: the voter lists and the message
-// lines.
+// Draws the voter lists and message lines below the Majority figure's cards, aligned with the cards' columns.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

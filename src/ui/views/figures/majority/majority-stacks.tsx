@@ -1,5 +1,4 @@
-// Draws the Majority figure's stacks, which show how many failures each replica count tolerates, and the slider that sets
-// the count.
+// Draws the Majority figure's stacks (how many failures each replica count tolerates) and the slider that sets the count.
 
 import { range } from 'd3';
 import { useRef, type ReactNode } from 'react';
@@ -83,7 +82,7 @@ export function Stacks(props: Props): ReactNode {
             data-free={held?.values.includes(each) || undefined}
             onClick={() => held?.values.includes(each) && held.move(each)}
           >
-            {(held === undefined || each !== Number(pillOf(facts, held))) && each}
+            {(held === undefined || each !== Number(thumbValue(facts, held))) && each}
           </span>
         ))}
       </div>
@@ -92,30 +91,22 @@ export function Stacks(props: Props): ReactNode {
   );
 }
 
-/**
- * Returns the value for the slider's thumb (pill): the dragged value until the cluster responds, and then the actual
- * number of voters.
- */
-function pillOf({ targets, count }: MajorityFacts, { value }: HandleRef): HandleValue {
+/** The dragged value until the cluster responds, and then the actual number of voters. */
+function thumbValue({ targets, count }: MajorityFacts, { value }: HandleRef): HandleValue {
   const now = count?.voters.length ?? 0;
   return value === null || targets.includes(Number(value)) ? now : value;
 }
 
 const TRACK = 44;
 
-function Slider({
-  facts,
-  narrow,
-  held,
-  column,
-  width,
-}: Props & { held: HandleRef; column: number; width: number }): ReactNode {
-  const value = pillOf(facts, held);
-  const askedAt = useRef<MajorityFacts | null>(null);
+function Slider(props: Props & { held: HandleRef; column: number; width: number }): ReactNode {
+  const { facts, narrow, held, column, width } = props;
+  const value = thumbValue(facts, held);
+  const requestedFor = useRef<MajorityFacts | null>(null);
   // Avoid requesting the same number repeatedly, which would happen if the thumb snaps back during a drag.
   const move = (to: HandleValue): void => {
-    if (to === held.value && (facts.isChangeBlocked || askedAt.current === facts)) return;
-    askedAt.current = facts;
+    if (to === held.value && (facts.isChangeBlocked || requestedFor.current === facts)) return;
+    requestedFor.current = facts;
     held.move(to);
   };
   // Show only the number if the full label would cover the next stop.

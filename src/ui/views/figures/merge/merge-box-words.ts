@@ -71,8 +71,8 @@ export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): st
   if (merge?.lease !== null || breach !== null) return headings;
   const { target, epoch } = merge;
   const nobody = t('Nobody serves these keys.');
-  const promise = t('They can go only to Region {target} at epoch {epoch}.', { target, epoch });
-  const remarks = [...(isSecret || !hasEpochs(facts) ? [] : [[nobody, promise]]), [nobody], []];
+  const condition = t('They can go only to Region {target} at epoch {epoch}.', { target, epoch });
+  const remarks = [...(isSecret || !hasEpochs(facts) ? [] : [[nobody, condition]]), [nobody], []];
   return remarks.flatMap((sentences) => {
     const lines = sentences.flatMap((sentence) => wrapped(sentence, 15, box.box.width - 24));
     return headings.map((head) => [head, ...lines].join('\n'));

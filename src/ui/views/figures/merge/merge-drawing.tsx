@@ -34,7 +34,7 @@ import { figureView } from '../figure-view.tsx';
 
 const TONES: Partial<Record<EpochOrigin, Hue>> = { frozen: 'lock', merged: 'commit' };
 
-function aboutWords({ facts: { subject } }: MergeProps): string {
+function subtitle({ facts: { subject } }: MergeProps): string {
   if (subject === null) return t('each box is a Region');
   return subject.kind === 'merge'
     ? t('time runs to the right, from PD’s order to merge')
@@ -47,11 +47,11 @@ function MergeDrawing(props: MergeProps): ReactNode {
   const marks = mergeMarksOf(props, layout);
   const { clients, boxes, handles } = layout;
   const { names, tallies, notes } = placeMergeWords(props, layout, marks);
-  const { lease, attempts, doubt, join } = marks;
-  const strokes = doubt === null ? attempts : [...attempts, doubt];
+  const { lease, attempts, mismatch, join } = marks;
+  const strokes = mismatch === null ? attempts : [...attempts, mismatch];
   return (
     <FigureSvg width={room.width} height={layout.height} narrow={narrow} handles={handles}>
-      <Title width={room.width} narrow={narrow} about={aboutWords(props)}>
+      <Title width={room.width} narrow={narrow} about={subtitle(props)}>
         {MERGE.title()}
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (
@@ -121,16 +121,12 @@ function rowName({ key, count, isFirst }: KeyRow, narrow: boolean): string {
 function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box } }) {
   const refs = row.key === null ? [] : [`key:${row.key}`];
   const { width, height } = row.box;
-  const size = Math.max(
-    minFontSize(narrow),
-    Math.min(
-      row.key === null ? 16 : 26,
-      Math.floor(Math.min(height / 2, width / (rowName(row, narrow).length + 1))),
-    ),
-  );
+  const name = rowName(row, narrow);
+  const fit = Math.floor(Math.min(height / 2, width / (name.length + 1)));
+  const size = Math.max(minFontSize(narrow), Math.min(row.key === null ? 16 : 26, fit));
   return (
     <HtmlBox refs={refs} box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
-      <KeyTile name={rowName(row, narrow)} state={row.count === 0 ? 'absent' : 'applied'} />
+      <KeyTile name={name} state={row.count === 0 ? 'absent' : 'applied'} />
     </HtmlBox>
   );
 }

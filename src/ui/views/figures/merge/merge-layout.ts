@@ -32,7 +32,7 @@ export interface MergeLayout {
   /** The height for text above a Region's keys. If it is 0, the keys are drawn on the left instead of in their Regions. */
   readonly head: number;
   /** The area that all the boxes cover. */
-  readonly ground: Box;
+  readonly area: Box;
   readonly boxes: readonly PlacedBox[];
   readonly handles: readonly PlacedHandle[];
   readonly axisY: number;
@@ -45,10 +45,7 @@ const MEASURES = {
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-/**
- * Row heights. In a row shorter than `inside`, keys are drawn outside their Region, because such a thin tile would look
- * like a bar.
- */
+/** Row heights. In a row shorter than `inside`, keys are drawn outside their Region, or they would look like bars. */
 const ROW = { least: 20, inside: 32, most: 72 };
 /** The limits on `MergeLayout.head`. */
 const HEAD = { least: 42, most: 104 };
@@ -57,8 +54,8 @@ const HEAD = { least: 42, most: 104 };
 function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const { from, to, boxes } = facts;
   const newest = Math.max(from, ...boxes.map((box) => box.from));
-  const held = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
-  const last = Math.max(from + 1, to, ...held);
+  const instants = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
+  const last = Math.max(from + 1, to, ...instants);
   const isBusy = facts.isUnderWay || facts.errands.length > 0;
   const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
   // A stage that has just begun has no width yet, so its label needs room after it.
@@ -90,13 +87,15 @@ const rowOf = ({ rows }: MergeFacts, { of }: HandleRef): number =>
   rows.findLastIndex(({ key }) => key !== null && key < (of ?? '')) + 1;
 
 /** Divides up the height. The key rows get a comfortable height first, and the text above them gets the rest. */
-function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof MEASURES.wide) {
+function layOutRows({ facts, handles }: MergeProps, area: Box, measures: typeof MEASURES.wide) {
   const { pad } = measures;
-  const held = handles.filter(({ place }) => place !== 'start').map((each) => rowOf(facts, each));
-  const hasHead = facts.rows.map(({ isFirst }, i) => isFirst || held.includes(i));
+  const handleRows = handles
+    .filter(({ place }) => place !== 'start')
+    .map((each) => rowOf(facts, each));
+  const hasHead = facts.rows.map(({ isFirst }, i) => isFirst || handleRows.includes(i));
   const heads = hasHead.filter(Boolean).length;
   const count = facts.rows.length;
-  const free = room.height - (count + heads) * pad;
+  const free = area.height - (count + heads) * pad;
   const idealHeight = Math.max(
     ROW.least,
     Math.min(ROW.most, (free - heads * measures.head) / count),
@@ -104,11 +103,11 @@ function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof 
   const rest = Math.min(HEAD.most, (free - count * idealHeight) / heads);
   const head = rest < HEAD.least || idealHeight < ROW.inside ? 0 : rest;
   const height = Math.floor(head > 0 ? idealHeight : Math.max(ROW.least, free / count));
-  let bottom = room.y;
+  let bottom = area.y;
   const rows = facts.rows.map((row, i) => {
     const y = bottom + (hasHead[i] ? head + (i > 0 ? pad : 0) : 0);
     bottom = y + height + pad;
-    return { ...row, box: { ...room, y, height } };
+    return { ...row, box: { ...area, y, height } };
   });
   return { rows, head, bottom };
 }
@@ -145,15 +144,15 @@ export function layOutMerge(props: MergeProps): MergeLayout {
     const y = isStart
       ? title + strip / 2 - 4
       : (rows[rowOf(facts, held)]?.box.y ?? bottom) - (head + pad) / 2;
-    const own = clients.lanes.find(({ key }) => key === held.of);
-    const aside = handleSize(held.label(held.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
+    const clientLane = clients.lanes.find(({ key }) => key === held.of);
+    const offset = handleSize(held.label(held.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
     const at = x(instantOf(held, held.value));
     return {
       held,
-      spot: (value) => ({ x: x(instantOf(held, value)) + aside, y }),
-      stem: { from: { x: at, y }, to: { x: at, y: isStart ? (own?.card.y ?? top) : axisY } },
+      spot: (value) => ({ x: x(instantOf(held, value)) + offset, y }),
+      stem: { from: { x: at, y }, to: { x: at, y: isStart ? (clientLane?.card.y ?? top) : axisY } },
     };
   });
-  const ground = { ...free, height: bottom - top };
-  return { clients, rows, head, ground, boxes, handles, axisY, height: bottom + axis };
+  const area = { ...free, height: bottom - top };
+  return { clients, rows, head, area, boxes, handles, axisY, height: bottom + axis };
 }

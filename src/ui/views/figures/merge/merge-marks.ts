@@ -1,5 +1,4 @@
-// Computes the marks drawn on the Merge figure's boxes: keys, locks, a lease, attempts and arrows. Labels are then placed
-// around them.
+// Computes what is drawn on the Merge figure's boxes (keys, locks, a lease, attempts and arrows) before labels are placed.
 
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
@@ -48,7 +47,7 @@ export interface MergeMarks {
   /** A badge at the end of each finished operation. */
   readonly endings: readonly OutcomeBadge[];
   /** The arrow from the frozen source Region to the target, drawn when the source finds that the target has changed. */
-  readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
+  readonly mismatch: (Stroke & { readonly found: PlacedBox }) | null;
   /** The arrow from the source to the target that it should merge into. */
   readonly join: Stroke | null;
   readonly locks: readonly MergeBand[];
@@ -60,8 +59,8 @@ export const boxAt = ({ boxes }: MergeLayout, region: RegionId, at: Micros) =>
   boxes.findLast((box) => box.region === region && box.from <= at && at < (box.to ?? Infinity));
 
 /** Returns the box for a lock or lease band. In a tall row it takes the lower part, leaving room for labels. */
-function bandIn({ rows, ground, head }: MergeLayout, row: number): Box {
-  const box = rows[row]?.box ?? ground;
+function bandIn({ rows, area, head }: MergeLayout, row: number): Box {
+  const box = rows[row]?.box ?? area;
   const height = head > 0 ? box.height : Math.min(box.height, 30);
   return { ...box, y: box.y + box.height - height, height };
 }
@@ -91,10 +90,8 @@ function leaseBand({ facts, isSecret, isMarked }: MergeProps, layout: MergeLayou
 function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): MergeBand[] {
   const { x } = layout.clients;
   return facts.locks.map(({ key, from, to }) => {
-    const row = bandIn(
-      layout,
-      facts.rows.findIndex((each) => each.key === key),
-    );
+    const index = facts.rows.findIndex((each) => each.key === key);
+    const row = bandIn(layout, index);
     const box = { ...row, x: x(from), width: Math.max(3, x(to ?? Infinity) - x(from) - 10) };
     const labels = [t('{key} is locked', { key }), t('locked'), key];
     return { box, hue: 'lock', refs: [`lock:${key}`], isMarked: isMarked(`lock:${key}`), labels };
@@ -106,11 +103,11 @@ const WIDEST_KEY = 200;
 /** Each Region shows tiles for the keys that it serves, except where a lock or lease band covers them. */
 function keyTiles(
   { narrow }: MergeProps,
-  { rows, head, boxes, ground }: MergeLayout,
+  { rows, head, boxes, area }: MergeLayout,
   bands: readonly MergeBand[],
 ) {
   if (head === 0)
-    return rows.map((row) => ({ ...row, box: { ...row.box, x: 2, width: ground.x - 8 } }));
+    return rows.map((row) => ({ ...row, box: { ...row.box, x: 2, width: area.x - 8 } }));
   const pad = narrow ? 3 : 10;
   return boxes.flatMap(({ box, origin, first, last }) =>
     rows.slice(first, origin === 'frozen' ? first : last + 1).flatMap((row) => {
@@ -131,11 +128,11 @@ function keyTiles(
 
 function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand | null) {
   const { facts, narrow, isSecret, isMarked } = props;
-  const { clients, ground } = layout;
+  const { clients, area } = layout;
   const radius = (narrow ? 8 : 11) + (isMarked('mark:rejection') ? (narrow ? 2 : 5) : 0);
   return clients.lanes.flatMap(({ key, card, gap: height }) => {
     const y = card.y + card.height;
-    const gap = { x: ground.x, y, width: ground.width, height };
+    const gap = { x: area.x, y, width: area.width, height };
     const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
     return own.flatMap((attempt): AttemptStroke[] => {
       // Skip attempts from before the axis starts. Also hide a stale read during a question, because its arrow would
@@ -149,7 +146,7 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand
         return [{ ...shared, to, hue: 'fault', badge, refs: ['mark:rejection'] }];
       }
       const isStale = lease !== null && attempt === facts.breach;
-      const to = { x, y: isStale ? lease.box.y : ground.y };
+      const to = { x, y: isStale ? lease.box.y : area.y };
       return [{ ...shared, to, hue: isStale ? 'fault' : 'commit', refs: [] }];
     });
   });
@@ -161,10 +158,10 @@ function endingOf({ outcome, attempts }: MergeOp, breach: RequestAttempt | null)
   return attempts.some((attempt) => attempt === breach) ? ['alert', 'fault'] : ['check', 'commit'];
 }
 
-function doubtOf(
+function mismatchOf(
   { facts: { subject }, narrow }: MergeProps,
   layout: MergeLayout,
-): MergeMarks['doubt'] {
+): MergeMarks['mismatch'] {
   const at = subject?.kind === 'merge' ? subject.doubts[0]?.at : undefined;
   if (subject?.kind !== 'merge' || at === undefined) return null;
   const source = layout.boxes.find(({ region }) => region === subject.source)?.box;
@@ -210,7 +207,7 @@ export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks
   return {
     attempts: attemptStrokes(props, layout, lease),
     endings,
-    doubt: doubtOf(props, layout),
+    mismatch: mismatchOf(props, layout),
     join,
     locks,
     lease,

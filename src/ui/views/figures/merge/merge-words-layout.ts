@@ -37,7 +37,7 @@ export interface MergeWords {
   readonly notes: Note[];
 }
 
-const upright = ({ from, to }: Segment): Box => ({
+const verticalBox = ({ from, to }: Segment): Box => ({
   x: from.x - 4,
   y: Math.min(from.y, to.y),
   width: 8,
@@ -45,9 +45,9 @@ const upright = ({ from, to }: Segment): Box => ({
 });
 
 function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
-  const strokes = [...marks.attempts, marks.doubt, marks.join].filter((each) => each !== null);
+  const strokes = [...marks.attempts, marks.mismatch, marks.join].filter((each) => each !== null);
   return [
-    ...[...strokes, ...handles.map(({ stem }) => stem)].map(upright),
+    ...[...strokes, ...handles.map(({ stem }) => stem)].map(verticalBox),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
     ...[...marks.keys, ...marks.locks].map(({ box }) => box),
     ...handles.map((handle) => handleBox(handle, narrow, room.width)),
@@ -83,32 +83,24 @@ function placeTally(placer: Placer, tally: Tally, area: Box, narrow: boolean) {
   const size = minFontSize(narrow);
   const gap = narrow ? 4 : 12;
   const line = 1.25 * size + (narrow ? 4 : 8);
-  const choices = CARDS.flatMap(([wide, high]) =>
+  const choices = CARDS.flatMap(([cardWidth, cardHeight]) =>
     tally.captions.map((text) => {
-      const row = tally.stores.length * (wide + gap) - gap;
-      return {
-        text,
-        wide,
-        high,
-        row,
-        width: Math.max(row, textWidth(text, size, true)),
-        height: line + high,
-      };
+      const row = tally.stores.length * (cardWidth + gap) - gap;
+      const width = Math.max(row, textWidth(text, size, true));
+      return { text, cardWidth, cardHeight, row, width, height: line + cardHeight };
     }),
   );
-  const found = placer.place(
-    choices,
-    inside(area, { x: centreOf(area).x, y: area.y + area.height }),
-  );
+  const bottom = { x: centreOf(area).x, y: area.y + area.height };
+  const found = placer.place(choices, inside(area, bottom));
   if (found === null) return null;
   placer.avoid(grown(found, 0, gap));
-  const { x, y, width, text, wide, high, row } = found;
+  const { x, y, width, text, cardWidth, cardHeight, row } = found;
   const left = x + (width - row) / 2;
   const cards = tally.stores.map((_, i) => ({
-    x: left + i * (wide + gap),
+    x: left + i * (cardWidth + gap),
     y: y + line,
-    width: wide,
-    height: high,
+    width: cardWidth,
+    height: cardHeight,
   }));
   const caption: Note = { x, y, width, height: line, lines: [{ text, size }], isCentered: true };
   return { ...tally, cards, caption };
@@ -135,10 +127,10 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
     addNote({ texts, hue: 'ink', spots: inside(area, area) });
   }
   const tally = tallyOf(props, each);
-  const counted = tally && placeTally(placer, tally, area, narrow);
-  if (counted) {
-    words.tallies.push(counted);
-    words.notes.push(counted.caption);
+  const placed = tally && placeTally(placer, tally, area, narrow);
+  if (placed) {
+    words.tallies.push(placed);
+    words.notes.push(placed.caption);
   }
   if (isFrozen)
     return addNote({
@@ -159,15 +151,16 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
   });
 }
 
-function doubtNotes(
+function mismatchNotes(
   { facts: { subject }, narrow }: MergeProps,
-  { doubt }: MergeMarks,
+  { mismatch }: MergeMarks,
 ): NoteRequest[] {
-  if (subject?.kind !== 'merge' || doubt === null || doubt.found.epoch === subject.epoch) return [];
+  if (subject?.kind !== 'merge' || mismatch === null || mismatch.found.epoch === subject.epoch)
+    return [];
   const sizes = [minFontSize(narrow)];
   const { epoch } = subject;
   const finds = t('The source finds epoch {found}, not {epoch}.', {
-    found: doubt.found.epoch,
+    found: mismatch.found.epoch,
     epoch,
   });
   const texts = [
@@ -175,7 +168,8 @@ function doubtNotes(
     finds,
     t('Not epoch {epoch}', { epoch }),
   ];
-  return [{ texts, sizes, hue: 'fault', spots: inside(grown(doubt.found.box, -2), doubt.to, 40) }];
+  const spots = inside(grown(mismatch.found.box, -2), mismatch.to, 40);
+  return [{ texts, sizes, hue: 'fault', spots }];
 }
 
 function joinNotes({ narrow }: MergeProps, { join }: MergeMarks): NoteRequest[] {
@@ -199,11 +193,12 @@ function answerNotes(
   layout: MergeLayout,
   marks: MergeMarks,
 ): NoteRequest[] {
-  let before = '';
+  let previous = '';
   return marks.attempts.flatMap(({ attempt, gap, hue, refs, to }) => {
     const answer = answerWords(layout, attempt);
-    if (before === `${answer} ${gap.y} ${hue}`) return [];
-    before = `${answer} ${gap.y} ${hue}`;
+    const key = `${answer} ${gap.y} ${hue}`;
+    if (key === previous) return [];
+    previous = key;
     const isBig = refs.some((ref) => isMarked(ref));
     const texts = isBig ? [t('rejected: {reason}', { reason: answer }), answer] : [answer];
     const y = Math.min(to.y, gap.y + gap.height - 14);
@@ -249,20 +244,16 @@ export function placeMergeWords(
     notes: answerNotes(props, layout, marks),
   });
   const words: MergeWords = { names: [], tallies: [], notes };
-  const placer = new Placer(layout.ground, taken);
+  const placer = new Placer(layout.area, taken);
   if (lease !== null) {
-    const request = {
-      ...lease,
-      texts: lease.labels,
-      isCentered: true,
-      spots: inside(grown(lease.box, -2)),
-    };
+    const spots = inside(grown(lease.box, -2));
+    const request = { ...lease, texts: lease.labels, isCentered: true, spots };
     notes.push(...placeNotes(placer, [request], narrow));
     placer.avoid(lease.box);
   }
   for (const box of layout.boxes) placeBox(props, box, placer, words);
   notes.push(
-    ...placeNotes(placer, [...doubtNotes(props, marks), ...joinNotes(props, marks)], narrow),
+    ...placeNotes(placer, [...mismatchNotes(props, marks), ...joinNotes(props, marks)], narrow),
   );
   return words;
 }

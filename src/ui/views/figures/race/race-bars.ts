@@ -1,5 +1,4 @@
-// Builds the contents of the Race figure's lanes for one round: the bars, the frames around them, and the captions below
-// them.
+// Builds the contents of the Race figure's lanes for one round: the bars, and their frames and captions.
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -38,15 +37,14 @@ export interface Caption {
   readonly isFramed?: boolean;
 }
 
-/** A round, with the minimum length (`least`) at which to draw an unfinished stage so that its label fits. */
-export type DrawnRound = RaceRound & { readonly least: Micros };
+/** A round, with the minimum length at which to draw an unfinished stage so that its label fits. */
+export type DrawnRound = RaceRound & { readonly minLength: Micros };
 
-const spanOf = (
-  { from, to }: Pick<AttemptStage, 'from' | 'to'>,
-  round: DrawnRound,
-): LaneInterval => ({
+type Timed = Pick<AttemptStage, 'from' | 'to'>;
+
+const spanOf = ({ from, to }: Timed, round: DrawnRound): LaneInterval => ({
   from,
-  to: to ?? Math.max(round.to + round.least / 4, from + round.least),
+  to: to ?? Math.max(round.to + round.minLength / 4, from + round.minLength),
 });
 
 /** An arrow from an interval in a client's lane to the lock involved. */
@@ -163,6 +161,7 @@ export function keyBars(
   // Label the primary key only once a commit has been sent, because until then it does not matter which key is primary.
   const namesPrimary =
     round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
+  const keyRef = `key:${textOf(key)}`;
   const lockRef = `lock:${textOf(key)}`;
   const locked = locks.map(({ from, to }) => ({ from, to: to ?? Infinity }));
   const valueBars = values.flatMap(({ at, value, isKept }, i) => {
@@ -180,8 +179,8 @@ export function keyBars(
               plain,
             ]
           : [plain],
-        refs: [`key:${textOf(key)}`],
-        isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
+        refs: [keyRef],
+        isMarked: part.to === Infinity && isMarked(keyRef),
       }),
     );
   });
@@ -247,7 +246,7 @@ export function captionsOf(
 ): Caption[] {
   const attempts = round.attempts.filter((attempt) => attempt.client === client);
   const frames = attempts.flatMap((attempt) => framesOf(attempt, round));
-  const plain = attempts
+  const unframed = attempts
     .flatMap(({ stamps }) => stamps)
     .map((stamp): Caption => ({
       ...spanOf(stamp.stage, round),
@@ -259,7 +258,7 @@ export function captionsOf(
   for (const { steps, stages, writes } of attempts) {
     const at = steps.find(({ isBuffered }) => isBuffered)?.at;
     if (at !== undefined && !stages.some(({ does }) => does === 'prewrite' || does === 'one-phase'))
-      plain.push({
+      unframed.push({
         from: at,
         to: at,
         hue: 'ink',
@@ -275,7 +274,7 @@ export function captionsOf(
         : t('done at {time}', { time: seconds(last.to - round.from) });
     const from =
       outcome.kind === 'committed' ? last.from : (attempts.at(-1)?.stages.at(-1)?.from ?? last.to);
-    plain.push({ from, to: last.to, hue: 'commit', labels: [label], ref: 'mark:time' });
+    unframed.push({ from, to: last.to, hue: 'commit', labels: [label], ref: 'mark:time' });
   }
   const lost = losses.at(-1);
   if (lost !== undefined) {
@@ -285,12 +284,12 @@ export function captionsOf(
       { isAnswer: lost.what === 'answer', count: run.length },
     );
     const from = run[0]?.at ?? lost.at;
-    plain.push({ from, to: lost.at, hue: 'fault', labels: [label], ref: 'mark:lost' });
+    unframed.push({ from, to: lost.at, hue: 'fault', labels: [label], ref: 'mark:lost' });
   }
   for (const [i, { from, stages }] of attempts.entries()) {
     const to = stages[0]?.to ?? from;
     if (attempts[i - 1]?.isWasted === true)
-      plain.push({ from, to, hue: 'fault', labels: [t('starts over')], ref: 'mark:again' });
+      unframed.push({ from, to, hue: 'fault', labels: [t('starts over')], ref: 'mark:again' });
   }
-  return [...frames.map((frame) => ({ ...frame, isFramed: true })), ...plain];
+  return [...frames.map((frame) => ({ ...frame, isFramed: true })), ...unframed];
 }

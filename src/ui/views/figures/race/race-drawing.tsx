@@ -32,16 +32,16 @@ function RaceDrawing(props: Props): ReactNode {
   return (
     <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
       {rounds.map((layout, i) => (
-        <Round key={i} {...props} layout={layout} held={held} hasPill={i === 0} />
+        <Round key={i} {...props} layout={layout} held={held} hasHandle={i === 0} />
       ))}
     </FigureSvg>
   );
 }
 
 function Round(
-  props: Props & { layout: RoundLayout; held: HandleRef | undefined; hasPill: boolean },
+  props: Props & { layout: RoundLayout; held: HandleRef | undefined; hasHandle: boolean },
 ) {
-  const { facts, room, narrow, isSecret, isMarked, layout, held, hasPill } = props;
+  const { facts, room, narrow, isSecret, isMarked, layout, held, hasHandle } = props;
   const { round, titleY, lanes, frames, arrows, notes, losses, axisY } = layout;
   const [title, about] =
     facts.isTimed && !isSecret && round.way !== null
@@ -49,8 +49,8 @@ function Round(
       : [t('Clients and keys'), t('time runs to the right')];
   const start = startOf(layout, held?.value ?? 0);
   const started = lanes.lanes.find(({ key }) => key === `client:${held?.of}`);
-  const pill = hasPill && held && handleBox({ held, spot: () => start }, narrow, room.width);
-  const avoid = pill ? ([pill.x - 4, pill.x + pill.width + 4] as const) : ([0, 0] as const);
+  const grip = hasHandle && held && handleBox({ held, spot: () => start }, narrow, room.width);
+  const avoid = grip ? ([grip.x - 4, grip.x + grip.width + 4] as const) : ([0, 0] as const);
   const x = lanes.x(round.to);
   const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };
   const radius = isMarked('mark:lost') && !narrow ? 11 : 8;

@@ -93,10 +93,7 @@ function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
 
-/**
- * Returns which gap goes below a row. The last lane reserves room for captions, so that the axis does not jump when the
- * first one appears.
- */
+/** Which gap goes below a row. The last lane reserves space for captions, so the axis stays put when the first appears. */
 function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
   const hasCaptions = rows.some((each) => 'captions' in each && each.captions.length > 0);
@@ -107,7 +104,7 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
   const { facts, room, narrow } = props;
   const span = spanOf(props);
   const plans = facts.rounds
-    .map((round) => ({ ...round, least: Math.floor(span * PRESENT) }))
+    .map((round) => ({ ...round, minLength: Math.floor(span * FUTURE_SHARE) }))
     .map((round) => ({ round, rows: rowsOf(round, props) }));
   const needed = (heights: Heights): number =>
     plans
@@ -132,10 +129,10 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
 const AXIS_LEAD = 18;
 const SHORTEST_AXIS: Micros = 800_000;
 /** Idle intervals longer than this are compressed, so that the rest stays readable. */
-const LONGEST: Micros = 1_000_000;
+const MAX_IDLE: Micros = 1_000_000;
 
 /** While a round is in progress, this fraction of the axis is reserved for the future. */
-const PRESENT = 0.22;
+const FUTURE_SHARE = 0.22;
 
 function cutsOf({ from, to, attempts, keys }: RaceRound): LaneInterval[] {
   const spans = [
@@ -144,7 +141,7 @@ function cutsOf({ from, to, attempts, keys }: RaceRound): LaneInterval[] {
   ];
   const instants = [from, to, ...spans.flatMap((span) => [span.from, span.to ?? to])];
   return pairs(instants.filter((at) => at >= from && at <= to).toSorted((a, b) => a - b))
-    .filter(([before, after]) => after - before > LONGEST)
+    .filter(([before, after]) => after - before > MAX_IDLE)
     .map(([before, after]) => ({ from: before, to: after }));
 }
 
@@ -155,7 +152,9 @@ function spanOf({ facts, handles, narrow }: Props): Micros {
     (round) => round.to - round.from - cutBefore(cutsOf(round), round.to),
   );
   const end = Math.max(...ends, 0);
-  const tail = facts.rounds.at(-1)?.isGoingOn ? end / (1 - PRESENT) : end * (narrow ? 1.17 : 1.1);
+  const tail = facts.rounds.at(-1)?.isGoingOn
+    ? end / (1 - FUTURE_SHARE)
+    : end * (narrow ? 1.17 : 1.1);
   return Math.max(axisEnd(0, Math.max(SHORTEST_AXIS, end, ...latest)), tail);
 }
 
@@ -217,9 +216,10 @@ function placeCaption(
   const bars = { x: x(from), y: lane.card.y - FRAME, width, height: lane.height + FRAME };
   const height = Math.min(lane.gap - FRAME, isMarked ? 44 : 32);
   const row = { x: bars.x + FRAME, y: bars.y + bars.height, width: width - 2 * FRAME, height };
-  const isHeld = isFramed && textWidth(labels.at(-1) ?? '', minFontSize(narrow), true) <= row.width;
-  const box = { ...bars, height: bars.height + (isHeld ? height : isFramed ? FRAME : 0) };
-  const spots = isHeld
+  const isInside =
+    isFramed && textWidth(labels.at(-1) ?? '', minFontSize(narrow), true) <= row.width;
+  const box = { ...bars, height: bars.height + (isInside ? height : isFramed ? FRAME : 0) };
+  const spots = isInside
     ? inside(row)
     : either(
         beside(box, 'below'),
@@ -248,10 +248,10 @@ function placeArrow(
 ) {
   const target = lanes.find(({ key }) => key === `key:${textOf(arrow.lane.key)}`) ?? lane;
   const crossed = lanes.filter(({ y }) => (y - lane.y) * (y - target.y) < 0);
-  const words = crossed.flatMap(({ bars }) => bars.map(({ box }) => centreOf(box).x));
+  const labelXs = crossed.flatMap(({ bars }) => bars.map(({ box }) => centreOf(box).x));
   const spots = [0.5, 0.85, 0.15].map((part) => x(arrow.from + (arrow.to - arrow.from) * part));
   const at =
-    greatest(spots, (spot) => Math.min(120, ...words.map((each) => Math.abs(each - spot)))) ?? 0;
+    greatest(spots, (spot) => Math.min(120, ...labelXs.map((each) => Math.abs(each - spot)))) ?? 0;
   const edge = ({ y, bars, card }: PlacedLane, isBottom: boolean): Point => {
     const dot = { x: at, y, width: 0, height: 0 };
     const box =

@@ -1,5 +1,4 @@
-// Lays out the chart of PD's timestamps in the Timestamps figure. Values run vertically, so that a timestamp above the
-// saved bound is also drawn above it.
+// Lays out the chart of PD's timestamps. Values run vertically, so a timestamp above the saved bound is drawn above it.
 
 import { pairs, scaleLinear, type ScaleLinear } from 'd3';
 import type {
@@ -41,7 +40,7 @@ export interface TakeoverMarks {
   /** The arrow from that reading to the first timestamp, if they differ. */
   readonly jump: Segment | null;
   /** The range of timestamps allowed by the new leader's first saved bound. */
-  readonly room: Box;
+  readonly allowed: Box;
 }
 
 export interface StampChart {
@@ -56,10 +55,10 @@ export interface StampChart {
   /** The relevant bound: the one that a new leader found, or else the newest. */
   readonly level: (Segment & { readonly bound: SavedBound }) | null;
   readonly start: TakeoverMarks | null;
-  /** The arrow from the level of the highest timestamp down to one that went backward. */
-  readonly fall: (Segment & { readonly ledge: Segment }) | null;
+  /** The arrow from the level of the highest timestamp (the `guide` line) down to a timestamp that went backward. */
+  readonly fall: (Segment & { readonly guide: Segment }) | null;
   /** The box of the clock's handle, and its position for each value. */
-  readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
+  readonly grip: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
 }
 
 /** The room above the highest value for its label. */
@@ -87,8 +86,7 @@ function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): S
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
     const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
-    // Nudge a timestamp that exceeds the bound up, so that it is visibly above it. The real 1 ms difference is less than
-    // a pixel.
+    // Nudge a timestamp that exceeds the bound, so that it is visibly above it. The real 1 ms is less than a pixel.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
     const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';
@@ -113,15 +111,12 @@ function startOf({ facts, oracle, x, top }: StampChartProps, y: Scale): Takeover
     clock: { from: reading(from), to: reading(Math.min(last, reaches(y.invert(top + HEADROOM)))) },
     ring,
     jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
-    room: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
+    allowed: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
   };
 }
 
-/**
- * Positions the handle for the new leader's clock. Each position uses the scale that its value would produce, so that the
- * handle stays under the pointer.
- */
-function pillOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['pill'] {
+/** Positions the new leader's clock handle. Each value uses the scale it would produce, so the handle tracks the pointer. */
+function gripOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['grip'] {
   const { held, oracle, narrow, bottom } = props;
   if (held === undefined || start === null) return null;
   const { at, found } = start.takeover;
@@ -144,16 +139,14 @@ function fallOf(dots: readonly StampDot[]): StampChart['fall'] {
   if (newest?.stamp.isBack !== true || earlier === undefined) return null;
   const from = { x: newest.x, y: earlier.y };
   const to = { x: newest.x, y: Math.max(from.y, newest.y - newest.radius - 2) };
-  return { from, to, ledge: { from: earlier, to: from } };
+  return { from, to, guide: { from: earlier, to: from } };
 }
 
 export function layOutChart(props: StampChartProps): StampChart {
   const { facts, oracle, x, top, bottom } = props;
   const bounds = facts.showsBound ? oracle.bounds : [];
-  const y = scaleOf(
-    props,
-    bounds.map(({ ms }) => ms),
-  );
+  const values = bounds.map(({ ms }) => ms);
+  const y = scaleOf(props, values);
   const [left = 0, right = 0] = x.range();
   const start = startOf(props, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
@@ -171,17 +164,8 @@ export function layOutChart(props: StampChartProps): StampChart {
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
   const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
   const order = bounds.length === 0 ? dots : [];
-  return {
-    plot,
-    ticks,
-    dots,
-    order,
-    stairs,
-    level: level ?? null,
-    start,
-    fall,
-    pill: pillOf(props, start),
-  };
+  const grip = gripOf(props, start);
+  return { plot, ticks, dots, order, stairs, level: level ?? null, start, fall, grip };
 }
 
 /** The lines that no label may cross. */
@@ -193,5 +177,5 @@ export const chartLinesOf = ({ order, stairs, level, start, fall }: StampChart):
     start?.clock,
     start?.jump,
     fall,
-    fall?.ledge,
+    fall?.guide,
   ].flatMap((line) => line ?? []);

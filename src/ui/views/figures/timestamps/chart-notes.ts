@@ -60,7 +60,7 @@ const between = (from: number, to: number): number[] =>
 
 function takeoverNotes(
   props: StampChartProps,
-  { takeover, ring, room }: TakeoverMarks,
+  { takeover, ring, allowed }: TakeoverMarks,
   plot: Box,
 ): NoteRequest[] {
   const { facts, oracle } = props;
@@ -69,13 +69,13 @@ function takeoverNotes(
   const isJump = hasJumped(takeover);
   const isBehind = takeover.startMs <= takeover.found.ms;
   const wasIssued = oracle.stamps.some(({ at, ms }) => at < takeover.at && ms >= takeover.clockMs);
-  const says = t('Its clock says {clock}.', { clock });
-  const danger = wasIssued
+  const reading = t('Its clock says {clock}.', { clock });
+  const warning = wasIssued
     ? t('Its own clock says {clock}.\nThat would go back in time.', { clock })
     : t('Its own clock says {clock}.\nThat may be taken.', { clock });
   const x = ring.x - 16;
   const heights = [
-    ...between(ring.y, room.y + room.height),
+    ...between(ring.y, allowed.y + allowed.height),
     ...between(plot.y, plot.y + plot.height),
   ];
   const headline = isJump
@@ -87,7 +87,7 @@ function takeoverNotes(
   const near = [0, -10, -20, -30].map((lift) => ring.y + lift);
   return [
     {
-      texts: isJump ? [danger, says] : [says],
+      texts: isJump ? [warning, reading] : [reading],
       sizes: [minFontSize(props.narrow) + (props.narrow ? 0 : 1)],
       hue: isJump || isBehind ? 'fault' : 'ink',
       spots: either(leftOf(x, ...near), beside(around(ring, 10), 'below-right')),
@@ -140,8 +140,8 @@ function staircaseNote(
 }
 
 export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
-  const { plot, dots, level, start, fall, pill } = chart;
-  const fallen = (fall === null ? [] : [fall]).map((line): NoteRequest => ({
+  const { plot, dots, level, start, fall, grip } = chart;
+  const fallNotes = (fall === null ? [] : [fall]).map((line): NoteRequest => ({
     texts: [t('back in time')],
     hue: 'fault',
     spots: beside(around(along(line, 0.5), 2), 'right', 'left'),
@@ -149,7 +149,7 @@ export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
   const requests = [
     ...(level === null ? [] : [boundNote(props, level)]),
     ...(start === null ? [] : takeoverNotes(props, start, plot)),
-    ...fallen,
+    ...fallNotes,
     ...dots
       // During a leader change, label only the timestamps just before and after it.
       .filter(({ refs }) => start === null || refs.length > 0)
@@ -162,7 +162,7 @@ export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
     ...dots.map(dotBox),
     ...(start ? [around(start.ring, 9)] : []),
     ...(start?.jump ? [{ ...around(start.jump.to, 9), y: start.jump.to.y }] : []),
-    ...(pill ? [pill.box] : []),
+    ...(grip ? [grip.box] : []),
   ];
   const area = { ...plot, x: plot.x + 6, width: plot.width - 6 };
   return placeNotes(new Placer(area, taken, chartLinesOf(chart)), requests, props.narrow);

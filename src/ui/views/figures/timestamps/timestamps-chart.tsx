@@ -24,7 +24,7 @@ function Stairs({ chart: { stairs, plot, start } }: { chart: StampChart }) {
   return (
     <>
       <path className="timestamps-taken" d={below(stairs) ?? ''} />
-      {start !== null && <Tile {...start.room} hue="commit" look="wash" radius={0} />}
+      {start !== null && <Tile {...start.allowed} hue="commit" look="wash" radius={0} />}
       <path className="timestamps-stairs" d={outline(stairs) ?? ''} />
     </>
   );
@@ -57,7 +57,7 @@ interface ChartProps {
 
 export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): ReactNode {
   const { plot, ticks, dots, level, start, fall } = chart;
-  const foot = { x: plot.x, y: plot.y + plot.height };
+  const origin = { x: plot.x, y: plot.y + plot.height };
   return (
     <>
       <Stairs chart={chart} />
@@ -74,7 +74,7 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
           />
         </g>
       ))}
-      <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
+      <Arrow from={origin} to={plot} hue="ink" weight={1.5} />
       <path className="timestamps-order" d={outline(chart.order) ?? ''} />
       {level !== null && (
         <Markable refs={['mark:bound']}>
@@ -84,7 +84,7 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
       {start !== null && <Takeover start={start} />}
       {fall !== null && (
         <>
-          <Line {...fall.ledge} kind="dashed" />
+          <Line {...fall.guide} kind="dashed" />
           <Arrow from={fall.from} to={fall.to} hue="fault" weight={3} />
         </>
       )}

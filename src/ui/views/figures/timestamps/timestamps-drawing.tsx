@@ -15,7 +15,7 @@ import { layOutTimestamps } from './timestamps-layout.ts';
 import { TIMESTAMPS } from '../../../../projections/pictures/figures/timestamps/timestamps-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
-function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): string {
+function subtitle({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): string {
   if (hidesNewest) return t('the newest is hidden');
   if (oracle === null) return t('time runs to the right');
   return narrow ? t('in milliseconds') : t('in milliseconds, rising with time');
@@ -24,10 +24,8 @@ function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): 
 function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const { room, narrow, isMarked, isSecret } = props;
   const facts = isSecret ? withoutSpoilers(props.facts) : props.facts;
-  const { axis, lanes, chart, chartNotes, moment, handles, rail, height } = layOutTimestamps({
-    ...props,
-    facts,
-  });
+  const placed = layOutTimestamps({ ...props, facts });
+  const { axis, lanes, chart, chartNotes, moment, handles, rail, height } = placed;
   const { layout, badges, answers, overlap, notes } = lanes;
   const { x } = layout;
   const [left = 0, right = 0] = x.range();
@@ -37,7 +35,7 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const handleLane = layout.lanes.find(({ key }) => key === moment?.of);
   return (
     <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
-      <Title width={room.width} narrow={narrow} about={aboutWords(facts, narrow)}>
+      <Title width={room.width} narrow={narrow} about={subtitle(facts, narrow)}>
         {facts.oracle === null ? t('Leaders and their leases') : t('Timestamps given out')}
       </Title>
       {chart !== null && (

@@ -41,7 +41,7 @@ import type { TileStyle } from '../kit/primitives.tsx';
 
 export interface LanesProps extends DrawingProps<TimestampsFacts> {
   /** The nodes that get a lane, from top to bottom. */
-  readonly parties: readonly LaneNode[];
+  readonly nodes: readonly LaneNode[];
   readonly top: number;
   /** The height of a lane, including its gap. */
   readonly pitch: number;
@@ -103,9 +103,9 @@ function refsOf({ node, role }: LaneNode): string[] {
 /** Checks whether a lesson's highlight refers to this span: the newest of its kind, preferring one on a highlighted store. */
 function isNamed({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
   const same = facts.spans.filter(({ kind }) => kind === span.kind);
-  const pointedAt = same.filter(({ node }) => isMarked(`store:${node}`));
-  if (pointedAt.length === 0) return span === same.at(-1);
-  return span === pointedAt.findLast(({ node }) => node === span.node);
+  const highlighted = same.filter(({ node }) => isMarked(`store:${node}`));
+  if (highlighted.length === 0) return span === same.at(-1);
+  return span === highlighted.findLast(({ node }) => node === span.node);
 }
 
 function spanBar(props: LanesProps, span: LaneSpan): LaneBar {
@@ -182,10 +182,10 @@ function leaseCaption(props: LanesProps, { lanes }: LanesLayout): NoteRequest[] 
 
 const ROOMY_GAP = 20;
 
-function laneOf(props: LanesProps, party: LaneNode): FigureLane {
+function laneOf(props: LanesProps, laneNode: LaneNode): FigureLane {
   const { facts, pitch, isMarked } = props;
-  const { node, name, role } = party;
-  const refs = refsOf(party);
+  const { node, name, role } = laneNode;
+  const refs = refsOf(laneNode);
   // Store lanes have room between them for arrows and labels.
   const isRoomy = facts.oracle === null && pitch >= 48;
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
@@ -231,21 +231,18 @@ function badgesOf({ facts, narrow, isMarked }: LanesProps, layout: LanesLayout):
 const isRestartOf = (death: LaneInstant, { node, kind, at }: LaneInstant): boolean =>
   node === death.node && kind === 'restart' && at - death.at < SHORT_WAIT;
 
-/**
- * Returns arrows from stores to the clients that they answered. Only adjacent lanes get an arrow, because a longer one
- * would hide the bars it crossed.
- */
+/** Arrows from stores to the clients that they answered. Only adjacent lanes get one, because a longer one would hide bars. */
 function answersOf({ facts }: LanesProps, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
   return facts.operations.flatMap((operation) => {
     const [store, client] = [operation.store, operation.client].map((node) =>
       lanes.find(({ key }) => key === node),
     );
     if (store === undefined || client === undefined || operation.servedAt === null) return [];
-    const isNext = Math.abs(lanes.indexOf(store) - lanes.indexOf(client)) === 1;
-    if (!isNext || operation.state !== 'ok' || client.gap < ROOMY_GAP) return [];
-    const reach = (Math.sign(client.y - store.y) * (store.barHeight ?? store.height)) / 2;
-    const from = { x: x(operation.servedAt), y: store.y + reach };
-    const to = { x: x((operation.servedAt + operation.to) / 2), y: client.y - reach * 1.25 };
+    const isAdjacent = Math.abs(lanes.indexOf(store) - lanes.indexOf(client)) === 1;
+    if (!isAdjacent || operation.state !== 'ok' || client.gap < ROOMY_GAP) return [];
+    const halfBar = (Math.sign(client.y - store.y) * (store.barHeight ?? store.height)) / 2;
+    const from = { x: x(operation.servedAt), y: store.y + halfBar };
+    const to = { x: x((operation.servedAt + operation.to) / 2), y: client.y - halfBar * 1.25 };
     return [{ from, to, hue: laneOpHue(operation) }];
   });
 }
@@ -257,8 +254,13 @@ function overlapOf({ facts }: LanesProps, { lanes, x }: LanesLayout): Box | null
   const [upper, lower] = lanes.filter(({ key }) => key === first.node || key === second.node);
   if (upper === undefined || lower === undefined) return null;
   const width = x(Math.min(first.to, second.to)) - x(second.from);
-  const reach = (upper.barHeight ?? upper.height) / 2;
-  return { x: x(second.from), y: upper.y + reach, width, height: lower.y - upper.y - 2 * reach };
+  const halfBar = (upper.barHeight ?? upper.height) / 2;
+  return {
+    x: x(second.from),
+    y: upper.y + halfBar,
+    width,
+    height: lower.y - upper.y - 2 * halfBar,
+  };
 }
 
 function badgeNote({ isMarked }: LanesProps, badge: PlacedBadge): NoteRequest {
@@ -282,19 +284,12 @@ const overlapNote = ({ isMarked }: LanesProps, box: Box): NoteRequest => ({
 });
 
 export function layOutTimestampsLanes(props: LanesProps): TimestampsLanes {
-  const { facts, parties, top, room, to, narrow } = props;
-  const lanes = parties.map((party) => laneOf(props, party));
+  const { facts, nodes, top, room, to, narrow } = props;
+  const { from } = facts;
+  const { width } = room;
+  const lanes = nodes.map((node) => laneOf(props, node));
   const nameWidth = narrow ? 66 : 132;
-  const layout = layOutLanes({
-    left: 0,
-    top,
-    width: room.width,
-    narrow,
-    from: facts.from,
-    to,
-    lanes,
-    nameWidth,
-  });
+  const layout = layOutLanes({ left: 0, top, width, narrow, from, to, lanes, nameWidth });
   const badges = badgesOf(props, layout);
   const answers = answersOf(props, layout);
   const overlap = overlapOf(props, layout);

@@ -20,7 +20,7 @@ const MIN_SPAN: Micros = 2_000_000;
 /** The axis extends this far past a handle's last value, so that it does not grow during a drag. */
 const AFTERMATH: Micros = 1_200_000;
 
-function participantsOf({ facts, handles, isMarked }: Props): LaneNode[] {
+function laneNodesOf({ facts, handles, isMarked }: Props): LaneNode[] {
   const { servers, clients, spans, oracle } = facts;
   // Put the first client next to the first store, because lessons start with those two.
   if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
@@ -36,28 +36,28 @@ function endOf({ facts, narrow, isMarked }: Props, moment: HandleRef | undefined
   const { from, now, spans, oracle } = facts;
   // Leave room for a highlighted read's label on its right. On the left, it would make the read look earlier.
   const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
-  const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
+  const handleEnds = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
   const last = Math.max(from + MIN_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
-  return axisEnd(from, Math.max(last, ...reach));
+  return axisEnd(from, Math.max(last, ...handleEnds));
 }
 
 export function layOutTimestamps(props: Props) {
   const { facts, room, narrow, handles } = props;
   const { oracle } = facts;
-  const parties = participantsOf(props);
+  const nodes = laneNodesOf(props);
   const moment = handles.find(({ place }) => place === 'time');
   const clock = handles.find(({ place }) => place === 'clock');
   const head = narrow ? 24 : 40;
   const footer = moment === undefined ? 0 : narrow ? 40 : 46;
   const free = room.height - head - AXIS - 4 - footer;
   const share =
-    (oracle === null ? free : free * (facts.showsBound ? 0.4 : 0.5)) / Math.max(1, parties.length);
+    (oracle === null ? free : free * (facts.showsBound ? 0.4 : 0.5)) / Math.max(1, nodes.length);
   const pitch = Math.max(MIN_PITCH, Math.min(share, oracle === null ? 124 : 66));
-  const chartHeight = oracle === null ? 0 : Math.max(MIN_CHART, free - pitch * parties.length);
+  const chartHeight = oracle === null ? 0 : Math.max(MIN_CHART, free - pitch * nodes.length);
   const axis = head + chartHeight;
   const to = endOf(props, moment);
   const top = axis + AXIS + 4;
-  const lanes = layOutTimestampsLanes({ ...props, parties, top, pitch, to });
+  const lanes = layOutTimestampsLanes({ ...props, nodes, top, pitch, to });
   const { x, bottom } = lanes.layout;
   const chartProps = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
   const chart = chartProps && layOutChart(chartProps);
@@ -66,7 +66,7 @@ export function layOutTimestamps(props: Props) {
   const placed: FigureHandle[] = [];
   if (moment)
     placed.push({ held: moment, spot: (value) => ({ x: x(instantOf(moment, value)), y: rail }) });
-  if (clock && chart?.pill) placed.push({ held: clock, spot: chart.pill.spot });
+  if (clock && chart?.grip) placed.push({ held: clock, spot: chart.grip.spot });
   return {
     axis,
     lanes,
