@@ -1,5 +1,4 @@
-// The shared runner for command-line programs. It handles `--help` and exit codes, and prints errors without a stack
-// trace.
+// Runs a command-line program: handles `--help` and exit codes, and prints errors without a stack trace.
 
 import { ExitError } from './exit-error.ts';
 

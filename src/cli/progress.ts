@@ -1,5 +1,4 @@
-// Shows the progress of long-running work on the command line. It writes to standard error, so that results can still be
-// piped.
+// Shows the progress of long-running work. It writes to standard error, so that results can still be piped.
 
 /** Work that finishes sooner than this prints nothing. */
 const QUIET_MS = 2000;

@@ -57,8 +57,8 @@ const print = (...blocks: (string | null)[]): void =>
 function puzzleFrom(name: string): Puzzle {
   const builtIn = puzzleNamed(name);
   if (builtIn !== undefined) return builtIn;
-  const mark = name.indexOf(PUZZLE_MARK);
-  if (mark >= 0) return orRefuse('The link', readPuzzleLink(name.slice(mark))).puzzle;
+  const linkStart = name.indexOf(PUZZLE_MARK);
+  if (linkStart >= 0) return orRefuse('The link', readPuzzleLink(name.slice(linkStart))).puzzle;
   const file = readAuthored(name);
   if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
   const ids = PUZZLES.map(({ id }) => id);
@@ -126,10 +126,7 @@ async function runOf(plan: RunPlan, order: string): Promise<string> {
   return `${table}\n\n${verdict.headline}\n${verdict.reason}`.trimEnd();
 }
 
-/**
- * Runs the puzzle's steps in this order and prints the result. Returns null if the student has broken the puzzle, or else
- * a failure message.
- */
+/** Runs the steps in this order and prints the result. Returns null if that breaks the puzzle, or else a message. */
 async function tryOrder(puzzle: Puzzle, order: string): Promise<string | null> {
   const isBroken = await breaksPuzzle(puzzle, order);
   const run = await runOf(planOfPuzzle(puzzle), order);
@@ -153,10 +150,10 @@ async function tryFix(puzzle: Puzzle, fix: PuzzleFix): Promise<string | null> {
 
 async function solve(puzzle: Puzzle): Promise<string | null> {
   const checks = await search(puzzle);
-  const saidBy = (areOk: boolean): string =>
+  const messages = (areOk: boolean): string =>
     checks.flatMap(({ ok, says }) => (ok === areOk ? says : [])).join('\n');
-  print(`\n${saidBy(true)}`);
-  return saidBy(false) || null;
+  print(`\n${messages(true)}`);
+  return messages(false) || null;
 }
 
 async function search(puzzle: Puzzle): Promise<SceneFinding[]> {

@@ -7,8 +7,8 @@ import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
 export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
 
-/** The files already read, so that an encoding warning is printed only once even if a file is read again. */
-const noted = new Set<string>();
+/** The files already read, so that each encoding warning is printed only once. */
+const seen = new Set<string>();
 
 /** Reads a file, or standard input for `-`, and warns if the encoding was guessed. Throws if the file cannot be opened. */
 export function readLimited(
@@ -19,9 +19,9 @@ export function readLimited(
   const bytes = readBytes(file, max);
   const read = bytes.ok ? decode(bytes.bytes) : bytes;
   if (!read.ok) return read;
-  if (read.guess !== null && !noted.has(file))
+  if (read.guess !== null && !seen.has(file))
     process.stderr.write(`${file}: ${guessNote(read.guess)}\n`);
-  noted.add(file);
+  seen.add(file);
   return { ok: true, text: read.text };
 }
 

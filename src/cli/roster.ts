@@ -1,5 +1,4 @@
-// Handles the class roster for `loom grade`: resolves the columns named by `--names` and `--into`, and fills in the table
-// for `--return`.
+// Reads the class roster for `loom grade`: resolves the `--names` and `--into` columns, and fills in `--return`.
 
 import {
   gradeColumns,

@@ -40,16 +40,16 @@ function readArgs(args: readonly string[]) {
   return { ...values, which: positionals[0], text: positionals[1] };
 }
 
-type CutFile = ExerciseFile & { readonly cuts?: readonly YamlLineProblem[] };
+type ParsedExercise = ExerciseFile & { readonly cuts?: readonly YamlLineProblem[] };
 
-function exerciseIn(file: string, text: string): CutFile {
+function exerciseIn(file: string, text: string): ParsedExercise {
   const read = readExerciseText(text);
   if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
   return read;
 }
 
 /** Reads an exercise from a file, or returns null if the file is not marked as an exercise. */
-export function exerciseFile(file: string): CutFile | null {
+export function exerciseFile(file: string): ParsedExercise | null {
   // Leave standard input unread, because it can be read only once and may contain a lesson.
   const read = file === '-' ? null : readAuthored(file);
   return read?.ok === true && isExerciseText(read.text) ? exerciseIn(file, read.text) : null;
@@ -64,11 +64,11 @@ function exerciseNamed(which: string): Exercise {
     throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
   const names = builtInExercises().map(({ name }) => name);
   const near = closestWord(which, names);
-  const meant =
+  const hint =
     near === null
       ? `Use 1 to ${names.length}, or one of: ${names.join(', ')}.`
       : `Did you mean \`${near}\`?`;
-  throw new ExitError(2, `There is no exercise or file ${which}. ${meant}`);
+  throw new ExitError(2, `There is no exercise or file ${which}. ${hint}`);
 }
 
 function describe({ title, intro, prompt, facts, hints }: Exercise): void {

@@ -1,5 +1,4 @@
-// Checks a command-line run: whether the journal satisfies the invariants, and whether the clients' operations are
-// linearizable.
+// Checks that a command-line run satisfies the invariants, and that its clients' operations are linearizable.
 
 import type { Steps } from '../base/steps.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -10,12 +9,12 @@ import { checkLinearizableInSteps } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { clock, plural } from '../projections/state/format.ts';
 
-const OWN_FAULT =
+const CLIENT_FAULT_HINT =
   'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program fails a safety check” in the manual’s page on the playground.';
 
 /** Checks one journal, record by record. */
 export class RunChecker {
-  readonly #bench = new InvariantMonitor();
+  readonly #monitor = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   #hasOutsideTransactions = false;
   #cluster: Pick<ClusterConfig, 'accounts'> = {};
@@ -23,7 +22,7 @@ export class RunChecker {
   take(records: readonly JournalRecord[]): void {
     for (const { event } of records)
       if (event.type === 'world/started') this.#cluster = event.cluster;
-    this.#bench.observe(records);
+    this.#monitor.observe(records);
     this.#operationHistory.observe(records);
     this.#hasOutsideTransactions ||= records.some(
       ({ event }) => event.type === 'client/outside-sent' && event.message.type === 'txn-request',
@@ -42,7 +41,7 @@ export class RunChecker {
   *words(
     fromEmpty: boolean,
   ): Steps<{ readonly lines: readonly string[]; readonly broken: boolean }> {
-    const verdicts = this.#bench.verdicts().filter((each) => isCheckedIn(this.#cluster, each));
+    const verdicts = this.#monitor.verdicts().filter((each) => isCheckedIn(this.#cluster, each));
     const lines: string[] = [];
     for (const { id, name, violation } of verdicts) {
       if (violation === undefined) continue;
@@ -54,7 +53,7 @@ export class RunChecker {
     const isAboutTransactions = verdicts.some(
       ({ id, holds }) => !holds && /^inv:(?:M|safe-ts)/.test(id),
     );
-    if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
+    if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(CLIENT_FAULT_HINT);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
     const entries = this.#operationHistory.entries();

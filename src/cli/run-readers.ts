@@ -1,5 +1,4 @@
-// Bundles the consumers of the event journal in `loom run`: the cluster state, the event printer, the invariant checkers,
-// the trace and the exports.
+// The journal's consumers in `loom run`: the cluster state, the event printer, the checkers, the trace and the exports.
 
 import { writeSync } from 'node:fs';
 import type { ClusterLab } from '../lab/lab.ts';

@@ -1,5 +1,4 @@
-// `loom run`: plays a script, a recording or a link without a browser, and prints the outcomes, the invariant check
-// results and the hash.
+// `loom run`: plays a script, a recording or a link, and prints the outcomes, the invariant checks and the hash.
 
 import { closeSync } from 'node:fs';
 import { errorText } from '../base/assert.ts';
@@ -185,16 +184,16 @@ const changedRecording = (recording: Recording, plan: Plan): Recording => ({
   edition: plan.edition ?? recording.edition,
 });
 
-async function runScript(script: Script, plan: Plan, running: RunReaders): Promise<void> {
-  const { lab } = running;
+async function runScript(script: Script, plan: Plan, readers: RunReaders): Promise<void> {
+  const { lab } = readers;
   let line = 0;
   const onRecords: RunReaders['onRecords'] = (records) => {
-    running.onRecords(records);
+    readers.onRecords(records);
     if (line > 0) progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
   };
   const cluster = changedCluster(script.cluster, plan);
   const seed = plan.seed ?? script.seed;
-  lab.histories = historiesInMemory(lab, { onRecords, onReset: () => running.reset() });
+  lab.histories = historiesInMemory(lab, { onRecords, onReset: () => readers.reset() });
   const { edition } = lab;
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
@@ -212,22 +211,20 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
       throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
     }
     warn(warnings);
-    const { telling: printer } = running;
+    const printer = readers.telling;
     if (printer === null || answer.kind === 'nothing') continue;
+    const time = clock(at).padStart(9);
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
-      say(`${clock(at).padStart(9)}  ${text.trim()}`);
+      say(`${time}  ${text.trim()}`);
       // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
       say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));
       continue;
     }
-    const shown =
-      answer.kind === 'text' ? answer.text : answer.kind === 'command' ? answer.line : text.trim();
-    say(
-      `${clock(at).padStart(9)}  ${shown}${answer.kind === 'command' && answer.op !== null ? `  (operation ${answer.op})` : ''}`,
-    );
-    if (answer.kind === 'command' && answer.note)
-      for (const line of answer.note.split('\n')) say(`${''.padStart(9)}  ${line}`);
-    if (answer.kind === 'command') printer.follow(answer);
+    if (answer.kind === 'command') {
+      say(`${time}  ${answer.line}${answer.op === null ? '' : `  (operation ${answer.op})`}`);
+      if (answer.note) for (const line of answer.note.split('\n')) say(`${' '.repeat(11)}${line}`);
+      printer.follow(answer);
+    } else say(`${time}  ${answer.kind === 'text' ? answer.text : text.trim()}`);
     for (const effect of printer.news(lab)) say(effect);
   }
   warn(await orderAdvice(lab, changed, ran));
@@ -301,8 +298,8 @@ function checkExpectations(lab: ClusterLab, expressions: readonly string[]): boo
     if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
     warnOfTypos(text);
     const holds = isTrue(found.value);
-    const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
-    say(holds ? `expected ${text}: true` : `expected ${text}: false.${were}`);
+    const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+    say(holds ? `expected ${text}: true` : `expected ${text}: false.${details}`);
     isMet &&= holds;
   }
   return isMet;
@@ -361,7 +358,7 @@ async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
 async function runSource(
   source: Source,
   plan: Plan,
-  running: RunReaders,
+  readers: RunReaders,
 ): Promise<readonly string[]> {
   if (plan.without !== null) {
     const { lines, yours, other } = await runWithout(
@@ -370,29 +367,29 @@ async function runSource(
       (share) => progress.show(() => `Comparing: ${Math.floor(100 * share)}%`),
     );
     for (const line of lines) say(line);
-    await runRecording(other.rebased, { ...plan, quiet: true }, running);
+    await runRecording(other.rebased, { ...plan, quiet: true }, readers);
     return 'recording' in source ? divergenceLines(source, yours.rebased) : [];
   }
-  if ('recording' in source) return runRecording(source, plan, running);
-  await runScript(source.script, plan, running);
+  if ('recording' in source) return runRecording(source, plan, readers);
+  await runScript(source.script, plan, readers);
   return [];
 }
 
 async function writeDemo(file: string, lab: ClusterLab): Promise<void> {
   const run = { recording: lab.conductor.recording(), hash: lab.hash() };
-  const made = await demoFromRun(run, lab.version.build);
-  if (!made.ok) throw new ExitError(1, `--demo: ${made.reason}`);
-  writeOut(file, made.text);
-  warn(made.warnings);
+  const result = await demoFromRun(run, lab.version.build);
+  if (!result.ok) throw new ExitError(1, `--demo: ${result.reason}`);
+  writeOut(file, result.text);
+  warn(result.warnings);
 }
 
 async function writeLesson(file: string, lab: ClusterLab): Promise<void> {
   const { sceneFromRun } = await import('../scenes/from-run/scene-from-run.ts');
   const { writeSceneText } = await import('../scenes/scene-yaml.ts');
-  const made = await sceneFromRun(lab.conductor.recording(), { id: 'my-run' });
-  if (!made.ok) throw new ExitError(1, `--lesson: ${made.reason}`);
-  writeOut(file, writeSceneText(made.scene));
-  warn(made.warnings);
+  const result = await sceneFromRun(lab.conductor.recording(), { id: 'my-run' });
+  if (!result.ok) throw new ExitError(1, `--lesson: ${result.reason}`);
+  writeOut(file, writeSceneText(result.scene));
+  warn(result.warnings);
 }
 
 export async function runFile(args: readonly string[]): Promise<void> {
@@ -410,12 +407,12 @@ export async function runFile(args: readonly string[]): Promise<void> {
   };
   const lab = labFor(source, { onLinking });
   const openExports = () => new Exports(plan, openForWriting);
-  const running = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
+  const readers = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
   try {
-    const notices = await runSource(source, plan, running);
+    const notices = await runSource(source, plan, readers);
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
-    if (plan.history !== undefined) writeOut(plan.history, running.judged.operationHistory());
-    const isFine = printResult(running);
+    if (plan.history !== undefined) writeOut(plan.history, readers.judged.operationHistory());
+    const isFine = printResult(readers);
     const { edition } = lab.conductor.recording();
     const lacks = editionWords(edition);
     if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
@@ -426,7 +423,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {
     progress.clear();
-    running.exports?.end();
+    readers.exports?.end();
     if (trace !== null) closeSync(trace);
   }
 }
@@ -435,8 +432,8 @@ export async function runFile(args: readonly string[]): Promise<void> {
 export async function playQuietly(name: string, isInOrder = false): Promise<ClusterLab> {
   const plan = { ...readPlan(['--quiet', '--', name]), 'in-order': isInOrder };
   const source = readSource(plan);
-  const running = new RunReaders(labFor(source), { trace: null, quiet: true });
-  for (const notice of await runSource(source, plan, running)) say(notice);
+  const readers = new RunReaders(labFor(source), { trace: null, quiet: true });
+  for (const notice of await runSource(source, plan, readers)) say(notice);
   progress.clear();
-  return running.lab;
+  return readers.lab;
 }

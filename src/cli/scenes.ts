@@ -1,5 +1,4 @@
-// Implements `loom scene`, `loom check` and `npm run lab -- scenes`, which play and check scenes (lessons and challenges)
-// without a browser.
+// `loom scene`, `loom check` and `npm run lab -- scenes`: play and check scenes (lessons and challenges).
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkExercise } from '../exercises/check-exercise.ts';
@@ -90,7 +89,7 @@ async function checksOf(name: string): Promise<readonly SceneFinding[]> {
   const file = exerciseFile(name);
   if (file !== null) {
     say(`${file.exercise.title} (${file.exercise.name})`);
-    return [...lostIn(file.cuts), ...(await checkExercise(file))];
+    return [...cutFindings(file.cuts), ...(await checkExercise(file))];
   }
   const { read, text } = readNamed(name);
   if (!read.ok) {
@@ -101,10 +100,10 @@ async function checksOf(name: string): Promise<readonly SceneFinding[]> {
   }
   const { scene, cuts } = read;
   say(`${sceneTitle(scene)} (${scene.id})`);
-  return [...lostIn(cuts), ...(await checkScene(scene))];
+  return [...cutFindings(cuts), ...(await checkScene(scene))];
 }
 
-const lostIn = (cuts: readonly YamlLineProblem[] = []): SceneFinding[] =>
+const cutFindings = (cuts: readonly YamlLineProblem[] = []): SceneFinding[] =>
   cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
@@ -146,23 +145,23 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
   const unknown = args.find((word) => word !== '--golden');
   if (unknown !== undefined)
     throw new ExitError(2, `Unknown option ${unknown}. Usage: scenes [--golden]`);
-  const writes = args.includes('--golden');
-  const golden = writes ? {} : readGolden();
+  const updates = args.includes('--golden');
+  const golden = updates ? {} : readGolden();
   const found: Record<string, GoldenScene> = {};
   let wrong = 0;
   for (const source of SCRIPTED) {
     const played = await playScene(sceneOf(source));
     found[source.id] = goldenOf(played);
-    const verdict = verdictOf(played, writes ? null : golden[source.id]);
+    const verdict = verdictOf(played, updates ? null : golden[source.id]);
     if (verdict !== null) wrong += 1;
     say(`${source.id.padEnd(20)} ${played.hash}  ${verdict ?? `${played.steps.length} steps`}`);
   }
-  if (writes && wrong === 0)
+  if (updates && wrong === 0)
     writeFileSync(GOLDEN_FILE, `${JSON.stringify(JSON.parse(canonicalJson(found)), null, 2)}\n`);
   if (wrong > 0)
     throw new ExitError(
       1,
-      writes
+      updates
         ? 'A scene failed, so the golden values were not updated.'
         : 'If you meant this change, update the golden values: npm run lab -- scenes --golden',
     );

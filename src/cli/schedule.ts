@@ -1,5 +1,4 @@
-// `loom schedule`: runs a textbook transaction schedule as written, in every possible order, or with a crash at every
-// point of a commit.
+// `loom schedule`: runs a textbook schedule as written, in every possible order, or with a crash at each commit step.
 
 import { existsSync } from 'node:fs';
 import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
@@ -80,8 +79,8 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   const { values: given, positionals } = parseOptions(args, OPTIONS, SCHEDULE_USAGE);
   if (positionals.length === 0)
     throw new ExitError(2, `The schedule is missing.\n\n${SCHEDULE_USAGE}`);
-  const asked = (['orders', 'crashes', 'save'] as const).filter((flag) => flag in given);
-  if (asked.length > 1) throw new ExitError(2, `Use --${asked[0]} or --${asked[1]}, not both.`);
+  const flags = (['orders', 'crashes', 'save'] as const).filter((flag) => flag in given);
+  if (flags.length > 1) throw new ExitError(2, `Use --${flags[0]} or --${flags[1]}, not both.`);
   if (given.transaction !== undefined && !given.crashes)
     throw new ExitError(2, '--transaction needs --crashes.');
   const name = positionals.join(' ');
@@ -109,12 +108,12 @@ function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadP
   if (from === null || to === null) throw new ExitError(2, `--${reason}`);
   if (!isFile && FILE_NAME.test(name))
     throw new ExitError(2, `There is no file ${escapeControls(name)}.`);
-  const place = `${isFile && name !== '-' ? `${name}, line` : 'Line'} ${marked(text, from, to)}`;
+  const place = `${isFile && name !== '-' ? `${name}, line` : 'Line'} ${errorExcerpt(text, from, to)}`;
   throw new ExitError(2, safeLines(`${place}\n${reason}`));
 }
 
 /** Formats the line and column numbers, then the line with carets under the error. */
-function marked(text: string, from: number, to: number): string {
+function errorExcerpt(text: string, from: number, to: number): string {
   const lines = text.slice(0, from).split(/\r\n?|\n/);
   const before = lines.at(-1) ?? '';
   const [rest = ''] = text.slice(from).split(/[\r\n]/, 1);

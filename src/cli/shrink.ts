@@ -1,5 +1,4 @@
-// Implements `loom shrink`, which reduces a run to a minimal one that still violates the same invariant or meets a given
-// condition.
+// `loom shrink`: reduces a run to a minimal one that still violates the same invariant or meets a given condition.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { ClusterLab } from '../lab/lab.ts';
@@ -37,10 +36,10 @@ function checkTrue(lab: ClusterLab, text: string): void {
   if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
   warnOfTypos(text);
   if (isTrue(found.value)) return;
-  const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+  const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
   throw new ExitError(
     1,
-    `${text} is false at the end of this run, so there is nothing to keep.${were} Give a condition that is true there.`,
+    `${text} is false at the end of this run, so there is nothing to keep.${details} Give a condition that is true there.`,
   );
 }
 

@@ -24,10 +24,10 @@ export async function writeSingleFile(
   if (assignment !== null) await checkTasks(assignment, []);
   const page = await orExit(builtPage);
   const content = classContent(assignment, lessons);
-  const made = await classFile(content, (path) => readFileSync(join(page, path)));
-  if (!made.ok) throw new ExitError(1, made.reason);
-  await orExit(() => writeFileSync(file, made.html), `Cannot write ${file}`);
-  const size = (made.html.length / 1e6).toFixed(1);
+  const result = await classFile(content, (path) => readFileSync(join(page, path)));
+  if (!result.ok) throw new ExitError(1, result.reason);
+  await orExit(() => writeFileSync(file, result.html), `Cannot write ${file}`);
+  const size = (result.html.length / 1e6).toFixed(1);
   say(`Wrote ${file} (${size} MB). It opens with a double-click, without a server or a network.`);
 }
 

@@ -20,7 +20,7 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
 /** Files not to copy: source maps, the README's animation, and embed.html, which only Loom's own server uses. */
 const NOT_HOSTED = /\.map$|\.gif$|^embed\.html$/;
 /** A folder that contains all of these files is recognized as a copy of Loom. */
-const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
+const LOOM_FILES = ['files.json', 'service-worker.js', 'licenses.txt'];
 
 const OPTIONS = { update: { type: 'boolean' }, single: { type: 'string' } } as const;
 
@@ -45,7 +45,7 @@ function checkFolder(folder: string, update: boolean): void {
   // Ignore hidden files, so that a new repository with only `.git` counts as empty.
   const names = readdirSync(folder).filter((name) => !isHidden(name));
   if (names.length === 0) return;
-  if (!MARKS.every((name) => names.includes(name)))
+  if (!LOOM_FILES.every((name) => names.includes(name)))
     throw new ExitError(
       2,
       `${folder} is not empty. Name a new or empty folder, such as ${join(folder, 'loom')}.`,

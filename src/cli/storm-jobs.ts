@@ -1,5 +1,4 @@
-// Defines the jobs of `loom storm` (random fault testing), which any thread can run. Jobs and their results are plain
-// data.
+// The jobs of `loom storm` (random fault testing). Jobs and results are plain data, so any thread can run them.
 
 import { isMainThread } from 'node:worker_threads';
 import {
@@ -37,8 +36,8 @@ interface RuleJob {
 }
 
 /**
- * The budget for shrinking one failure. It is only a few seconds' worth, because with a rule disabled, most runs may
- * fail. `loom shrink` can go further.
+ * The record budget for shrinking one failure. It is only a few seconds' worth, because most runs may fail when a rule
+ * is disabled. `loom shrink` can go further.
  */
 const SHRINK_RECORDS = 2_000_000;
 
@@ -83,10 +82,8 @@ function stopwatch(): () => string {
 async function rule(job: RuleJob): Promise<(StormSearchResult & { readonly took: string }) | null> {
   if (whyHarmless(job.rule) !== null) return null;
   const took = stopwatch();
-  const { storms, first, reproduction } = await (job.shrinks ? findReproduction : findFailure)(
-    job.rule,
-    job.search,
-  );
+  const find = job.shrinks ? findReproduction : findFailure;
+  const { storms, first, reproduction } = await find(job.rule, job.search);
   return { storms, first, reproduction, took: took() };
 }
 

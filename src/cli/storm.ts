@@ -1,6 +1,5 @@
-// Implements `loom storm`. A storm is a randomized test that injects faults into a cluster under load, and is
-// reproducible from its seed. The command prints each mixed storm's random configuration, any failures, and totals, and
-// exits with 1 if a storm fails.
+// `loom storm`: runs storms, which inject seeded random faults into a cluster under load. Prints each mixed storm's
+// configuration, any failures and the totals, and exits with 1 if a storm fails.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -92,21 +91,12 @@ interface StormRunOptions {
 async function breakEach(
   names: readonly string[],
   search: ReproductionSearch,
-  runOptions: StormRunOptions,
+  { threads, shrinks, folder }: StormRunOptions,
 ): Promise<number> {
   const rules = rulesToTry(names);
-  const jobs = (index: number) => ({
-    rule: rules[index] ?? '',
-    search,
-    shrinks: runOptions.shrinks,
-  });
+  const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks });
   let missed = 0;
-  for await (const [{ rule }, found] of runInOrder(
-    'rule',
-    rules.length,
-    jobs,
-    runOptions.threads,
-  )) {
+  for await (const [{ rule }, found] of runInOrder('rule', rules.length, jobs, threads)) {
     const name = rule.replace(/^mut:/, '');
     if (found === null) {
       say(`${name.padEnd(31)} does no harm alone: ${whyHarmless(rule)}`);
@@ -118,11 +108,9 @@ async function breakEach(
     if (first === null) missed += 1;
     else if (reproduction !== null) {
       const cost = `${plural(storms, 'storm')}, ${took}`;
-      const file =
-        runOptions.folder &&
-        save(runOptions.folder, `story-${name.replace('/', '-')}`, reproduction);
+      const file = folder && save(folder, `story-${name.replace('/', '-')}`, reproduction);
       say(`  shrunk to ${lengthOf(reproduction)} (${cost})${file ? `; recording in ${file}` : ''}`);
-    } else if (runOptions.shrinks) say(NOT_SHRUNK);
+    } else if (shrinks) say(NOT_SHRUNK);
   }
   return missed === 0 ? 0 : 1;
 }
@@ -188,9 +176,8 @@ export async function runStorms(args: string[]): Promise<number> {
     if (profile === 'lost-majority') say(`  ${lossText(drawLoss(seed, given.stores))}`);
     for (const violation of breaches.slice(0, 5)) say(`  ${violation}`);
     if (reproduction !== null) {
-      say(
-        `  shrunk to ${lengthOf(reproduction)}, in ${save(folder, `storm-${name}.shrunk`, reproduction)}`,
-      );
+      const shrunkFile = save(folder, `storm-${name}.shrunk`, reproduction);
+      say(`  shrunk to ${lengthOf(reproduction)}, in ${shrunkFile}`);
       say(reproductionText(reproduction).replace(/^/gm, '    '));
     } else if (shrinks) say(NOT_SHRUNK);
   }

@@ -214,7 +214,7 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
     const [word] = args;
     if (word === undefined) return say(`${overview(table)}\n\n${helpText(null)}`);
     // `loom help run` describes the console's `run` command, not the subcommand of the same name.
-    const meant = word === 'run' ? undefined : named(word);
-    say(meant === undefined ? helpText(word) : helpOf(meant));
+    const topic = word === 'run' ? undefined : named(word);
+    say(topic === undefined ? helpText(word) : helpOf(topic));
   });
 }

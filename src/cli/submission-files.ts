@@ -7,24 +7,21 @@ import { isHidden, personOfPath } from '../grading/files/people.ts';
 import { ExitError } from './exit-error.ts';
 import { readBytes } from './read-file.ts';
 
-/**
- * Lists the files in sorted order, with paths relative to `place` (`-` means standard input). Fails only if `place`
- * itself is unreadable.
- */
-export function sourcesUnder(place: string): Source[] {
+/** Lists the files, sorted, with paths relative to `root` (`-` is standard input). Fails only if `root` is unreadable. */
+export function sourcesUnder(root: string): Source[] {
   try {
-    const stats = place === '-' ? null : statSync(place);
-    const folder = resolve(stats?.isDirectory() === true ? place : dirname(place));
+    const stats = root === '-' ? null : statSync(root);
+    const folder = resolve(stats?.isDirectory() === true ? root : dirname(root));
     // If the path is a single student's folder, keep the folder's name, because it identifies the student.
     const prefix = personOfPath(`${basename(folder)}/`) === null ? '' : `${basename(folder)}/`;
-    if (stats?.isDirectory() === true) return inFolder(place, prefix, new Set());
-    const bytes = readBytes(place);
-    const path = `${prefix}${basename(place)}`;
+    if (stats?.isDirectory() === true) return inFolder(root, prefix, new Set());
+    const bytes = readBytes(root);
+    const path = `${prefix}${basename(root)}`;
     return [
       bytes.ok ? { path, size: 0, read: () => bytes.bytes } : { path, size: Infinity, read: fail },
     ];
   } catch (error) {
-    throw new ExitError(2, `Cannot read ${place}: ${(error as Error).message}`);
+    throw new ExitError(2, `Cannot read ${root}: ${(error as Error).message}`);
   }
 }
 

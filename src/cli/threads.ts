@@ -78,16 +78,16 @@ export async function* runInOrder<Kind extends keyof Jobs>(
 ): AsyncGenerator<readonly [Job<Kind>, Result<Kind>]> {
   const pool = startPool(Math.min(threads, count));
   const ahead = pool.size === 1 ? 1 : AHEAD * pool.size;
-  const open: Promise<Result<Kind>>[] = [];
+  const pending: Promise<Result<Kind>>[] = [];
   try {
     for (let next = 0; next < count; next++) {
-      while (open.length < Math.min(ahead, count - next)) {
-        const result = pool.work(kind, jobAt(next + open.length));
+      while (pending.length < Math.min(ahead, count - next)) {
+        const result = pool.work(kind, jobAt(next + pending.length));
         // Avoid an unhandled rejection. The failure is reported in order, after the earlier results.
         result.catch(() => undefined);
-        open.push(result);
+        pending.push(result);
       }
-      yield [jobAt(next), (await open.shift()) as Result<Kind>];
+      yield [jobAt(next), (await pending.shift()) as Result<Kind>];
     }
   } finally {
     pool.end();

@@ -61,23 +61,23 @@ const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
 /** Creates a temporary file for `file`. Write to its `path`, call `finish` on success, and always call `discard`. */
 export function draftOf(file: string): Draft {
   const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
-  const earlier = statSync(file, { throwIfNoEntry: false });
+  const existing = statSync(file, { throwIfNoEntry: false });
   const namesFolderOrStream = /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file);
-  if (namesFolderOrStream || earlier?.isFile() === false) return inPlace;
+  if (namesFolderOrStream || existing?.isFile() === false) return inPlace;
   // Check write permission first, because renaming would otherwise overwrite a read-only file.
-  if (earlier !== undefined) checkOpens(file);
+  if (existing !== undefined) checkOpens(file);
   const target = targetOf(file);
   const unique = crypto.randomUUID().slice(0, 8);
   const path = join(dirname(target), `.${unique}-${basename(target).slice(-NAME_KEPT)}.part`);
   try {
-    closeSync(openSync(path, 'wx', earlier?.mode));
+    closeSync(openSync(path, 'wx', existing?.mode));
   } catch (error) {
     if (cannotReplace(error)) return inPlace;
     throw error;
   }
   const finish = (): void => {
     try {
-      if (earlier !== undefined) chmodSync(path, earlier.mode);
+      if (existing !== undefined) chmodSync(path, existing.mode);
       renameSync(path, target);
     } catch (error) {
       if (!cannotReplace(error)) throw error;

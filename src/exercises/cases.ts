@@ -1,5 +1,5 @@
-// The first stage of grading a student's rule. It compares the rule with the right answer on every possible combination
-// of small input values (the inputs are called facts), and groups those cases into a table.
+// The first stage of grading a student's rule: compares it with the right answer on every possible combination of small
+// input values (facts), and groups those cases into a table.
 
 import type { Expression } from '../base/expression.ts';
 import { filledIn, evaluateRule, type Facts, type FlatRule } from '../base/flat-rule.ts';
@@ -165,17 +165,17 @@ export function compareOnCases(exercise: Exercise, rule: FlatRule): CaseComparis
   const right = rightAnswers(exercise);
   const differs = (facts: Facts): boolean => right(facts) === !evaluateRule(rule, facts);
   const { all, cells } = sortedCases(exercise);
-  const kinds = hasKinds(exercise)
+  const groups = hasKinds(exercise)
     ? cells.flat().filter((cases) => cases.length > 0)
     : all.map((each) => [each]);
   const facts =
     all.find(differs) ??
     casesAtThresholds(exercise, rule).find(differs) ??
     farCases(exercise).find(differs);
-  if (facts === undefined) return { total: kinds.length, differing: 0, wrongCase: null };
+  if (facts === undefined) return { total: groups.length, differing: 0, wrongCase: null };
   return {
-    total: kinds.length,
-    differing: Math.max(1, kinds.filter((cases) => cases.some(differs)).length),
+    total: groups.length,
+    differing: Math.max(1, groups.filter((cases) => cases.some(differs)).length),
     wrongCase: { facts, said: evaluateRule(rule, facts), filledIn: filledIn(rule.text, facts) },
   };
 }

@@ -1,5 +1,4 @@
-// Validates a teacher's rule exercise before it is assigned: its scenarios must run, and its sample answers must be
-// graded as intended.
+// Validates a teacher's rule exercise: its scenarios must run, and its sample answers must be graded as intended.
 
 import { t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
@@ -31,11 +30,11 @@ export async function checkExercise(
 ): Promise<SceneFinding[]> {
   if (exercise.outcomes !== undefined) return [{ ok: false, says: studentsCopyWords() }];
   const checks = await checkRuns(exercise);
-  const tries = [
+  const samples = [
     ...[exercise.answer, ...right].map((text) => ({ text, isRight: true })),
     ...wrong.map((text) => ({ text, isRight: false })),
   ];
-  for (const { text, isRight } of tries) {
+  for (const { text, isRight } of samples) {
     const judged = await judgeRule(given, text);
     const ok = judged.ok && (judged.verdict.kind === 'right') === isRight;
     const verdict = judged.ok
@@ -73,15 +72,15 @@ async function checkRuns(exercise: Exercise): Promise<SceneFinding[]> {
   for (let seed = 1; seed <= STORMS_TO_COMPARE; seed++)
     witnesses.push((await playStorm(exercise, exercise.answer, seed)).witness);
   const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
-  const other = witnesses.find(({ departure }) => departure !== null)?.departure;
+  const disagreement = witnesses.find(({ departure }) => departure !== null)?.departure;
   if (asked === 0)
     checks.push({ ok: false, says: t('No run asks this rule. Add a scenario that does.') });
-  else if (!other)
+  else if (!disagreement)
     checks.push({ ok: true, says: t('The answer agrees with TiKV all {asked} times', { asked }) });
   else {
     const says = t('The answer says {answer} to {facts}, and TiKV does not', {
-      answer: yesOrNo(other.said),
-      facts: JSON.stringify(other.facts),
+      answer: yesOrNo(disagreement.said),
+      facts: JSON.stringify(disagreement.facts),
     });
     checks.push({ ok: false, says });
   }

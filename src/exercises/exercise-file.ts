@@ -46,10 +46,7 @@ const value = v.nullable(
   v.union([v.number(), v.boolean(), plainText(60)], () => t('must be a plain value')),
 );
 const tooManyLabels = (): string => t('must have at most 6 labels');
-/**
- * The schema for the row or column labels of an exercise's table, each with its condition. Authors can write a map or a
- * list, but only a list allows translated labels.
- */
+/** A table's row or column labels, with their conditions. Either a map or a list, but only a list can be translated. */
 const labels = v.lazy((given) =>
   Array.isArray(given)
     ? v.pipe(
@@ -61,9 +58,7 @@ const labels = v.lazy((given) =>
         v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
       ),
 );
-/**
- * The schema for a test scene's script: either one string or a list of lines. Only a list allows translated captions.
- */
+/** A scenario's script: one string or a list of lines. Only a list allows translated captions. */
 const script = v.lazy((given) =>
   Array.isArray(given)
     ? list(
@@ -184,12 +179,12 @@ export function readExercise(data: unknown): ExerciseRead {
   }
 }
 
-const wordings = perLanguage(() => new WeakMap<File, Exercise>());
+const cache = perLanguage(() => new WeakMap<File, Exercise>());
 
 /** Returns the exercise of a validated file, in the current language. */
 export function exerciseIn(file: File): Exercise {
-  const exercise = wordings().get(file) ?? exerciseOf(file);
-  wordings().set(file, exercise);
+  const exercise = cache().get(file) ?? exerciseOf(file);
+  cache().set(file, exercise);
   return exercise;
 }
 
@@ -233,7 +228,7 @@ const fits = (type: FactType, given: FactValue): boolean =>
     ? type === 'number or null'
     : type.startsWith((typeof given).replace('string', 'text'));
 
-const modelOf = ({ rule }: File): Exercise | undefined =>
+const builtInFor = ({ rule }: File): Exercise | undefined =>
   builtInExercises().find((each) => each.rule === rule);
 
 /**
@@ -241,22 +236,22 @@ const modelOf = ({ rule }: File): Exercise | undefined =>
  * in English, so a description that matches the built-in one gets the built-in translation.
  */
 function aboutOf(file: File, name: string, about: LocalizedText): string {
-  const modelsAbout = () => modelOf(file)?.facts.find((each) => each.name === name)?.about;
-  return inLanguage((about === inEnglish(modelsAbout) && modelsAbout()) || about);
+  const builtInAbout = () => builtInFor(file)?.facts.find((each) => each.name === name)?.about;
+  return inLanguage((about === inEnglish(builtInAbout) && builtInAbout()) || about);
 }
 
-function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
+function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);
   if (types === undefined) {
-    const meant = oneOf(file.rule, [...WRITABLE_RULES.keys()]);
+    const hint = oneOf(file.rule, [...WRITABLE_RULES.keys()]);
     throw new ExerciseError(
       ['rule'],
-      paragraph([t('`{rule}` is not a rule that can be written.', { rule: file.rule }), meant]),
+      paragraph([t('`{rule}` is not a rule that can be written.', { rule: file.rule }), hint]),
     );
   }
   const names = Object.keys(types);
   const given = Object.entries(file.facts ?? {});
-  if (given.length === 0 && model !== undefined) return model.facts;
+  if (given.length === 0 && builtIn !== undefined) return builtIn.facts;
   if (given.length === 0)
     throw new ExerciseError(['facts'], t('describe some of: {names}.', { names: series(names) }));
   return given.map(([name, fact]) => {
@@ -266,7 +261,7 @@ function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
         ['facts', name],
         paragraph([t('this rule has no such fact.'), oneOf(name, names)]),
       );
-    const usual = model?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
+    const usual = builtIn?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
     const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
     if (values.length === 0 || !values.every((each) => fits(type, each)))
       throw new ExerciseError(
@@ -284,8 +279,8 @@ function exerciseOf(file: File): Exercise {
       ['name'],
       t('`{name}` is a built-in exercise. Choose another name.', { name }),
     );
-  const model = modelOf(file);
-  const facts = factsOf(file, model);
+  const builtIn = builtInFor(file);
+  const facts = factsOf(file, builtIn);
   const count = facts.reduce((product, { values }) => product * values.length, 1);
   if (count > CASES_MAX)
     throw new ExerciseError(
@@ -295,7 +290,7 @@ function exerciseOf(file: File): Exercise {
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
     throw new ExerciseError(['outcomes'], asSentence(notForTeachers()));
   // The built-in exercise for the same rule supplies defaults, but only if the file uses all of that exercise's inputs.
-  const base = model?.facts.length === facts.length ? model : undefined;
+  const base = builtIn?.facts.length === facts.length ? builtIn : undefined;
   checkExpressions(file, facts);
   const draft: Exercise = {
     name,
@@ -308,7 +303,7 @@ function exerciseOf(file: File): Exercise {
     answer,
     hints: hints.map((hint) => inLanguage(hint)),
     ...(outcomes && { outcomes }),
-    source: model?.source ?? (rule.startsWith('raft/') ? 'Raft' : 'TiKV'),
+    source: builtIn?.source ?? (rule.startsWith('raft/') ? 'Raft' : 'TiKV'),
     possible: file.possible ?? base?.possible ?? 'true',
     picture: base?.picture ?? 'facts',
     example: base?.example ?? {},

@@ -14,13 +14,13 @@ export function everyCase(facts: readonly Fact[]): Facts[] {
 
 /** The index of a case in `everyCase`, or null if one of its values is not listed. */
 export function caseIndexOf(facts: readonly Fact[], given: Facts): number | null {
-  let place = 0;
+  let index = 0;
   for (const { name, values } of facts) {
     const at = values.indexOf(given[name] ?? null);
     if (at < 0) return null;
-    place = place * values.length + at;
+    index = index * values.length + at;
   }
-  return place;
+  return index;
 }
 
 /** Returns a key for a case, with each number replaced by its rank, so that only the numbers' relative order matters. */
@@ -48,13 +48,13 @@ export function mistakeIn(
     shapes.set(outcomes, (byShape = new Map()));
     for (const [i, each] of everyCase(facts).entries()) {
       const shape = shapeOf(facts, each);
-      const mark = mistakes.charAt(i);
+      const code = mistakes.charAt(i);
       // Ignore cases that cannot occur.
       if (outcomes.answers[i] === '-') continue;
-      byShape.set(shape, (byShape.get(shape) ?? mark) === mark ? mark : '-');
+      byShape.set(shape, (byShape.get(shape) ?? code) === code ? code : '-');
     }
   }
-  const place = caseIndexOf(facts, given);
-  const mark = place === null ? byShape.get(shapeOf(facts, given)) : mistakes[place];
-  return mark === undefined || mark === '-' ? null : Number(mark);
+  const index = caseIndexOf(facts, given);
+  const code = index === null ? byShape.get(shapeOf(facts, given)) : mistakes[index];
+  return code === undefined || code === '-' ? null : Number(code);
 }

@@ -70,23 +70,23 @@ export async function playScenario(
     lab: { paced: true },
   });
   await lab.give({ type: 'write-rule', rule: exercise.rule, text });
-  const play = new ScenarioRun(lab, witness);
+  const run = new ScenarioRun(lab, witness);
   let stall: RuleStall | null = null;
   try {
-    await play.script(scenario.script);
-    if (play.harmed === null) stall = await play.recover(isAboutTransactions(exercise.rule));
+    await run.script(scenario.script);
+    if (run.harmed === null) stall = await run.recover(isAboutTransactions(exercise.rule));
   } catch (error) {
     if (!(error instanceof CutOff)) throw error;
     stall = { what: 'talk', store: witness.wrong.at(-1)?.node ?? 's1' };
   }
-  play.look();
-  const { harms = [], ...take } = play.harmed ?? play.take();
+  run.recordHarms();
+  const { harms = [], ...snapshot } = run.harmed ?? run.snapshot();
   const isToBlame = harms.length === 0 && witness.hasStrayed;
-  const { brokeOff } = play;
+  const { brokeOff } = run;
   return {
     title: scenario.title,
     isScenario: true,
-    ...take,
+    ...snapshot,
     witness,
     harms,
     stall: isToBlame ? stall : null,
@@ -107,16 +107,16 @@ class ScenarioRun {
     this.#witness = witness;
   }
 
-  take(): RunSnapshot & { readonly harms?: readonly RuleHarm[] } {
+  snapshot(): RunSnapshot & { readonly harms?: readonly RuleHarm[] } {
     const { conductor } = this.#lab;
     return { recording: conductor.recording(), hash: conductor.hash(), steps: [...this.#steps] };
   }
 
-  look(): void {
+  recordHarms(): void {
     const known = this.harmed?.harms ?? [];
     const answers = known.find(({ name }) => name === 'history') ?? this.#witness.wrongAnswers();
     const harms = [this.#witness.harm, answers].filter((harm) => harm !== null);
-    if (harms.length > known.length) this.harmed = { ...this.take(), harms };
+    if (harms.length > known.length) this.harmed = { ...this.snapshot(), harms };
   }
 
   #caption(text: string): void {
@@ -124,10 +124,7 @@ class ScenarioRun {
     this.#steps.push({ at, records, text, kind: 'step' });
   }
 
-  /**
-   * Runs the script. A caption is kept only if all its lines succeed, so that it never describes something that did not
-   * happen.
-   */
+  /** Runs the script. A caption is kept only if all its lines succeed, so that it never describes what did not happen. */
   async script(script: string): Promise<void> {
     for (const part of script.split(/^(?=\s*#)/m)) {
       const lines = part.split('\n').map((line) => line.trim());
@@ -135,18 +132,15 @@ class ScenarioRun {
         const answer = await this.#lab.run(line);
         if (answer.ok) continue;
         this.brokeOff = { line, kind: answer.kind, reason: answer.reason };
-        return this.look();
+        return this.recordHarms();
       }
       const caption = lines.find((line) => line.startsWith('#'));
       if (caption !== undefined) this.#caption(caption.slice(1).trim());
-      this.look();
+      this.recordHarms();
     }
   }
 
-  /**
-   * Heals all faults, except that a minority of the stores may stay down, and checks that the cluster still serves its
-   * clients.
-   */
+  /** Heals all faults, though a minority of the stores may stay down, and checks that the cluster still serves clients. */
   async recover(isTransactional: boolean): Promise<RuleStall | null> {
     const lab = this.#lab;
     const { world } = lab;
@@ -170,14 +164,13 @@ class ScenarioRun {
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
       );
-    // The store to report as lagging. Default to S1 if none lags, as when the leader was stopped for sending endless
-    // messages.
+    // The store to report as lagging. It stays S1 if none lags, as when the leader was stopped for endless messaging.
     let store = 's1';
-    const isLevel = (): boolean => {
+    const isCaughtUp = (): boolean => {
       store = behind()?.store ?? store;
       return hasLeader() && behind() === undefined && this.#witness.talker === null;
     };
-    return (await this.#within(isLevel)) ? null : { what: 'replica', store };
+    return (await this.#within(isCaughtUp)) ? null : { what: 'replica', store };
   }
 
   #stall(stall: RuleStall): RuleStall {

@@ -1,5 +1,4 @@
-// Runs one short storm (randomized fault test) with a student's rule. If it causes a violation, shrinks it to a minimal
-// reproduction.
+// Runs one short storm (random fault test) with a student's rule, and shrinks any violation to a minimal reproduction.
 
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';

@@ -29,10 +29,7 @@ const follows = (store: string): string => until(`peer('${store}').role == 'foll
 const restart = (store: string): string => `restart ${store}
 ${until(`count('raftstore/store-started', e => e.node == '${store}') == 2`)}`;
 
-/**
- * The opening of every scenario. It waits first, because a store ignores vote requests for one election timeout after
- * starting.
- */
+/** Opens every scenario. It waits first, because a store ignores vote requests for an election timeout after it starts. */
 const start = (leader = 's1'): string => `
 ${caption(t('{store} is elected, and every store gets ann = 1.', { store: nodeName(leader) }))}
 wait 2s
@@ -89,12 +86,12 @@ const scenario = (title: string, script: string, stores = 3, settings = STAGED):
 
 /** Kills a minority of the stores. The real test is the progress check that runs after every scenario. */
 export const storesFail = (title: string, stores: number): RuleScenario => {
-  const gone = range(1, (stores - 1) / 2);
+  const killed = range(1, (stores - 1) / 2);
   const failure = t('{stores} {count, plural, one {loses} other {lose}} power.', {
-    stores: nodeNames(gone),
-    count: gone.length,
+    stores: nodeNames(killed),
+    count: killed.length,
   });
-  const kills = gone.map((store) => `kill ${store}`).join('\n');
+  const kills = killed.map((store) => `kill ${store}`).join('\n');
   return scenario(title, `${start()}\n${caption(failure)}\n${kills}`, stores);
 };
 
@@ -264,15 +261,15 @@ ${read('c2', 'joe')}`,
   );
 
 function split(stores: number, few: number): { script: string; last: string } {
-  const these = range(1, few);
+  const minority = range(1, few);
   const others = range(few + 1, stores);
   const isolation = t(
     '{stores} {few, plural, one {is} other {are}} cut off from the other stores.',
-    { stores: nodeNames(these), few },
+    { stores: nodeNames(minority), few },
   );
   const script = `${start()}
 ${caption(isolation)}
-partition ${these.join(',')},c1|${others.join(',')},c2,c3,pd`;
+partition ${minority.join(',')},c1|${others.join(',')},c2,c3,pd`;
   return { script, last: `s${stores}` };
 }
 

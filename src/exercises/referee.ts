@@ -63,9 +63,8 @@ class RuleTest {
 
   async judge(): Promise<{ readonly verdict: RuleVerdict; readonly wording: Wording }> {
     const wording = await this.#find();
-    const { cases, scenes: scenarios } = this.#progress;
     const storms = this.#progress.storms.map((each) => (each === 'waiting' ? 'skipped' : each));
-    const progress: RefereeProgress = { stage: 'done', cases, scenes: scenarios, storms };
+    const progress: RefereeProgress = { ...this.#progress, stage: 'done', storms };
     return { verdict: { ...wording(this.#exercise), progress }, wording };
   }
 
@@ -97,9 +96,8 @@ class RuleTest {
       this.#wrongCase ??= played.witness.wrong[0] ?? null;
       const outcome: RuleTestOutcome =
         played.harms.length > 0 || played.stall ? 'failed' : 'passed';
-      await this.#report({
-        scenes: this.#progress.scenes.with(i, { title: scenario.title, outcome }),
-      });
+      const scenes = this.#progress.scenes.with(i, { title: scenario.title, outcome });
+      await this.#report({ scenes });
     }
     return all;
   }

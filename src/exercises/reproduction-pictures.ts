@@ -1,6 +1,5 @@
-// Builds a diagram for each step of a run that shows a student's rule failing. The recording is replayed, and each
-// diagram shows the cluster state at the end of its step: the stores' logs for a Raft rule, or the keys' versions for a
-// transaction rule.
+// Replays a run in which a student's rule fails, and builds a diagram of the cluster at the end of each step: the
+// stores' logs for a Raft rule, or the keys' versions for a transaction rule.
 
 import { filledIn, type Facts } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';
@@ -23,10 +22,7 @@ export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
   /** The wrong decision made in this step, if any. Its timestamps are replaced by the small ordinals that the UI displays. */
   readonly decision: WrongDecision | null;
-  /**
-   * If the decision denied a store a vote, this is the last vote that store itself denied. It shows that the two block
-   * each other.
-   */
+  /** If a store was denied a vote, the last vote that it denied in turn. Shows that the two stores block each other. */
   readonly refusal: Refusal | null;
   /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;
@@ -38,8 +34,8 @@ const SMALLEST_TIMESTAMP = 1_000_000;
 function withPositions({ transactions }: World, facts: Facts): Facts {
   const entries = Object.entries(facts).map(([name, value]) => {
     const isTimestamp = typeof value === 'number' && value >= SMALLEST_TIMESTAMP;
-    const place = isTimestamp ? tsPosition(transactions, value) : null;
-    return [name, place === null ? value : Math.round(place * 100) / 100] as const;
+    const position = isTimestamp ? tsPosition(transactions, value) : null;
+    return [name, position === null ? value : Math.round(position * 100) / 100] as const;
   });
   return Object.fromEntries(entries);
 }
@@ -88,7 +84,7 @@ export async function reproductionPictures(
   const { steps, decisions, recording } = reproduction;
   const world = newWorld();
   const worlds: World[] = [];
-  const asked = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
+  const extras = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
   const answers = new Map<string, Refusal>();
   let region: RegionId | null = null;
   const judged = new Map<number, number | null>();
@@ -106,7 +102,7 @@ export async function reproductionPictures(
         judgeBefore(record.at);
         foldRecord(world, record);
         // Find out which Region the rule was evaluated in from the first Raft event after its decision.
-        if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
+        if (extras.size > 0 && event.type.startsWith('raft/') && 'region' in event)
           region ??= Number(event.region);
         if (event.type !== 'node/rule-asked') continue;
         const { node } = record.id;
@@ -116,7 +112,7 @@ export async function reproductionPictures(
         const facts = withPositions(world, event.facts);
         const text = world.written[exercise.rule] ?? '';
         const theirs = decision.from === node ? undefined : answers.get(decision.from ?? '');
-        asked.set(n + 1, {
+        extras.set(n + 1, {
           decision: { ...decision, facts, filledIn: filledIn(text, facts) },
           refusal:
             exercise.rule === 'vote' && !decision.said && theirs?.said === false ? theirs : null,
@@ -126,18 +122,19 @@ export async function reproductionPictures(
   });
   judgeBefore(Infinity);
   while (worlds.length < steps.length) worlds.push(world);
-  const first = [reproduction.decision?.from, reproduction.decision?.node].flatMap(
-    (node) => node ?? [],
-  );
+  const { decision: cause } = reproduction;
+  const first = [cause?.from, cause?.node].flatMap((node) => node ?? []);
   const rows = isAboutTransactions(exercise.rule)
     ? worlds.map(keyRows)
     : logRows(worlds, region ?? 1, first);
   return steps.map((step, i) => ({
     ...step,
-    rows: (rows[i] ?? []).map((row) => withVote(row, worlds[i], asked.get(step.records)?.decision)),
+    rows: (rows[i] ?? []).map((row) =>
+      withVote(row, worlds[i], extras.get(step.records)?.decision),
+    ),
     decision: null,
     refusal: null,
     judged: step.kind === 'decision' ? (judged.get(step.records) ?? null) : null,
-    ...(step.kind === 'decision' && asked.get(step.records)),
+    ...(step.kind === 'decision' && extras.get(step.records)),
   }));
 }

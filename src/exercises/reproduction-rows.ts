@@ -1,5 +1,4 @@
-// Computes the diagram for one step of a failing run in a rule exercise: a row of cells for each store's log, or for each
-// key.
+// Computes the diagram for one step of a rule exercise's failing run: a row of cells for each store's log or each key.
 
 import { t } from '../language/translate.ts';
 import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
@@ -135,7 +134,7 @@ function logWords(world: World, replica: Replica, cells: readonly ReproCell[], p
     listed([...new Set(writes.map(({ key }) => key))]);
   const newest = distinguishing.at(-1);
   const open = cells.filter(({ look }) => look === 'open').length;
-  const unsure =
+  const uncommitted =
     open === 0
       ? ''
       : capital(
@@ -147,7 +146,7 @@ function logWords(world: World, replica: Replica, cells: readonly ReproCell[], p
   const ends =
     cells.length === 0
       ? t('Its log ends at {index}.', { index: lastIndexOf(world, replica) })
-      : unsure;
+      : uncommitted;
   if (lacked.length > 0) return { head: t('Without {keys}', { keys: keys(lacked) }), note: ends };
   if (newest === undefined) return { head: '', note: ends };
   return {
@@ -208,21 +207,13 @@ function keyRow(world: World, versions: KeyVersions): ReproRow {
       const value = valueOf(versions, write);
       const short = value === null ? t('deleted') : shown(value);
       const when = t('commit {ts}', { ts: tsWord(world, write.commitTs) });
-      return {
-        what: t('{txn}: {value}', { txn: name, value: short }),
-        when,
-        short,
-        look: 'confirmed',
-      };
+      const what = t('{txn}: {value}', { txn: name, value: short });
+      return { what, when, short, look: 'confirmed' };
     });
   if (lock !== null) {
     const what = t('lock of {txn}', { txn: txnName(world, lock.startTs) });
-    written.push({
-      what,
-      when: t('start {ts}', { ts: tsWord(world, lock.startTs) }),
-      short: t('lock'),
-      look: 'lock',
-    });
+    const when = t('start {ts}', { ts: tsWord(world, lock.startTs) });
+    written.push({ what, when, short: t('lock'), look: 'lock' });
   }
   const stored = { id: `key:${key}`, name: shown(key), state: null, role: t('key'), isCut: false };
   return { ...stored, cells: inColumns(written), head: '', note: '' };
@@ -235,29 +226,24 @@ const inColumns = (cells: readonly UnplacedCell[]): ReproCell[] =>
 
 function transactionRow(world: World, txn: TrackedTxn): ReproRow {
   const { name, client, startTs, reads, buffer, commitTs, phase } = txn;
-  const did = (
+  const cell = (
     what: string,
     when: string,
     look: ReproCell['look'] = 'committed',
-  ): UnplacedCell => ({
-    what,
-    when,
-    look,
-    short: '',
-  });
+  ): UnplacedCell => ({ what, when, look, short: '' });
   const at = (ts: number): string => t('at {ts}', { ts: tsWord(world, ts) });
   const isCommitted = phase === 'committed';
   const cells = [
-    did(t('starts (context: a transaction)'), at(startTs)),
+    cell(t('starts (context: a transaction)'), at(startTs)),
     ...reads.slice(-2).map(({ key, commitTs: found }) => {
       const when = found === null ? t('empty') : t('from {ts}', { ts: tsWord(world, found) });
-      return did(t('reads {key}', { key: shown(key) }), when);
+      return cell(t('reads {key}', { key: shown(key) }), when);
     }),
     ...buffer.slice(-2).map(([key, value]) => {
       const when = value === null ? t('deleted') : shown(value);
-      return did(t('writes {key}', { key: shown(key) }), when, isCommitted ? 'confirmed' : 'open');
+      return cell(t('writes {key}', { key: shown(key) }), when, isCommitted ? 'confirmed' : 'open');
     }),
-    ...(isCommitted && commitTs !== null ? [did(t('commits'), at(commitTs))] : []),
+    ...(isCommitted && commitTs !== null ? [cell(t('commits'), at(commitTs))] : []),
   ];
   return {
     id: `txn:${startTs}`,

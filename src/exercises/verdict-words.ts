@@ -1,5 +1,4 @@
-// Turns the result of testing a student's rule into a verdict: the feedback text, and a failing run with the rule's wrong
-// decision highlighted.
+// Turns the test results for a student's rule into a verdict: feedback, and a failing run that shows the wrong decision.
 
 import { filledIn, evaluateRule, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t, translatePhrase } from '../language/translate.ts';
@@ -73,8 +72,8 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
 
 /** Describes a violation. Panic messages are always in English, and a leading client name such as `c1` is not capitalized. */
 function harmText({ name, node, text, says }: RuleHarm): string {
-  const stopped = text.endsWith('.') ? text : `${text}.`;
-  const finding = says === undefined ? stopped : translatePhrase(says);
+  const sentence = text.endsWith('.') ? text : `${text}.`;
+  const finding = says === undefined ? sentence : translatePhrase(says);
   if (name === 'stopped')
     return t('{store} could not go on: {finding}', { store: nodeName(node), finding });
   return /^c\d/.test(finding) ? finding : capital(finding);
@@ -147,10 +146,10 @@ function suspects(
   unsafe: boolean,
 ): WrongDecision[] {
   const recent = wrong.slice(-2000);
-  const fitting = recent.filter(
+  const matching = recent.filter(
     ({ facts }) => (mistakeAt(exercise, facts)?.unsafe === true) === unsafe,
   );
-  return fitting.length > 0 ? fitting : recent;
+  return matching.length > 0 ? matching : recent;
 }
 
 function reproductionOf(
@@ -158,7 +157,7 @@ function reproductionOf(
   decisions: WrongDecision[],
   ends: RuleReproductionStep[],
 ): RuleReproduction {
-  const said = decisions.map(({ at, seq, node, said, filledIn }): RuleReproductionStep => {
+  const answers = decisions.map(({ at, seq, node, said, filledIn }): RuleReproductionStep => {
     const text = t('Your rule says {answer} on {store}: {filledIn}.', {
       answer: yesOrNo(said),
       store: nodeName(node),
@@ -167,15 +166,14 @@ function reproductionOf(
     return { at, records: seq + 1, text, kind: 'decision' };
   });
   const steps = [...played.steps];
-  for (const step of [...said, ...ends].toSorted((a, b) => a.records - b.records)) {
+  for (const step of [...answers, ...ends].toSorted((a, b) => a.records - b.records)) {
     const later = steps.findIndex(({ records }) => records > step.records);
     const start = played.steps.findLast(({ records }) => records <= step.records);
     const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
-    const around = played.isScenario && next === steps[later] ? next : undefined;
-    // If this event happened during a scenario step, cut that step short, so that the step is listed before the event
-    // that it caused.
-    if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
-    else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
+    const enclosing = played.isScenario && next === steps[later] ? next : undefined;
+    // If the event happened during a scenario step, cut that step short, so that it is listed before the event.
+    if (enclosing === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
+    else steps.splice(later, 1, { ...enclosing, at: step.at, records: step.records - 1 }, step);
   }
   const { title, recording, hash } = played;
   return {
@@ -192,12 +190,12 @@ function withEvidence(
   exercise: Exercise,
   reproduction: RuleReproduction,
   text: string,
-  sequel = '',
+  postscript = '',
 ) {
   const { decision } = reproduction;
   const mistake = decision && mistakeAt(exercise, decision.facts);
   return {
-    text: mistake === null ? text : paragraph([mistake.cost, sequel]),
+    text: mistake === null ? text : paragraph([mistake.cost, postscript]),
     think: mistake?.think ?? exercise.hints[0] ?? null,
     wrongCase: decision && {
       facts: decision.facts,
@@ -225,12 +223,8 @@ export function unsafeFinding(
   const shown = decisions.map((decision) => readable(exercise, rule, decision));
   const [headline, label] = harmWords(harms);
   const text = ends[0]?.text ?? '';
-  return {
-    kind: 'unsafe',
-    headline,
-    label,
-    ...withEvidence(exercise, reproductionOf(played, shown, ends), text),
-  };
+  const reproduction = reproductionOf(played, shown, ends);
+  return { kind: 'unsafe', headline, label, ...withEvidence(exercise, reproduction, text) };
 }
 
 export function stuckFinding(

@@ -1,5 +1,4 @@
-// Defines what the referee (the grader of rule exercises) reports: its progress, and a verdict with the evidence. All of
-// it is plain data.
+// What the referee (the grader of rule exercises) reports, as plain data: its progress, and a verdict with evidence.
 
 import type { Facts } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';

@@ -62,7 +62,7 @@ export class RuleWitness {
   readonly #exercise: Exercise;
   readonly #right: ReturnType<typeof rightAnswers>;
   readonly #possible: FlatRule;
-  #lastAnswer: JournalRecord | null = null;
+  #lastResponse: JournalRecord | null = null;
 
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
@@ -86,8 +86,8 @@ export class RuleWitness {
     this.#operationHistory.observe(records);
     for (const record of records) {
       const { n: seq, at, id, event } = record;
-      if (event.type === 'node/rule-asked') this.#hear(record, event);
-      else if (event.type === 'client/op-ended') this.#lastAnswer = record;
+      if (event.type === 'node/rule-asked') this.#onAnswer(record, event);
+      else if (event.type === 'client/op-ended') this.#lastResponse = record;
       else if (event.type === 'node/panicked' && event.message === ENDLESS_TALK)
         this.talker ??= event.node;
       else if (event.type === 'node/panicked')
@@ -101,7 +101,7 @@ export class RuleWitness {
     }
   }
 
-  #hear({ n: seq, at, id, cause }: JournalRecord, answer: RuleAnswer): void {
+  #onAnswer({ n: seq, at, id, cause }: JournalRecord, answer: RuleAnswer): void {
     const { rule, text, facts, said } = answer;
     this.asked += 1;
     if (said !== answer.tikvSays) this.departure ??= answer;
@@ -119,10 +119,10 @@ export class RuleWitness {
 
   /** Checks that the clients' results so far are linearizable. This is too slow to do after every record. */
   wrongAnswers(): RuleHarm | null {
-    if (!this.hasStrayed || this.#lastAnswer === null) return null;
+    if (!this.hasStrayed || this.#lastResponse === null) return null;
     const order = checkLinearizable(this.#operationHistory.entries());
     if (order.verdict !== 'violated') return null;
-    const { n: seq, at, id } = this.#lastAnswer;
+    const { n: seq, at, id } = this.#lastResponse;
     return { name: 'history', text: order.text, says: order.says, node: id.node, at, seq };
   }
 }

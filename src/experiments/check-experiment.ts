@@ -91,9 +91,10 @@ function checkRemark(
   const { title } = remark;
   let reason = '';
   for (const series of shown) {
-    const said = renderRemark(experiment, remark, resultVocabulary(experiment, runs, series));
-    if (said.ok) return { ok: true, says: t('The runs bear out “{title}”', { title: said.title }) };
-    reason = said.reason;
+    const result = renderRemark(experiment, remark, resultVocabulary(experiment, runs, series));
+    if (result.ok)
+      return { ok: true, says: t('The runs bear out “{title}”', { title: result.title }) };
+    reason = result.reason;
   }
   return { ok: false, says: t('“{title}” is never shown. {reason}', { title, reason }) };
 }

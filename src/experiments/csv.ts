@@ -1,5 +1,4 @@
-// Exports an experiment's results as CSV, with one row per successful run. The order in which the runs finished does not
-// matter.
+// Exports an experiment's results as CSV: one row per successful run, whatever order the runs finished in.
 
 import { must } from '../base/assert.ts';
 import { csvRow } from '../lab/files/csv-row.ts';

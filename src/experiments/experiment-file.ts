@@ -1,5 +1,4 @@
-// Validates an experiment file's data and builds the experiment. An error gives the location, the problem and a suggested
-// fix.
+// Validates an experiment file and builds the experiment. An error gives the location, the problem and a suggested fix.
 
 import { must } from '../base/assert.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -46,13 +45,13 @@ export function readExperiment(data: unknown): ExperimentRead {
 export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =>
   readExperiment({ ...file, seeds });
 
-const wordings = perLanguage(() => new WeakMap<object, Experiment>());
+const cache = perLanguage(() => new WeakMap<object, Experiment>());
 
 /** Returns the experiment in the current language, which may differ from the one in which it was read. */
 export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
   const say: Localize = (text) => ownedText('experiment', String(file['id']), text);
-  const experiment = wordings().get(file) ?? experimentOf(file, say);
-  wordings().set(file, experiment);
+  const experiment = cache().get(file) ?? experimentOf(file, say);
+  cache().set(file, experiment);
   return experiment;
 }
 
@@ -167,11 +166,11 @@ function axesOf({ vary }: FileFields, say: Localize): Pick<Experiment, 'x' | 'se
 function variedOf(name: string, fields: FileFields['vary'][string], say: Localize): VariedParam {
   const { values, names, scale, label = capital(name.slice(1)), unit = '' } = fields;
   const path = ['vary', name];
-  const twice = values.map(String).find((value, i, all) => all.indexOf(value) < i);
+  const repeat = values.map(String).find((value, i, all) => all.indexOf(value) < i);
   if (name === '$seed')
     refuseField(path, t('Loom varies the seed by itself. Say how many under `seeds`.'));
-  if (twice !== undefined)
-    refuseField(path, t('{value} is listed twice. Remove one.', { value: twice }));
+  if (repeat !== undefined)
+    refuseField(path, t('{value} is listed twice. Remove one.', { value: repeat }));
   if (names !== null && names.length !== values.length)
     refuseField([...path, 'names'], t('must have one name for each value.'));
   if (scale === 'log' && !values.every((value) => typeof value === 'number' && value > 0))

@@ -32,8 +32,7 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
   );
   const [truncation] = read.cuts ?? [];
   if (truncation === undefined) return read;
-  // Reject the file if YAML silently dropped part of a value. Losing a leading `!`, for example, would invert a
-  // condition.
+  // Reject the file if YAML silently dropped part of a value. Losing a leading `!` would invert a condition.
   return {
     ...refuse(t('Line {line}: {problem}', { line: truncation.line, problem: truncation.message })),
     mistake: truncation,

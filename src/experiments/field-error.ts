@@ -1,5 +1,4 @@
-// Defines the error that aborts reading an experiment at its first mistake. `readExperiment` turns it into an error
-// result.
+// The error that stops reading an experiment at its first mistake. `readExperiment` turns it into an error result.
 
 import type { Read } from '../lab/recording/recording-format.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';

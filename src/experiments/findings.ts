@@ -49,23 +49,15 @@ export function findingsOf(
   const { guess = null, series = 0, measure = 0 } = view;
   const summaries = summarize(experiment, runs, measure);
   const curves = shownCurves(experiment, summaries, series);
-  const described = describe(
-    experiment,
-    experiment.measures[measure] ?? experiment.measures[0],
-    curves,
-    summaries,
-  );
+  const shown = experiment.measures[measure] ?? experiment.measures[0];
+  const described = describe(experiment, shown, curves, summaries);
   const caveats = [...lateWords(experiment, runs, measure), ...emptyWords(summaries)];
   // Leave out the guess, the theories and the author's remarks, which apply only to the first measure.
   if (measure > 0)
-    return {
-      ...described,
-      paragraphs: [...described.paragraphs, ...caveats],
-      note: null,
-    };
+    return { ...described, paragraphs: [...described.paragraphs, ...caveats], note: null };
   const vocabulary = resultVocabulary(experiment, runs, series);
   const firstTrue = (remarks: readonly ExperimentRemark[]): RemarkText | null =>
-    remarks.map((remark) => renderRemark(experiment, remark, vocabulary)).find((said) => said.ok) ??
+    remarks.map((remark) => renderRemark(experiment, remark, vocabulary)).find((text) => text.ok) ??
     null;
   const { title, paragraphs } = firstTrue(experiment.conclusions) ?? described;
   return {

@@ -105,17 +105,9 @@ class Runner {
       monitor?.observe(records);
       enforceLimits(records);
     };
-    return new ScriptPlayer(
-      await startInMemory({
-        seed,
-        cluster,
-        hosts,
-        onRecords,
-        isHashed: this.#isHashed,
-        lab: { functions },
-      }),
-      seed,
-    );
+    const isHashed = this.#isHashed;
+    const options = { seed, cluster, hosts, onRecords, isHashed, lab: { functions } };
+    return new ScriptPlayer(await startInMemory(options), seed);
   }
 }
 

@@ -1,5 +1,4 @@
-// Describes how a run's last command turned out, and identifies that result for the “Why?” explanation and the Odds
-// screen.
+// Describes how a run's last command turned out, and identifies that result for “Why?” and the Odds screen.
 
 import { t } from '../language/translate.ts';
 import { endedHeadline } from '../projections/topics/clients/outcome-words.ts';
@@ -69,13 +68,13 @@ function splitEnding(
   );
   const candidates = campaigns.filter(({ term }) => term === split.term);
   // Pick the campaign after the split vote as the event to explain, because the split is one of its causes.
-  const asked = campaigns.find(({ term }) => term > split.term) ?? candidates.at(-1);
-  if (asked === undefined) return null;
+  const campaign = campaigns.find(({ term }) => term > split.term) ?? candidates.at(-1);
+  if (campaign === undefined) return null;
   return {
     sentence: t('The vote split: {stores} were candidates, and none won.', {
       stores: nodeNames(candidates.map(({ node }) => node).toSorted()),
     }),
-    subject: { type: 'event', n: asked.n },
+    subject: { type: 'event', n: campaign.n },
     outcome: outcomeName(split),
   };
 }

@@ -1,5 +1,4 @@
-// Distributes the runs of an experiment across threads. Seed 1 runs at every point first, so the whole curve appears
-// early.
+// Distributes an experiment's runs across threads. Seed 1 runs first at every point, so the whole curve appears early.
 
 import type { Experiment, ExperimentRun, RunId } from './experiment.ts';
 import { inRowOrder } from './results.ts';
@@ -35,8 +34,8 @@ export async function runExperiment(
 
   /** Start with small jobs, because the cost of a run is not known yet and new threads are slow. */
   const nextJob = (): RunId[] => {
-    const fitting = Math.floor((RECORDS_PER_JOB * finished.length) / Math.max(1, records));
-    const size = Math.max(1, Math.min(fitting, finished.length));
+    const affordable = Math.floor((RECORDS_PER_JOB * finished.length) / Math.max(1, records));
+    const size = Math.max(1, Math.min(affordable, finished.length));
     handedOut += size;
     return planned.slice(handedOut - size, handedOut);
   };

@@ -96,13 +96,10 @@ export class ScriptPlayer {
     const place = `draw.${name}`;
     if ('below' in draw) return below(stream, this.#numberIn(place, draw.below, [1, 1e9]));
     const { value } = this.#accepted(place, draw.of, this.lab.evaluate(draw.of));
-    if (!Array.isArray(value))
-      throw this.#failure({
-        place,
-        text: draw.of,
-        reason: t('This must give a list.'),
-        values: [],
-      });
+    if (!Array.isArray(value)) {
+      const reason = t('This must give a list.');
+      throw this.#failure({ place, text: draw.of, reason, values: [] });
+    }
     const perMillion = this.#numberIn(place, draw.percent, [0, 100]) * 10_000;
     return (value as Value[]).filter(() => chance(stream, perMillion));
   }

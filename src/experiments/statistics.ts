@@ -12,14 +12,15 @@ export interface Estimate {
 const percentile = (sorted: readonly number[], percent: number): number =>
   must(quantile(sorted, percent), 'a sample that is not empty');
 
+/** Returns the median, with a band that extends `spread` percentiles to each side. */
+const medianWithin = (sorted: readonly number[], spread: number): Estimate => ({
+  value: percentile(sorted, 50),
+  low: percentile(sorted, 50 - spread),
+  high: percentile(sorted, 50 + spread),
+});
+
 /** Returns the median, with a band from the 10th to the 90th percentile. */
-export function medianOf(sorted: readonly number[]): Estimate {
-  return {
-    value: percentile(sorted, 50),
-    low: percentile(sorted, 10),
-    high: percentile(sorted, 90),
-  };
-}
+export const medianOf = (sorted: readonly number[]): Estimate => medianWithin(sorted, 40);
 
 const Z_95 = 1.96;
 
@@ -37,11 +38,5 @@ export function shareOf(hits: number, runs: number): Estimate {
 }
 
 /** Returns the median with its 95% confidence interval, based on ranks because election times are not normally distributed. */
-export function medianMargin(sorted: readonly number[]): Estimate {
-  const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
-  return {
-    value: percentile(sorted, 50),
-    low: percentile(sorted, 50 - percent),
-    high: percentile(sorted, 50 + percent),
-  };
-}
+export const medianMargin = (sorted: readonly number[]): Estimate =>
+  medianWithin(sorted, Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length)));

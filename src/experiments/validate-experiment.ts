@@ -109,10 +109,7 @@ class ScriptCheck {
     else if (durationOf(text) === null) this.expression(text, path);
   }
 
-  /**
-   * Validates a text with placeholders. It is rejected only if it is invalid at every point, so that the valid points
-   * still run.
-   */
+  /** Validates a text with placeholders. Rejects it only if it is invalid at every point, so that valid points still run. */
   #template(text: string, path: FieldPath, problemIn: (filled: string) => string | null): void {
     if (text.replace(PLACEHOLDER, '').includes('{{'))
       refuseField(
@@ -156,9 +153,9 @@ function checkRemarks(
 
 function checkAsk({ options, answer }: ExperimentQuestion): void {
   const ids = options.map(({ id }) => id);
-  const twice = ids.find((id, i) => ids.indexOf(id) < i);
-  if (twice !== undefined)
-    refuseField(['ask', 'options'], t('Another option already has the id {id}.', { id: twice }));
+  const repeat = ids.find((id, i) => ids.indexOf(id) < i);
+  if (repeat !== undefined)
+    refuseField(['ask', 'options'], t('Another option already has the id {id}.', { id: repeat }));
   if (answer !== null && !ids.includes(answer))
     refuseField(['ask', 'answer'], t('must be the id of an option: {ids}.', { ids: series(ids) }));
 }

@@ -487,17 +487,8 @@ function idOfTitle(title: string, library: Library): string | null {
 }
 
 /** Serializes an assignment for `readAssignment`. Custom tasks are embedded, so no other file is needed. */
-export function assignmentData({
-  id,
-  revision,
-  title,
-  about,
-  pass,
-  predictions,
-  tasks,
-}: Assignment): {
-  readonly tasks: readonly object[];
-} {
+export function assignmentData(assignment: Assignment): { readonly tasks: readonly object[] } {
+  const { id, revision, title, about, pass, predictions, tasks } = assignment;
   const head = { format: ASSIGNMENT_FORMAT, id, ...(revision && { revision }), title, about, pass };
   return { ...head, ...(predictions && { predictions }), tasks: tasks.map(taskData) };
 }

@@ -67,21 +67,14 @@ export class Attribution {
     if (student !== null) return student;
     const { names } = this.#roster;
     const name = givenName(entry) || entry.owner?.id || nameOfLocation(entry);
-    const fitting = names.fitting(name);
-    const isShared = claimed !== null || fitting.length > 1;
+    const matches = names.fitting(name);
+    const isShared = claimed !== null || matches.length > 1;
     const sender = senderKey(entry);
     const hasAccount = accountOf(entry.owner) !== '';
     if (isShared) {
       const key = hasAccount ? sender : handInKey(entry);
-      return (
-        this.#follow(entry, key) ?? {
-          key,
-          name,
-          suggestion: null,
-          namesakes: fitting,
-          isStray: false,
-        }
-      );
+      const unknown = { key, name, suggestion: null, namesakes: matches, isStray: false };
+      return this.#follow(entry, key) ?? unknown;
     }
     // Earlier releases stored decisions without the sender's email address.
     const decided =

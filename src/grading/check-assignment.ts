@@ -26,7 +26,7 @@ export const SEEDS_TRIED = 20;
 const IDLE_TRIED = 2;
 
 // Untranslated: the seeds are derived from these names.
-const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
+const SAMPLE_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
 
 export interface TaskFinding extends SceneFinding {
   /** Set if a fixed seed would solve the problem. */
@@ -36,10 +36,8 @@ export interface TaskFinding extends SceneFinding {
 /** Only a few seeds are tried, because script errors show up early and running all of them could take minutes. */
 const EXPERIMENT_SEEDS_TRIED = 3;
 
-export async function checkExperimentTask({
-  experiment,
-  isOwn,
-}: ExperimentTask): Promise<TaskFinding> {
+export async function checkExperimentTask(task: ExperimentTask): Promise<TaskFinding> {
+  const { experiment, isOwn } = task;
   if (!isOwn) return { ok: true, says: t('a built-in experiment') };
   const seeds = Math.min(experiment.seeds, EXPERIMENT_SEEDS_TRIED);
   const runs = await runExperiment(experiment, { threads: THIS_THREAD, to: seeds });
@@ -67,33 +65,23 @@ export async function checkSceneTask(
   const found = task.isOwn ? await checkScene(task.scene) : [];
   const wrong = found.filter(({ ok }) => !ok);
   if (wrong.length > 0) return wrong;
-  if (task.kind === 'lesson')
-    return [
-      {
-        ok: true,
-        says: t('{count, plural, one {# question} other {# questions}}', {
-          count: questionCount(task.scene),
-        }),
-      },
-      ...found.filter(({ isAdvice }) => isAdvice),
-    ];
+  if (task.kind === 'lesson') {
+    const count = questionCount(task.scene);
+    const says = t('{count, plural, one {# question} other {# questions}}', { count });
+    return [{ ok: true, says }, ...found.filter(({ isAdvice }) => isAdvice)];
+  }
   if (task.seed === 'fixed') return [{ ok: true, says: t('every student gets the same seed') }];
   if (task.needsFixedSeed === true && roster.length === 0)
     return needsFixedSeed(t('with some seeds its solution fails'));
-  const names = roster.length > 0 ? roster : SOME_NAMES;
+  const names = roster.length > 0 ? roster : SAMPLE_NAMES;
   for (const [i, name] of names.entries()) {
     const seed = roster.length > 0 ? t('the seed of {name}', { name }) : t('another seed');
     const problem = await seedProblem(seededScene(assignment, task, name), seed, i < IDLE_TRIED);
     if (problem !== null) return needsFixedSeed(problem);
   }
-  return [
-    {
-      ok: true,
-      says: t('solved with each of {count, plural, one {# seed} other {# seeds}}', {
-        count: names.length,
-      }),
-    },
-  ];
+  const count = names.length;
+  const says = t('solved with each of {count, plural, one {# seed} other {# seeds}}', { count });
+  return [{ ok: true, says }];
 }
 
 const needsFixedSeed = (reason: string): TaskFinding[] => [

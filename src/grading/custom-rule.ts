@@ -35,8 +35,7 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
   const { name: id, rule, facts, possible } = exercise;
   const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
   const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
-  // List each fact's values explicitly, because the encoded results depend on them and the defaults may change in a later
-  // release.
+  // List each fact's values, because the encoded results depend on them and a later release may change the defaults.
   const values = facts.map(
     ({ name, about, values }) =>
       [name, { about: writtenAbout(file, name) ?? about, values }] as const,
@@ -48,8 +47,8 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
     outcomes,
     ...(file.mistakes && { mistakes: file.mistakes.map(({ when: _when, ...words }) => words) }),
   };
-  const asked = [rule, facts.map(({ name }) => name), outcomes.answers];
-  const workName = `${id}-${digestOf(asked).slice(0, 8)}`;
+  const identity = [rule, facts.map(({ name }) => name), outcomes.answers];
+  const workName = `${id}-${digestOf(identity).slice(0, 8)}`;
   const own = { title: file.title, file: exercise.outcomes ? null : file, forStudents, workName };
   return { kind: 'rule', id, own };
 }

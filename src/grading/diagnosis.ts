@@ -1,5 +1,4 @@
-// Defines a diagnosis: the result of grading one task of a student's submission. Grade tables and pages only display
-// diagnoses, and make no grading decisions.
+// Defines a diagnosis: the result of grading one task of a submission. Grade tables and pages only display these.
 
 import type { Scene } from '../scenes/scene-format.ts';
 import type { LocalizedText } from '../language/authored.ts';

@@ -20,10 +20,7 @@ import {
 } from './work.ts';
 
 export interface GradeEntry extends Omit<Submission, 'payload'>, GradedWork {
-  /**
-   * The sender, as reported by a platform, a form or an email, or by a link's `?by=` if that differs from the name in the
-   * work.
-   */
+  /** The sender, according to a platform, a form, an email, or a link's `?by=` that differs from the name in the work. */
   readonly owner: Submitter | null;
   /** The person named in a link's `?by=` if that differs from the name in the work. Used to detect forwarded links. */
   readonly relabeledBy?: Submitter | null;

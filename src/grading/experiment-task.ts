@@ -31,10 +31,7 @@ export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead
     return refuse(
       t(
         'The experiment {id} has no `ask`, so it cannot be graded. Add a question such as: {example}',
-        {
-          id,
-          example: ASK_EXAMPLE,
-        },
+        { id, example: ASK_EXAMPLE },
       ),
     );
   const answers = isOwn ? 'hidden' : 'shown';

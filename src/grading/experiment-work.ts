@@ -1,5 +1,4 @@
-// Grades and formats a student's guess and answer in an experiment. The guess is required, but only the answer can be
-// right or wrong.
+// Grades and formats a student's guess and answer in an experiment. A guess is required, but only the answer is judged.
 
 import type { CurveGuess } from '../experiments/experiment.ts';
 import { labeledWords, measureWords } from '../experiments/value-words.ts';
@@ -25,10 +24,8 @@ export function verdictOn(
 /** Returns the task's progress. If the right answer is hidden from the page, any answer counts as done. */
 export function progressOn(experiment: AskingExperiment, work: ExperimentWork): TaskProgress {
   const verdict = verdictOn(experiment, work);
-  return [
-    Number(verdict === 'right' || (verdict === 'wrong' && experiment.ask.answer === null)),
-    1,
-  ];
+  const isDone = verdict === 'right' || (verdict === 'wrong' && experiment.ask.answer === null);
+  return [Number(isDone), 1];
 }
 
 export interface GuessAnswer {

@@ -62,10 +62,7 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow
 const limitsOf = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/**
- * Reads a column's maximum grade from its companion column, or else from the worksheet's maximum column. Returns an empty
- * string if the rows disagree.
- */
+/** Reads a column's maximum grade from its companion column, or else the worksheet's. Empty if the rows disagree. */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
   const stated = (paired.length > 0 ? paired : limitsOf(table))
@@ -97,8 +94,8 @@ function columnAt(
   const heading = headings[at] ?? '';
   if (names.includes(at) || IDENTIFYING.some((each) => each === meanings[at])) return 'person';
   if (limitsOf(table).includes(at)) return 'worksheet';
-  const { subject, isActivity, ...said } = readGradeHeading(heading, title);
-  const stated = pointsRow?.cells[at] || said.maximum;
+  const { subject, isActivity, ...parsed } = readGradeHeading(heading, title);
+  const stated = pointsRow?.cells[at] || parsed.maximum;
   // A non-numeric maximum, such as `(read only)` or `up to 100`, indicates a computed column.
   if (stated !== '' && Number.isNaN(numberIn(stated))) return 'total';
   const maximum = stated || maximumInCells(table, heading, rows);
@@ -156,7 +153,7 @@ export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
 }
 
 /** Whether a column that is not clearly this assignment's might still be intended for it. */
-function mayBeMeant({ subject, isForGrades, rows, at }: GradeColumn): boolean {
+function mayBeIntended({ subject, isForGrades, rows, at }: GradeColumn): boolean {
   if (subject === 'longerTitle') return true;
   const isUnassigned = subject === 'grade' || (subject === 'someGrade' && !isForGrades);
   return isUnassigned && rows.some(({ cells }) => isUngraded(cells[at]));
@@ -171,13 +168,13 @@ export function candidateColumns(
   const added = columns.filter(({ kind }) => kind === 'new');
   const existing = columns.filter(({ kind, subject }) => kind !== 'new' && subject !== 'comment');
   if (limitsOf(table).length > 0) return [...existing, ...added];
-  const meant = existing.filter(mayBeMeant);
-  const [sole, rival] = existing.filter((each) => each.isForGrades || meant.includes(each));
+  const plausible = existing.filter(mayBeIntended);
+  const [sole, rival] = existing.filter((each) => each.isForGrades || plausible.includes(each));
   // Pick an empty column only if it is the sole candidate, because it could belong to an assignment that is not due yet.
   const isAlone =
     rival === undefined &&
     (sole?.subject === 'grade' || existing.every(({ kind }) => kind === 'empty'));
-  if (!isAlone || sole?.kind !== 'empty' || !sole.isForGrades) return [...meant, ...added];
+  if (!isAlone || sole?.kind !== 'empty' || !sole.isForGrades) return [...plausible, ...added];
   return sole.subject === 'otherNumber' ? [sole, ...added] : [sole];
 }
 

@@ -91,16 +91,17 @@ export function exportGrades(
 ): GradeExport {
   const separator = separatorOf(table.text) === ';' ? ';' : ',';
   const decimalSign = /([.,])\d*$/.exec(column.maximum)?.[1] ?? (separator === ';' ? ',' : '.');
-  const written = (points: number): string => `${points}`.replace('.', decimalSign);
+  const format = (points: number): string => `${points}`.replace('.', decimalSign);
   const cellByRow = new Map<number | undefined, string>();
   const differing: string[] = [];
   const missing: string[] = [];
   const rowless: string[] = [];
-  const open = new Set(column.rows.map(({ number }) => number));
+  const rowNumbers = new Set(column.rows.map(({ number }) => number));
   let count = 0;
   for (const row of book.rows) {
     const own =
-      book.roster.students.get(row.name)?.rows?.filter(({ number }) => open.has(number)) ?? [];
+      book.roster.students.get(row.name)?.rows?.filter(({ number }) => rowNumbers.has(number)) ??
+      [];
     const name = book.roster.labelOf(row.name);
     const [earned, possible] = pointsIn(row);
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
@@ -111,17 +112,17 @@ export function exportGrades(
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
     else if (own.length === 0) rowless.push(name);
     else if (changing.length > 0) {
-      if (before) differing.push(differenceWords(name, before, written(grade), replaces));
+      if (before) differing.push(differenceWords(name, before, format(grade), replaces));
       if (before && !replaces) continue;
-      for (const { number } of changing) cellByRow.set(number, written(grade));
+      for (const { number } of changing) cellByRow.set(number, format(grade));
       count++;
     }
   }
-  const filled = filledWords(column, count, written(maximum));
+  const filled = filledWords(column, count, format(maximum));
   if (column.kind === 'new')
     cellByRow
       .set(table.header?.number, column.heading)
-      .set(table.pointsRow?.number, written(maximum));
+      .set(table.pointsRow?.number, format(maximum));
   const rows = rowsWith(table, column, cellByRow);
   const safe = rows.map((cells) => cells.map((cell) => (isFormula(cell) ? `'${cell}` : cell)));
   const formulas = rows.flat().filter(isFormula).length;
@@ -150,10 +151,8 @@ function otherColumns(table: RosterTable, { kind, heading }: GradeColumn): strin
   const existing = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
   const others = existing.filter(({ subject }) => subject !== 'comment');
   if (others.length === 0) return [];
-  const columns = columnLabels(
-    table,
-    others.map(({ at }) => at),
-  );
+  const indexes = others.map(({ at }) => at);
+  const columns = columnLabels(table, indexes);
   return [t('You can choose an existing column instead: {columns}.', { columns })];
 }
 
@@ -166,11 +165,7 @@ function filledWords({ kind, heading }: GradeColumn, count: number, maximum: str
   return kind === 'own'
     ? t(
         '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}.',
-        {
-          heading,
-          count,
-          maximum,
-        },
+        { heading, count, maximum },
       )
     : t(
         '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}. Its heading is not this assignment’s title, so check that it is the right column.',

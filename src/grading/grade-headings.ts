@@ -28,10 +28,7 @@ const COMMENT =
   /feedback|[ck]omm?ent|remark|\bnotes\b|bemerkung|retroalimenta|opmerking|отзыв|коммент|评语|評語|反馈|备注|コメント/i;
 const TOTAL = /\b(?:(?:sub)?totaa?le?|numerator|denominator|gesamt|summe)\b|总分|合計/i;
 
-/**
- * Checks whether text means "grade" or "points". `Mark` and `Marks` are not in the shared word list, because they are
- * also personal names.
- */
+/** Whether text means "grade" or "points". The shared word list omits `Mark` and `Marks`, which are also names. */
 function isGradeWord(text: string): boolean {
   const meaning = meaningOf(text);
   return meaning === 'grade' || meaning === 'points' || /^marks?$/i.test(text);
@@ -87,15 +84,15 @@ export function readGradeHeading(heading: string, title: string): GradeHeading {
   for (let found = LAST_NOTE.exec(text); found !== null; found = LAST_NOTE.exec(text)) {
     const [note] = found;
     const stated = maximumInNote(note);
-    const isForm = AS_NUMBER.test(note);
-    if (!stated && !isForm && !isGradeWord(note) && !/^\W ?\d+\W?$/.test(note)) break;
+    const isFormat = AS_NUMBER.test(note);
+    if (!stated && !isFormat && !isGradeWord(note) && !/^\W ?\d+\W?$/.test(note)) break;
     // The second number of a date such as `Quiz 3/10` is not a maximum.
     const isDate = note.startsWith('/') && /\d/.test(text[found.index - 1] ?? '');
     if (isDate) break;
     maximum ||= stated ?? '';
     text = text.slice(0, found.index).trim();
     forms.push(text);
-    isActivity ||= isForm && text.includes(':');
+    isActivity ||= isFormat && text.includes(':');
   }
   if (isActivity) forms.push(text.replace(/^[^:]*:/, ''));
   return { subject: subjectOf(forms, title.normalize('NFKC')), maximum, isActivity };

@@ -95,7 +95,6 @@ export class Grader {
     return start;
   }
 
-  /** Caches replays, so that identical runs are replayed only once. */
   async #replayed(recording: Recording, onYield: YieldHook): Promise<Replayed> {
     const key = canonicalJson(recording);
     const known = this.#known.get(key) ?? (await this.#replay(recording, onYield));
@@ -114,10 +113,7 @@ export class Grader {
   }
 }
 
-/**
- * Checks that the run starts like the challenge: same seed, cluster and scripted commands, with no extra command before
- * the script ends.
- */
+/** Whether the run has the challenge's seed, cluster and scripted commands, and no other command until the script ends. */
 function beginsWith(run: Recording, start: Recording): boolean {
   const { length } = start.commands;
   const next = run.commands[length];

@@ -1,5 +1,5 @@
-// Builds the gradebook: a table with a row per student and a column per task, plus the items that the teacher should
-// review. Every entry (a received submission) ends up in exactly one row.
+// Builds the gradebook: a row per student, a column per task, and the items that the teacher should review. Every entry
+// (a received submission) ends up in exactly one row.
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
@@ -103,10 +103,10 @@ export const solvedIn = ({ cells }: GradeRow): number =>
 export const scoreIn = ({ cells }: Pick<GradeRow, 'cells'>): number =>
   percentOf(cells.map((cell) => ({ task: cell.task, credit: creditIn(cell) })));
 
-const NOBODY: GradeCell['same'] = { names: [], count: 0 };
+const NO_DUPLICATES: GradeCell['same'] = { names: [], count: 0 };
 
 const emptyCells = ({ tasks }: Assignment): GradeCell[] =>
-  tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
+  tasks.map((task) => ({ task, best: null, same: NO_DUPLICATES, look: null }));
 
 /** Lists the revisions that these entries were made with, newest first. */
 const revisionsIn = (entries: readonly GradeEntry[]): Assignment[] =>
@@ -164,7 +164,7 @@ export function gradebookOf(
   const checker = new Checker(revisions, { roster, attribution, isGiven: people.length > 0 }, all);
   for (const row of all) checker.fill(row);
   for (const row of rows.values()) noteWaiting(row, waiting.values());
-  for (const { name } of summaries) checker.questionSummary(name);
+  for (const { name } of summaries) checker.flagSummary(name);
   return {
     assignment,
     revisions,
@@ -273,7 +273,7 @@ class Checker {
   readonly #class: Class;
   readonly #rows: readonly GradeRow[];
   readonly #rowNamed: ReadonlyMap<string, GradeRow>;
-  readonly #looks: ReviewItem[] = [];
+  readonly #items: ReviewItem[] = [];
   readonly #raised = new Set<string>();
   readonly #runs = new Map<string, Map<GradeRow, GradeCell>>();
   #seeds: Map<string, string> | null = null;
@@ -297,14 +297,14 @@ class Checker {
 
   fill(row: GradeRow): void {
     const hasWork = hasWorkIn(row);
-    const tried = revisionsIn(row.entries).map((assignment) => ({
+    const attempts = revisionsIn(row.entries).map((assignment) => ({
       assignment,
       cells: emptyCells(assignment),
     }));
     for (const entry of row.entries) {
       const authorship = this.#authorship(row, entry);
       const { cells } =
-        tried.find(({ assignment }) => assignment === entry.gradedBy) ?? tried[0] ?? row;
+        attempts.find(({ assignment }) => assignment === entry.gradedBy) ?? attempts[0] ?? row;
       const found = cells.flatMap((cell) => {
         const diagnosis = diagnose(entry, cell.task, authorship);
         return diagnosis === null ? [] : [{ cell, diagnosis }];
@@ -313,22 +313,22 @@ class Checker {
       if (entry.problem === null) this.#takeWork(row, entry, found, authorship);
       else this.#takeProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
     }
-    this.#keepBest(row, tried);
+    this.#keepBest(row, attempts);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
-    if (row.unknown === null) return this.#questionSeveral(row);
+    if (row.unknown === null) return this.#flagSeveral(row);
     const note = waitingNote(row, row.unknown);
     row.concerns.push(note);
-    this.#looks.push({ kind: 'unknown', number: 0, concern: note, rows: [row], cells: [] });
+    this.#items.push({ kind: 'unknown', number: 0, concern: note, rows: [row], cells: [] });
   }
 
-  questionSummary(name: string): void {
+  flagSummary(name: string): void {
     const note = { kind: 'summary', name } as const;
-    this.#looks.push({ kind: 'summary', number: 0, concern: note, rows: [], cells: [] });
+    this.#items.push({ kind: 'summary', number: 0, concern: note, rows: [], cells: [] });
   }
 
   finish(): ReviewItem[] {
     for (const group of this.#runs.values()) if (group.size > 1) this.#flagSame(group);
-    const items = REVIEW_ORDER.flatMap((kind) => this.#looks.filter((item) => item.kind === kind));
+    const items = REVIEW_ORDER.flatMap((kind) => this.#items.filter((item) => item.kind === kind));
     for (const [i, item] of items.entries()) {
       item.number = i + 1;
       for (const cell of item.cells)
@@ -341,8 +341,8 @@ class Checker {
    * Keeps the student's best-scoring assignment revision, or the newer one on a tie. Work is never combined across
    * revisions, because their tasks and points differ.
    */
-  #keepBest(row: GradeRow, tried: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
-    const ranked = tried.toSorted((a, b) => scoreIn(b) - scoreIn(a));
+  #keepBest(row: GradeRow, attempts: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
+    const ranked = attempts.toSorted((a, b) => scoreIn(b) - scoreIn(a));
     const [best = row] = ranked;
     row.assignment = best.assignment;
     row.cells = best.cells;
@@ -355,7 +355,7 @@ class Checker {
   }
 
   /** Flags differing submissions under one name. Without a roster, they could be resubmissions or come from two students. */
-  #questionSeveral(row: GradeRow): void {
+  #flagSeveral(row: GradeRow): void {
     const { attribution, isGiven } = this.#class;
     if (isGiven) return;
     if (!row.entries.some((entry) => entry.problem === null && attribution.restsOnName(entry)))
@@ -395,7 +395,7 @@ class Checker {
     row.concerns.push(note);
     // Do not queue a review if the sender is unknown, because the teacher has to identify the student first.
     if (kind !== null && row.unknown === null)
-      this.#looks.push({ kind, number: 0, concern: note, rows: [row], cells });
+      this.#items.push({ kind, number: 0, concern: note, rows: [row], cells });
   }
 
   #noteForwarder(row: GradeRow, { forwarder, path, place }: GradeEntry): void {
@@ -416,8 +416,7 @@ class Checker {
     hasWork: boolean,
   ): void {
     const { problem, meantFor, path, place } = entry;
-    // If the student also submitted real work, an extra screenshot, empty text or copy of the assignment needs only a
-    // note.
+    // If the student also submitted real work, an extra screenshot, empty text or assignment copy needs only a note.
     if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
       return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
@@ -457,19 +456,16 @@ class Checker {
       if (diagnosis === undefined) continue;
       const cells = cellsOf(parts);
       const where = { student: row.name, tasks: cells.map(({ task }) => task) };
-      if (diagnosis.kind === 'other-seed')
-        this.#raise(
-          row,
-          { ...where, ...this.#besides(diagnosis, found), kind: 'other-seed', run: diagnosis },
-          cells,
-        );
-      else if (state === 'edited') this.#raise(row, { ...where, kind: 'edited' }, cells);
+      if (diagnosis.kind === 'other-seed') {
+        const other = this.#otherWork(diagnosis, found);
+        this.#raise(row, { ...where, ...other, kind: 'other-seed', run: diagnosis }, cells);
+      } else if (state === 'edited') this.#raise(row, { ...where, kind: 'edited' }, cells);
       else this.#raise(row, { ...where, kind: 'unreadable-part', diagnosis }, cells);
     }
   }
 
   /** Summarizes the rules and answers submitted along with a run that uses someone else's seed. */
-  #besides({ author }: OtherSeed, found: readonly Diagnosed[]) {
+  #otherWork({ author }: OtherSeed, found: readonly Diagnosed[]) {
     const rest = found.filter(({ diagnosis }) => contentOf(diagnosis) !== null);
     const rules = rest.filter(({ diagnosis }) => diagnosis.kind === 'rule').length;
     const hasTheSame = ({ marks }: GradeEntry) =>
@@ -488,8 +484,7 @@ class Checker {
     const signatures = this.#rows.flatMap(({ name, entries }) =>
       entries.map(({ by }) => [by, name] as const),
     );
-    // Add the students' own names last, so that a seed maps to its owner and not to a classmate who signed with that
-    // name.
+    // Add the students' own names last, so that a seed maps to its owner, not to a classmate who signed with that name.
     for (const [by, name] of [...signatures, ...this.#rows.map((row) => [row.name, row.name])])
       for (const { assignment, task } of seeded)
         seeds.set(`${task.id} ${seedFor(assignment, task, by ?? '')}`, name ?? '');
@@ -504,7 +499,7 @@ class Checker {
       cell.same = { names: names.filter((name) => name !== row.name), count: rows.length - 1 };
     const { task } = must(cells[0], 'a cell');
     const note = { kind: 'same-run', names, count: rows.length, task } as const;
-    this.#looks.push({ kind: 'same-run', number: 0, concern: note, rows, cells });
+    this.#items.push({ kind: 'same-run', number: 0, concern: note, rows, cells });
   }
 }
 

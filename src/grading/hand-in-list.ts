@@ -33,10 +33,7 @@ export function listedResult(diagnosis: Diagnosis): string {
   return STATE_WORDS[gradeStatusOf(diagnosis)]();
 }
 
-/**
- * Explains a result. The list is not tied to an assignment, so it has its own advice for assignment work and unknown
- * challenges.
- */
+/** Explains a result. The list has no assignment, so it has its own advice for assignment work and unknown challenges. */
 function reasonWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'other-assignment')
     return t(
@@ -75,21 +72,15 @@ const EQUAL_NAMED = 50;
 
 /** Returns the run's digest from the raw result, so that even a run flagged as copied is matched with its original. */
 function runOf({ entry, task }: SubmissionResult): string | null {
-  const mark = task === null ? undefined : entry.marks[keyOf(task)];
-  return isRun(mark) ? mark.run : null;
+  const diagnosis = task === null ? undefined : entry.marks[keyOf(task)];
+  return isRun(diagnosis) ? diagnosis.run : null;
 }
 
-/**
- * Returns a key for the sender. Without an `owner`, the key includes the location, because submissions from different
- * locations may be from different students.
- */
+/** Returns a sender key. Without an `owner`, it includes the location, since another location may mean another student. */
 const senderOf = ({ row, entry: { owner, path, place } }: SubmissionResult): string =>
   JSON.stringify(owner === null ? [row.name, path, place] : [row.name]);
 
-/**
- * For each result, lists the other senders of the same run, if any. Senders with the same name are distinguished by where
- * the run came from.
- */
+/** For each result, lists the other senders of the same run. Senders with the same name are told apart by location. */
 export function equalRuns(outcomes: readonly SubmissionResult[]): string[] {
   const senders = new Map<string | null, Map<string, SubmissionResult>>();
   for (const outcome of outcomes) {

@@ -30,20 +30,17 @@ const FORMAT = 'loom-hand-in/1';
 export const NAME_MAX = 60;
 
 /** Builds the URL query that precedes the run's fragment. */
-export const handInQuery = ({
-  challenge,
-  revision = null,
-  by,
-  hints,
-}: Omit<HandIn, 'moment'>): string =>
-  `?${[
+export function handInQuery(handIn: Omit<HandIn, 'moment'>): string {
+  const { challenge, revision = null, by, hints } = handIn;
+  const fields = [
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
     ...(revision === null ? [] : [`rev=${revision}`]),
-    // Also escape these characters, which `encodeURIComponent` leaves alone, because automatic link detection stops at
-    // them.
+    // `encodeURIComponent` leaves these characters alone, but automatic link detection stops at them.
     `by=${encodeURIComponent(nameOf(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
-  ].join('&')}`;
+  ];
+  return `?${fields.join('&')}`;
+}
 
 /** Writes the hand-in as a file, for runs that are too long for a link. */
 export function writeHandIn({ challenge, revision = null, by, hints, moment }: HandIn): string {

@@ -67,19 +67,19 @@ export function withAnswers(
   scene: Scene,
   keys: readonly AnswerKey[],
 ): LessonWork {
-  const asked = questionIdsIn(scene);
+  const questions = questionIdsIn(scene);
   const before = saved?.answers ?? {};
   const key = saved === null ? null : earlierKeyOf(saved, scene, keys);
   if (saved !== null && key !== null) {
     const isNew = (step: string): boolean => !Object.hasOwn(before, step);
     const canFinish = key
       .filter(({ id }) => isNew(id))
-      .every(({ id }) => asked.some((question) => question.id === id));
+      .every(({ id }) => questions.some((question) => question.id === id));
     if (canFinish || !Object.keys(given).some(isNew)) {
       const added = Object.entries(given).filter(([step]) => key.some(({ id }) => id === step));
       return { ...saved, answers: { ...Object.fromEntries(added), ...before } };
     }
   }
-  const answers = { ...given, ...(key === null ? before : answersTo(asked, before)) };
+  const answers = { ...given, ...(key === null ? before : answersTo(questions, before)) };
   return { kind: 'lesson', revision: lessonRevisionOf(scene), answers };
 }

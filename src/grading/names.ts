@@ -75,10 +75,7 @@ export class NameIndex {
     for (const word of wordsOf(name)) put(this.#byWord, word, student);
   }
 
-  /**
-   * Indexes the name joined to an ID or email address, which students with the same name may add. Chinese uses no space
-   * between them.
-   */
+  /** Indexes the name joined to an ID or email address, which namesakes may add. Chinese uses no space between them. */
   addHandle(name: string, handle: string, student: string): void {
     const added = wordsOf(handle).join('');
     if (added === '') return;
@@ -118,8 +115,7 @@ export class NameIndex {
   inFileName(stem: string, signer: string): string | null {
     const spelled = this.find(stem);
     if (spelled.length > 0) return spelled.length === 1 ? (spelled[0] ?? null) : null;
-    // Avoid false matches: ignore single letters (`a.txt`) and short forms of the signer's own name (`ben.txt` for
-    // Benjamin).
+    // Avoid false matches: ignore single letters (`a.txt`) and short forms of the signer's name (`ben.txt` for Benjamin).
     const words = new Set(
       wordsOf(stem.replaceAll(/\d+/g, ' ')).filter((word) => !/^[a-z]$/.test(word)),
     );

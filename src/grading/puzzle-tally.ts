@@ -21,18 +21,18 @@ export interface PuzzleTally {
 
 /** Counts the class's results on a puzzle, ignoring copied submissions and other versions of the puzzle with the same ID. */
 export function puzzleTally(rows: readonly GradeRow[], task: PuzzleTask): PuzzleTally {
-  const asked = JSON.stringify(task.puzzle);
-  const marks = bestOn(rows, task).flatMap(({ diagnosis }) =>
-    diagnosis.kind === 'puzzle' && JSON.stringify(diagnosis.puzzle) === asked ? diagnosis : [],
+  const puzzleKey = JSON.stringify(task.puzzle);
+  const diagnoses = bestOn(rows, task).flatMap(({ diagnosis }) =>
+    diagnosis.kind === 'puzzle' && JSON.stringify(diagnosis.puzzle) === puzzleKey ? diagnosis : [],
   );
-  const working = marks.flatMap(({ fix, isFixed }) => (isFixed && fix !== null ? fix : []));
+  const working = diagnoses.flatMap(({ fix, isFixed }) => (isFixed && fix !== null ? fix : []));
   const counted = new Map<string, PuzzleTally['fixes'][number]>();
   for (const fix of working)
     counted.set(fixKey(fix), { fix, count: (counted.get(fixKey(fix))?.count ?? 0) + 1 });
   return {
     task,
     people: rows.filter((row) => hasReadableWork(row) && cellFor(row, task) !== undefined).length,
-    broke: marks.filter(({ isBroken }) => isBroken).length,
+    broke: diagnoses.filter(({ isBroken }) => isBroken).length,
     fixed: working.length,
     // Ties must not be broken by roster order, because that would reveal whose fix is shown.
     fixes: [...counted.values()].toSorted(

@@ -145,7 +145,7 @@ export function reviewWords(
     case 'other-seed':
       return {
         title: otherSeedTitle(student, note.run, short),
-        text: paragraph([inTasks(note), lostRuns(note), besidesWords(note, short)]),
+        text: paragraph([inTasks(note), lostRuns(note), otherWorkWords(note, short)]),
       };
     case 'edited':
       return {
@@ -158,10 +158,7 @@ export function reviewWords(
         text: paragraph([inTasks(note), noteWords(note.diagnosis)]),
       };
     case 'problem':
-      return {
-        title: PROBLEM_TITLES[note.problem.kind](student),
-        text: noteWords(note.problem),
-      };
+      return { title: PROBLEM_TITLES[note.problem.kind](student), text: noteWords(note.problem) };
     case 'other-name':
       return {
         title: t('{student} signed as “{signature}”', { student, signature: note.signature }),
@@ -184,10 +181,7 @@ export function reviewWords(
         title: '',
         text: t(
           '{count, plural, one {A hand-in that may be this student’s is} other {Hand-ins that may be this student’s are}} waiting for a decision: {files}.',
-          {
-            count: note.count,
-            files: shortList(note.locations.map(locationWords), note.count),
-          },
+          { count: note.count, files: shortList(note.locations.map(locationWords), note.count) },
         ),
       };
     case 'several':
@@ -217,17 +211,11 @@ export function reviewWords(
       };
     case 'aside': {
       const file = locationWords(note.location);
-      return {
-        title: '',
-        text: t('{file}: {reason}', { file, reason: noteWords(note.problem) }),
-      };
+      return { title: '', text: t('{file}: {reason}', { file, reason: noteWords(note.problem) }) };
     }
     case 'forwarded': {
       const file = locationWords(note.location);
-      return {
-        title: '',
-        text: t('{file} was sent by {sender}.', { file, sender: note.sender }),
-      };
+      return { title: '', text: t('{file} was sent by {sender}.', { file, sender: note.sender }) };
     }
   }
 }
@@ -261,7 +249,7 @@ function otherSeedTitle(student: string, { isOutside, author }: OtherSeed, short
 }
 
 /** Explains what happens to the rules and answers that accompany a rejected run. */
-function besidesWords(note: WithOtherSeed, short: Shorten): string | null {
+function otherWorkWords(note: WithOtherSeed, short: Shorten): string | null {
   const { rules, hasAnswers, isIdentical, run } = note;
   if (rules === 0 && !hasAnswers) return null;
   const counts = hasAnswers

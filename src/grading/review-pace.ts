@@ -37,7 +37,7 @@ const QUIET: readonly Phase[] = [
 const BUSY: readonly Phase[] = [{ until: Infinity, speed: 1.5, longest: 15 * SECOND }];
 
 /** How long playback pauses at the start and at each action, so that the audience can read the list of actions. */
-const REST: Micros = 1_200_000;
+const PAUSE: Micros = 1_200_000;
 export const LONGEST_REPLAY: Micros = 40 * SECOND;
 
 interface Segment extends Pick<Shot, 'actions' | 'isSlow'> {
@@ -47,29 +47,29 @@ interface Segment extends Pick<Shot, 'actions' | 'isSlow'> {
   readonly takes: Micros;
 }
 
-const restAt = (at: Micros, actions: number): Segment => ({
+const pauseAt = (at: Micros, actions: number): Segment => ({
   from: at,
   to: at,
-  takes: REST,
+  takes: PAUSE,
   actions,
   isSlow: false,
 });
 
-function segmentsAfter(rest: Segment, next: Micros, phases: readonly Phase[]): Segment[] {
+function segmentsAfter(pause: Segment, next: Micros, phases: readonly Phase[]): Segment[] {
   return phases.flatMap(({ until, speed, longest }, i) => {
-    const from = rest.from + (phases[i - 1]?.until ?? 0);
-    const to = Math.min(next, rest.from + until);
+    const from = pause.from + (phases[i - 1]?.until ?? 0);
+    const to = Math.min(next, pause.from + until);
     const takes = Math.min(longest, (to - from) / speed);
-    return from < to ? [{ ...rest, from, to, takes, isSlow: speed < 1 }] : [];
+    return from < to ? [{ ...pause, from, to, takes, isSlow: speed < 1 }] : [];
   });
 }
 
 /** Plans a replay's shots from the time of each action. The shots run from just before the first action to `end`. */
 export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boolean): Shot[] {
-  const segments = [restAt(times[0] ?? end, 0)];
+  const segments = [pauseAt(times[0] ?? end, 0)];
   for (const [i, at] of times.entries()) {
-    const rest = restAt(at, i + 1);
-    segments.push(rest, ...segmentsAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
+    const pause = pauseAt(at, i + 1);
+    segments.push(pause, ...segmentsAfter(pause, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
   }
   const share = Math.min(1, LONGEST_REPLAY / segments.reduce((sum, { takes }) => sum + takes, 0));
   // Take fewer shots under traffic, because each one stores a copy of the cluster state, which is large under load.

@@ -58,26 +58,26 @@ export interface QuestionWords {
 
 export function questionWords({ task, played, answers }: ReviewedQuestion): QuestionWords {
   const question = must(questionIn(task, played), 'a question');
-  const asked = { text: question.text, lines: tallyLines(task, question, answers) };
+  const tally = { text: question.text, lines: tallyLines(task, question, answers) };
   if (task.kind !== 'lesson' || played === null) {
     const context = task.kind === 'experiment' ? reworded(task.experiment).question : '';
-    return { ...asked, context, explanation: null, principle: null };
+    return { ...tally, context, explanation: null, principle: null };
   }
   const { scene } = task;
   const index = scene.script.findIndex(({ id }) => id === played.id);
   const step = must(scene.script[index], 'the step that asks');
   const before = scene.script[index - 1];
   const wording = before && stepWords(scene, { texts: before, bound: played.bound });
-  const say = sceneTextRenderer(scene, played.boundAfter);
-  const lines = asked.lines.map((line, i) => {
+  const render = sceneTextRenderer(scene, played.boundAfter);
+  const lines = tally.lines.map((line, i) => {
     const note = step.ask?.options[i]?.note;
     return note ? { ...line, note: sceneTextRenderer(scene, played.bound)(note) } : line;
   });
   return {
-    ...asked,
+    ...tally,
     lines,
     context: wording ? paragraph([wording.title, wording.say]) : '',
-    explanation: paragraph([step.title && say(step.title), say(step.say)]),
-    principle: step.ask?.rule ? say(step.ask.rule) : null,
+    explanation: paragraph([step.title && render(step.title), render(step.say)]),
+    principle: step.ask?.rule ? render(step.ask.rule) : null,
   };
 }

@@ -145,12 +145,12 @@ function kindOf(command: Command): string {
  */
 function clearestOf(group: readonly StudentRun[]): StudentRun {
   const counts = new Map<number, number>();
-  const alike = ({ attempt }: StudentRun): number => counts.get(attempt.actions) ?? 0;
-  for (const run of group) counts.set(run.attempt.actions, alike(run) + 1);
+  const frequency = ({ attempt }: StudentRun): number => counts.get(attempt.actions) ?? 0;
+  for (const run of group) counts.set(run.attempt.actions, frequency(run) + 1);
   const [clearest] = group.toSorted(
     (a, b) =>
       Number(a.hasStandIns) - Number(b.hasStandIns) ||
-      alike(b) - alike(a) ||
+      frequency(b) - frequency(a) ||
       a.attempt.actions - b.attempt.actions ||
       (a.recording.end?.at ?? 0) - (b.recording.end?.at ?? 0),
   );

@@ -37,19 +37,18 @@ export function withoutTypedText(
 ): { readonly commands: readonly TimedCommand[]; readonly hasStandIns: boolean } {
   const known = new Set([...LOOMS_WORDS, ...wordsOf(scene)]);
   const standIns = new Map<string, string>();
-  const shown = (text: string): string => {
+  const anonymize = (text: string): string => {
     if (known.has(text) || HARMLESS.test(text) || parseNodeId(text) !== null) return text;
     const encoded = keyOfBound(text);
-    if (encoded !== null) return boundOf(encoded.space, shown(encoded.key));
+    if (encoded !== null) return boundOf(encoded.space, anonymize(encoded.key));
     const standIn = standIns.get(text) ?? `x${standIns.size + 1}`;
     standIns.set(text, standIn);
     return standIn;
   };
   const replace = (field: string, value: unknown): unknown =>
-    typeof value === 'string' && !FIXED_FIELDS.has(field) ? shown(value) : value;
+    typeof value === 'string' && !FIXED_FIELDS.has(field) ? anonymize(value) : value;
   const commands = given.map((timed, i) =>
-    // Leave the script's commands and setting changes as they are, because neither can contain text that the student made
-    // up.
+    // Script commands and setting changes cannot contain text that the student made up.
     i < commandsOfScript(scene) || timed.command.type === 'config-set'
       ? timed
       : { ...timed, command: JSON.parse(JSON.stringify(timed.command), replace) as Command },

@@ -41,11 +41,11 @@ export function reviewOf(
   const rows = peopleIn(book);
   const { tasks } = mostUsedRevision(book, rows);
   const questions = tasks.flatMap((task) => answeredQuestions(rows, task, played.get(task.id)));
-  const read = handInsOf(
+  const read = countHandIns(
     book.outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) !== 'unreadable'),
   );
-  const otherAssignment = handInsOf(book.outcomes.filter(isForOtherTasks));
-  const unreadable = handInsOf(book.outcomes) - read - otherAssignment;
+  const otherAssignment = countHandIns(book.outcomes.filter(isForOtherTasks));
+  const unreadable = countHandIns(book.outcomes) - read - otherAssignment;
   return {
     people: rows.filter(hasReadableWork).length,
     leftOut: { otherAssignment, unreadable },
@@ -61,11 +61,8 @@ export function reviewOf(
 
 /** Returns a row per person, including people not on the roster, whose unassigned submissions are merged by name. */
 function peopleIn({ assignment, rows, waiting }: Gradebook): GradeRow[] {
-  const guests = gradebookOf(
-    assignment,
-    waiting.flatMap(({ entries }) => entries),
-    [],
-  );
+  const unassigned = waiting.flatMap(({ entries }) => entries);
+  const guests = gradebookOf(assignment, unassigned, []);
   return [...rows, ...guests.rows, ...guests.waiting];
 }
 
@@ -79,7 +76,7 @@ function mostUsedRevision(
   return revisions.toSorted((a, b) => peopleOn(b) - peopleOn(a))[0] ?? assignment;
 }
 
-const handInsOf = (outcomes: readonly SubmissionResult[]): number =>
+const countHandIns = (outcomes: readonly SubmissionResult[]): number =>
   new Set(outcomes.map(({ entry }) => entry)).size;
 
 const isForOtherTasks = ({ diagnosis: { kind } }: SubmissionResult): boolean =>

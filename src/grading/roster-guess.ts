@@ -57,7 +57,7 @@ function hintOf({ header }: PeopleTable, column: number): number {
 }
 
 const variety = ({ body }: PeopleTable, column: number): number =>
-  new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
+  new Set(filledCells(body, column)).size / body.length;
 
 /** Scores how likely a column is to hold names. Names vary by row, have several words and often appear in the email address. */
 const nameScore = (table: PeopleTable, column: number): number =>
@@ -86,20 +86,17 @@ function partsBeside(
   return parts;
 }
 
-/**
- * Finds the columns that hold other parts of the name in column `main`. Falls back to position if headings and emails
- * give no clue.
- */
+/** Finds the columns with other parts of the name in column `main`, by position if headings and emails give no clue. */
 function otherParts(table: PeopleTable, main: number, unknown: readonly number[]): number[] {
   const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
-  const shown = full.filter(
+  const evident = full.filter(
     (at) =>
       hintOf(table, at) >= Math.min(0, hintOf(table, main)) &&
       (hintOf(table, at) > 0 || shareOf(table, at, isInAddress) > 0.5),
   );
   const varied = full.filter((at) => variety(table, at) > 0.5 && hintOf(table, at) >= 0);
-  const parts = shown.length > 0 || varied.length > 1 ? shown : varied;
+  const parts = evident.length > 0 || varied.length > 1 ? evident : varied;
   const isParticle = (at: number): boolean =>
     shareOf(table, at, (cell) => /^[a-z]{2,3}(?: [a-z]{2,3})?$/.test(cell)) === 1;
   if (table.header !== null && parts.length > 0)
@@ -132,7 +129,7 @@ export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   const kinds = headed.map((column) => meanings[column]);
   const halves = kinds.filter((kind) => kind !== 'middle' && kind !== 'secondLast');
   const isOneWord = shareOf(table, main, isFullName) < 0.5;
-  const isSaidWhole = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
+  const isWholeName = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
   const mayBePart = (column: number): boolean => {
     const meaning = meanings[column];
     if (!meaning) return hintOf(table, column) > 0;
@@ -141,10 +138,10 @@ export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   };
   if (halves.length > 1) return { names: headed, isGuess: spare.some(mayBePart) };
   // A column that is just called Name may hold only surnames, even if they have several words.
-  const mayBeHalf = isOneWord || !isSaidWhole || /^(?:name|naam)$/i.test(header?.cells[main] ?? '');
+  const mayBeHalf = isOneWord || !isWholeName || /^(?:name|naam)$/i.test(header?.cells[main] ?? '');
   const isGuess = spare.some(mayBePart) || (unknown.length > 0 && mayBeHalf);
   const names = headed.length > 0 ? headed : [main];
-  if (isSaidWhole || !isOneWord) return { names, isGuess };
+  if (isWholeName || !isOneWord) return { names, isGuess };
   const parts = otherParts(table, main, unknown);
   if (kinds[0] === 'first') return { names: [...names, ...parts], isGuess };
   if (kinds.includes('last')) return { names: [...parts, ...names], isGuess };

@@ -1,5 +1,4 @@
-// Generates the manual's tables of the functions available in conditions, and of the fields of the records that they
-// return.
+// Generates the manual's tables of condition functions, and of the fields of the records that they return.
 
 import { expressionWords, fieldWords } from '../../lab/conditions/expression-words.ts';
 import type { ClusterLab } from '../../lab/lab.ts';

@@ -88,11 +88,9 @@ function describe(type: DeclaredType): string {
     const name = sourceTextOf(node.typeName, source);
     const [all, excluded] = node.typeArguments?.params ?? [];
     if (name === 'Exclude' && all && excluded) {
-      const left = inner(excluded).split(' or ');
-      return inner(all)
-        .split(' or ')
-        .filter((each) => !left.includes(each))
-        .join(' or ');
+      const omitted = inner(excluded).split(' or ');
+      const members = inner(all).split(' or ');
+      return members.filter((each) => !omitted.includes(each)).join(' or ');
     }
     // For other generic types, such as `Readonly<T>`, describe the type argument instead.
     if (all) return inner(all);
@@ -110,9 +108,7 @@ function describe(type: DeclaredType): string {
 
 function describeObject(variants: readonly UnionVariant[]): string {
   for (const tag of ['type', 'kind', 'status']) {
-    const tags = [...new Set(variants.map((each) => tagOf(each, tag)))].filter(
-      (each) => each !== '',
-    );
+    const tags = [...new Set(variants.map((each) => tagOf(each, tag)))].filter(Boolean);
     if (tags.length < 2) continue;
     const complete = variants.every((each) => tagOf(each, tag) !== '');
     const more = tags.length > TYPES_SHOWN || !complete ? ', …' : '';

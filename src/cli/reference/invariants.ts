@@ -13,6 +13,7 @@ import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { lackedBy } from '../../tikv/node/all-rules.ts';
 import { code, codes, table, type ManualParts, type MarkdownRow } from './markup.ts';
 import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
+import { range } from 'd3';
 
 function ruleRow(rule: string): MarkdownRow {
   const harmless = HARMLESS_ALONE[rule]?.();
@@ -27,10 +28,7 @@ function editionRow(edition: number): MarkdownRow {
 
 export function invariantParts(): ManualParts {
   const rules = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
-  const laterEditions = Array.from(
-    { length: NEWEST_EDITION - FIRST_EDITION },
-    (_, i) => FIRST_EDITION + 1 + i,
-  );
+  const laterEditions = range(FIRST_EDITION + 1, NEWEST_EDITION + 1);
   return {
     invariants: table(
       ['Id', 'Name', 'What must hold'],
@@ -41,7 +39,7 @@ export function invariantParts(): ManualParts {
       ['Rule', 'Facts'],
       [...WRITABLE_RULES]
         .filter(([rule]) => rule.includes('/'))
-        .map(([rule, facts]) => [code(rule), Object.keys(facts).map(code).join(', ')]),
+        .map(([rule, facts]) => [code(rule), codes(Object.keys(facts))]),
     ),
     mutations: table(
       ['Mutation', 'What goes wrong'],

@@ -1,5 +1,4 @@
-// Generates the manual's tables of built-in lessons, challenges and rule exercises, the fields of a scene, and the
-// glossary.
+// Generates the manual's tables of built-in lessons, challenges, rule exercises and scene fields, and its glossary.
 
 import { must } from '../../base/assert.ts';
 import { builtInExercises } from '../../exercises/catalog.ts';
@@ -90,20 +89,20 @@ const lessonTable = (sources: readonly SceneSource[]): string =>
       inLanguage(source.title),
       placeWords(source),
       `${source.minutes ?? ''}`,
-      rulesOf(source).join(' '),
+      takeawaysOf(source).join(' '),
       `\`?scene=${source.id}\``,
     ]),
   );
 
-/** Returns a lesson's takeaways: the rules that its questions teach or, if it has none, its last headline or sentence. */
-function rulesOf({ script, challenge }: SceneSource): string[] {
+/** Returns the rules that a lesson's questions teach or, if there are none, its last headline or sentence. */
+function takeawaysOf({ script, challenge }: SceneSource): string[] {
   if (challenge !== undefined) return [`Challenge: ${inLanguage(challenge.task)}`];
   const rules = script.flatMap(({ ask }) =>
     ask?.rule === undefined ? [] : [inLanguage(ask.rule)],
   );
   if (rules.length > 0) return rules;
-  const said = script
+  const texts = script
     .map(({ title, say }) => inLanguage(title ?? say))
     .filter((say) => !say.includes('{{'));
-  return said.slice(-1);
+  return texts.slice(-1);
 }

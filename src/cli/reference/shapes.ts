@@ -1,5 +1,4 @@
-// Generates a source file that lists every field that a condition can access. Runtime code needs this list because it
-// cannot read type declarations.
+// Generates a source file that lists every field that a condition can read, since types are gone at run time.
 
 import type { Shape } from '../../lab/conditions/shape.ts';
 import { RECORDS } from './conditions.ts';

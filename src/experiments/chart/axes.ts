@@ -1,5 +1,4 @@
-// Lays out an experiment chart's axes, labels and strips (rows for runs that have no place on the value axis), and draws
-// the empty axes.
+// Lays out and draws an experiment chart's axes, labels and strips (extra rows for runs that are off the value axis).
 
 import { max, sum } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
@@ -25,12 +24,10 @@ export interface Axes extends ChartSize {
   readonly bottom: number;
   /** The top edge of the column labels, which sit below the plot and its extra rows. */
   readonly base: number;
-  /** The font size of the axis text. */
-  readonly type: number;
+  readonly textSize: number;
   readonly value: ValueAxis;
   readonly columns: readonly ChartColumn[];
   readonly columnLabels: readonly ColumnLabel[];
-  /** The strips above and below the plot. */
   readonly shelves: readonly ChartStrip[];
   readonly hasLegend: boolean;
 }
@@ -58,7 +55,7 @@ function stripsInUse(plotted: PlotData): { above: StripKind[]; below: StripKind[
 export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = {}): Axes {
   const { experiment, measure, span } = plotted;
   const { width, height } = size;
-  const type = width < NARROW ? 12 : 14;
+  const textSize = width < NARROW ? 12 : 14;
   const labels = [...resultLabels(plotted), guessLabel(plotted)];
   const hasLegend = !fitBeside(labels, { width, height: height - FOOTER_MAX });
   const { above, below } = isBare ? { above: [], below: [] } : stripsInUse(plotted);
@@ -67,11 +64,11 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
     ...[...above, ...below].map((kind) => STRIP_NAMES[kind]()),
   ];
   const left =
-    GAP + Math.min(TICK_WIDTH_MAX, 4 + (max(names, (name) => textWidth(name, type)) ?? 0));
+    GAP + Math.min(TICK_WIDTH_MAX, 4 + (max(names, (name) => textWidth(name, textSize)) ?? 0));
   const right = hasLegend ? width : width - LABELS_WIDTH;
   const columns = chartColumnsOf(experiment.x, left, right);
-  const named = columnLabels(experiment.x, columns, { width, type });
-  const base = height - FOOTER_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE_HEIGHT);
+  const columnNames = columnLabels(experiment.x, columns, { width, textSize });
+  const base = height - FOOTER_MAX + (columnNames.some(({ row }) => row > 0) ? 0 : LINE_HEIGHT);
   const headerHeight = LINE_HEIGHT + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
   const stripHeight = (kind: StripKind): number =>
     kind === 'yes' || kind === 'no'
@@ -97,27 +94,27 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
     top,
     bottom,
     base,
-    type,
+    textSize,
     value,
     columns,
-    columnLabels: named,
+    columnLabels: columnNames,
     shelves,
     hasLegend,
   };
 }
 
-const nameMark = ({ left, type }: Axes, name: string, y: number): TextMark => ({
+const nameMark = ({ left, textSize }: Axes, name: string, y: number): TextMark => ({
   kind: 'text',
   x: left - GAP,
   y,
-  text: clippedTo(name, type, TICK_WIDTH_MAX),
-  size: type,
+  text: clippedTo(name, textSize, TICK_WIDTH_MAX),
+  size: textSize,
   fill: 'muted',
   anchor: 'end',
 });
 
 export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartMark[] {
-  const { left, right, bottom, base, type, value } = axes;
+  const { left, right, bottom, base, textSize, value } = axes;
   const grid = value.ticks.flatMap((tick) => {
     const y = value.y(tick);
     return [
@@ -131,9 +128,9 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
   ]);
   const names = axes.columnLabels.map(({ text, x, row }): ChartMark => {
     const y = base + (row + 1) * LINE_HEIGHT;
-    return { kind: 'text', x, y, text, size: type, fill: 'muted', anchor: 'middle' };
+    return { kind: 'text', x, y, text, size: textSize, fill: 'muted', anchor: 'middle' };
   });
-  const title = clippedTo(experiment.x.label, type + 1, right - left, true);
+  const title = clippedTo(experiment.x.label, textSize + 1, right - left, true);
   return [
     ...grid,
     ...shelves,
@@ -147,7 +144,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
       x: (left + right) / 2,
       y: axes.height - GAP,
       text: title,
-      size: type + 1,
+      size: textSize + 1,
       fill: 'ink',
       anchor: 'middle',
       isBold: true,

@@ -53,15 +53,15 @@ export function spacingOf(varied: VariedParam): Spacing {
 export function chartColumnsOf(varied: VariedParam, left: number, right: number): ChartColumn[] {
   const spacing = spacingOf(varied);
   const share = (right - left) / varied.values.length;
-  const widest = spacing === 'named' ? share : Math.min(share, WIDTH_MAX);
-  const toX = scaleLinear([left + widest / 2, right - widest / 2]);
+  const maxWidth = spacing === 'named' ? share : Math.min(share, WIDTH_MAX);
+  const toX = scaleLinear([left + maxWidth / 2, right - maxWidth / 2]);
   const placed = positionsOf(varied, spacing)
     .map((place, index) => ({ index, x: toX(place) }))
     .toSorted((a, b) => a.x - b.x);
   return placed.map(({ index, x }, i) => {
     const before = x - (placed[i - 1]?.x ?? -Infinity);
     const after = (placed[i + 1]?.x ?? Infinity) - x;
-    return { index, x, room: 0.86 * Math.min(widest, before, after, 3 * WIDTH_MAX) };
+    return { index, x, room: 0.86 * Math.min(maxWidth, before, after, 3 * WIDTH_MAX) };
   });
 }
 
@@ -69,17 +69,17 @@ export function chartColumnsOf(varied: VariedParam, left: number, right: number)
 export function columnLabels(
   varied: VariedParam,
   columns: readonly ChartColumn[],
-  { width, type }: { readonly width: number; readonly type: number },
+  { width, textSize }: { readonly width: number; readonly textSize: number },
 ): ColumnLabel[] {
   const isDense = columns.length > STAGGERED_MAX && spacingOf(varied) !== 'named';
   const rowEnds = isDense ? [-Infinity] : [-Infinity, -Infinity];
   return columns.flatMap((column) => {
     const text = clippedTo(
       variedWords(varied, column.index),
-      type,
+      textSize,
       Math.min(width / 2, Math.max(WIDTH_MAX, 2 * column.room)),
     );
-    const half = textWidth(text, type) / 2;
+    const half = textWidth(text, textSize) / 2;
     const x = Math.max(half, Math.min(column.x, width - half));
     const row = rowEnds.findIndex((end) => end + LABEL_GAP <= x - half);
     if (row < 0) return [];

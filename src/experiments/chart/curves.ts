@@ -70,9 +70,9 @@ export function bandMarks(
     .y0(({ summary }) => axes.value.y(summary.estimate?.low ?? 0))
     .y1(({ summary }) => axes.value.y(summary.estimate?.high ?? 0))
     .digits(1);
-  return bySeries(points).map(([series, own]) => ({
+  return bySeries(points).map(([series, seriesPoints]) => ({
     kind: 'path',
-    d: band(own) ?? '',
+    d: band(seriesPoints) ?? '',
     fill: seriesStyle(series).paint,
     opacity: BAND_OPACITY,
   }));
@@ -82,18 +82,18 @@ export function bandMarks(
 export function seriesLines({ experiment }: PlotData, points: readonly PlacedPoint[]): ChartMark[] {
   // Use a thin line when there are few runs, because their dots often lie on it and would be hidden.
   const strokeWidth = experiment.seeds <= FEW ? LINE_WIDTH / 2 : LINE_WIDTH;
-  const segments = bySeries(points).flatMap(([series, own]) =>
-    pairs(own).flatMap(([a, b]) =>
+  const segments = bySeries(points).flatMap(([series, seriesPoints]) =>
+    pairs(seriesPoints).flatMap(([a, b]) =>
       a.marker === null || b.marker === null
         ? []
         : [{ series, from: { x: a.x, y: a.marker.y }, to: { x: b.x, y: b.marker.y } }],
     ),
   );
-  const meet = (a: ChartPoint, b: ChartPoint): boolean =>
+  const coincide = (a: ChartPoint, b: ChartPoint): boolean =>
     a.x === b.x && Math.abs(a.y - b.y) < LINE_WIDTH;
   return segments.map((segment) => {
     const { series, from, to } = segment;
-    const common = segments.filter((other) => meet(other.from, from) && meet(other.to, to));
+    const common = segments.filter((other) => coincide(other.from, from) && coincide(other.to, to));
     const covered = common.indexOf(segment);
     const look = { stroke: seriesStyle(series).paint, strokeWidth };
     const dash = [
@@ -117,8 +117,8 @@ export function theoryLines(
 ): ChartMark[] {
   return plotted.theories.flatMap((theory, i): ChartMark[] => {
     if (!isLine(plotted, theory)) return [];
-    const paths = bySeries(points).map(([, own]) =>
-      pathThrough(own.map((point) => predicted(theory, point, axes))),
+    const paths = bySeries(points).map(([, seriesPoints]) =>
+      pathThrough(seriesPoints.map((point) => predicted(theory, point, axes))),
     );
     return [{ kind: 'path', d: paths.join(''), ...theoryLine(i) }];
   });

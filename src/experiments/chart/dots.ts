@@ -1,5 +1,4 @@
-// Places each run of an experiment as a dot in the chart: in a beeswarm at the height of its value or, if it has no place
-// on the value axis, in a strip above or below the plot.
+// Places each run of an experiment as a dot: in a beeswarm at its value, or else in a strip above or below the plot.
 
 import { groups, least, max, range } from 'd3';
 import { must } from '../../base/assert.ts';
@@ -40,8 +39,8 @@ function runsOn(
   { runs }: PlacedPoint,
   strip: StripKind | null,
 ): readonly ExperimentRun[] {
-  const there = runs.filter((run) => stripOf(plotted, run) === strip);
-  return there.length === 0 ? there : thinned(there, plotted.dotsEach / runs.length);
+  const onStrip = runs.filter((run) => stripOf(plotted, run) === strip);
+  return onStrip.length === 0 ? onStrip : thinned(onStrip, plotted.dotsEach / runs.length);
 }
 
 const squaredDistance = (a: ChartPoint, b: ChartPoint): number =>
@@ -87,29 +86,20 @@ function swarmDots(
 ): Dot[] {
   const isFew = most * plotted.series.length <= FEW;
   const size = (isFew ? 5 : 4) * (axes.hasLegend || most > MANY ? 0.75 : 1);
-  return groups(points, ({ x }) => x).flatMap(([x, together]) => {
-    const dots = together.flatMap((point) =>
+  return groups(points, ({ x }) => x).flatMap(([x, group]) => {
+    const dots = group.flatMap((point) =>
       runsOn(plotted, point, null).map((run): Dot => {
         const y = axes.value.y(plotted.valueOf(run) ?? 0);
-        return {
-          run,
-          series: point.series,
-          x,
-          y,
-          size,
-          shape: run.ok && run.isLate ? 'arrow' : 'dot',
-        };
+        const shape = run.ok && run.isLate ? 'arrow' : 'dot';
+        return { run, series: point.series, x, y, size, shape };
       }),
     );
-    const markers = isFew ? together.flatMap(({ marker }) => marker ?? []) : [];
-    return swarm(dots, must(together[0], 'a point'), markers);
+    const markers = isFew ? group.flatMap(({ marker }) => marker ?? []) : [];
+    return swarm(dots, must(group[0], 'a point'), markers);
   });
 }
 
-/**
- * Packs the dots in the “yes” or “no” row into one block per point. All blocks use the same grid, so their heights are
- * comparable.
- */
+/** Packs a “yes” or “no” row's dots into one block per point. All blocks share a grid, so their heights are comparable. */
 function stripDots(
   plotted: PlotData,
   points: readonly PlacedPoint[],
@@ -166,19 +156,18 @@ export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: 
 
 /** Draws each point's dots as a single path, because thousands of SVG elements would slow the page down. */
 export function dotMarks(dots: readonly Dot[]): ChartMark[] {
-  return groups(dots, ({ run, shape, size }) => [run.point, shape, size].join()).map(
-    ([, alike]) => {
-      const { series, shape, size } = must(alike[0], 'a dot');
-      return {
-        kind: 'path',
-        d: alike.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
-        stroke: shape === 'cross' ? 'fault' : seriesStyle(series).paint,
-        strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
-        // The smallest dots would vanish if they were translucent.
-        opacity: shape === 'dot' && size >= 2 ? 0.62 : 1,
-      };
-    },
-  );
+  const batches = groups(dots, ({ run, shape, size }) => [run.point, shape, size].join());
+  return batches.map(([, group]) => {
+    const { series, shape, size } = must(group[0], 'a dot');
+    return {
+      kind: 'path',
+      d: group.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
+      stroke: shape === 'cross' ? 'fault' : seriesStyle(series).paint,
+      strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
+      // The smallest dots would vanish if they were translucent.
+      opacity: shape === 'dot' && size >= 2 ? 0.62 : 1,
+    };
+  });
 }
 
 /** Finds the dot under the pointer. A summary marker looks like a large dot, so pointing at one selects its nearest run. */

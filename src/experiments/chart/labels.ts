@@ -1,5 +1,4 @@
-// Labels the lines of an experiment's chart. Each label goes beside the end of its line, or in a legend if the chart is
-// too small for that.
+// Labels the lines of an experiment's chart: beside the end of each line, or in a legend if the chart is too small.
 
 import { sum } from 'd3';
 import { clippedTo, textWidth, wrapped } from '../../language/text-width.ts';
@@ -89,11 +88,11 @@ export function resultLabels(plotted: PlotData): ChartLabel[] {
 
 /** Wraps a label into at most three lines, truncating the rest. */
 function linesOf(text: string): string[] {
-  const room = LABELS_WIDTH - SWATCH - GAP;
-  const [first = '', second = '', ...rest] = wrapped(text, SIZE, room - 4);
+  const maxWidth = LABELS_WIDTH - SWATCH - GAP;
+  const [first = '', second = '', ...rest] = wrapped(text, SIZE, maxWidth - 4);
   return [first, second, rest.join(' ')]
     .filter(Boolean)
-    .map((line) => clippedTo(line, SIZE, room + 1, true));
+    .map((line) => clippedTo(line, SIZE, maxWidth + 1, true));
 }
 
 const heightOf = ({ name, note }: ChartLabel): number =>
@@ -126,11 +125,11 @@ export function labelsBeside(
   bottom: number,
 ): ChartMark[] {
   const sorted = wanted.toSorted((a, b) => a.y - b.y);
-  let free = LINE / 2;
+  let nextY = LINE / 2;
   return sorted.flatMap(({ label, y }, i) => {
     const lowest = bottom + LINE / 2 - sum(sorted.slice(i), (each) => heightOf(each.label));
-    const placed = Math.max(free, Math.min(y, lowest));
-    free = placed + heightOf(label);
+    const placed = Math.max(nextY, Math.min(y, lowest));
+    nextY = placed + heightOf(label);
     return labelMarks(label, { x: left + GAP, y: placed });
   });
 }

@@ -28,7 +28,7 @@ export function placePoints(plotted: PlotData, { columns, value }: Axes): Placed
     const spreadX = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
       column.x + (all.indexOf(point) - (all.length - 1) / 2) * step;
     return points.map((point) => {
-      const lane = {
+      const lane: ColumnSlot = {
         x: spreadX(points, point, width),
         room: points.length > 1 ? width * 0.85 : width,
       };
@@ -38,8 +38,8 @@ export function placePoints(plotted: PlotData, { columns, value }: Axes): Placed
       const close = points.filter(
         (other) => Math.abs((heightOf(other) ?? Infinity) - y) < MARKER_RADIUS,
       );
-      const aside = spreadX(close, point, Math.min(width, 2 * MARKER_RADIUS));
-      return { ...point, x, room, lane, marker: { x: sharesColumn ? aside : x, y } };
+      const markerX = spreadX(close, point, Math.min(width, 2 * MARKER_RADIUS));
+      return { ...point, x, room, lane, marker: { x: sharesColumn ? markerX : x, y } };
     });
   });
 }

@@ -77,8 +77,7 @@ export function plotDataOf(
   const measured = points.flatMap(({ runs, summary: { estimate } }) =>
     measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
   );
-  // Ignore the theories' predictions until there is a run, because scaling the axis to fit them would give away the
-  // answer.
+  // Ignore the theories until there is a run, because scaling the axis to fit them would give away the answer.
   const predicted =
     runs.length === 0
       ? []

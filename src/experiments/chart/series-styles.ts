@@ -1,5 +1,4 @@
-// The colors and shapes that distinguish a chart's series, theories and guess. Shapes are used as well as colors, for
-// color-blind users.
+// The colors and shapes of a chart's series, theories and guess. The shapes differ too, for color-blind users.
 
 import {
   symbol,

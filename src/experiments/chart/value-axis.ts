@@ -27,16 +27,16 @@ const TICK_GAP = 80;
 const exponentOf = (value: number): number => Number(value.toExponential().split('e')[1]);
 
 /** Lists the round numbers, such as 100, 200 and 500, from below `low` to above `high`. */
-const ladder = (low: number, high: number, digits = [1, 2, 5]): number[] =>
+const roundNumbers = (low: number, high: number, digits = [1, 2, 5]): number[] =>
   range(exponentOf(low), exponentOf(high) + 2)
     .flatMap((exponent) => digits.map((digit) => Number(`${digit}e${exponent}`)))
     .filter((step) => step > 0 && step < Infinity);
 
 const roundUp = (value: number): number =>
-  ladder(value, value).find((step) => step >= value) ?? value;
+  roundNumbers(value, value).find((step) => step >= value) ?? value;
 
 const roundDown = (value: number): number =>
-  ladder(value, value).findLast((step) => step <= value) ?? value;
+  roundNumbers(value, value).findLast((step) => step <= value) ?? value;
 
 const fitsLog = ({ scale, summary }: Measure, values: readonly number[]): boolean =>
   scale === 'log' &&
@@ -89,14 +89,14 @@ function linearEnds(low: number, high: number): AxisEnds {
   return [from, to];
 }
 
-function logTicks([low, high]: AxisEnds, most: number): number[] {
+function logTicks([low, high]: AxisEnds, maxTicks: number): number[] {
   const within = (digits: number[]): number[] =>
-    ladder(low, high, digits).filter((step) => step >= low && step <= high);
+    roundNumbers(low, high, digits).filter((step) => step >= low && step <= high);
   const fine = within([1, 2, 5]);
   if (fine.length < 2) return [low, high];
-  if (fine.length <= most) return fine;
+  if (fine.length <= maxTicks) return fine;
   const decades = within([1]);
-  return decades.filter((_, i) => i % Math.ceil(decades.length / most) === 0);
+  return decades.filter((_, i) => i % Math.ceil(decades.length / maxTicks) === 0);
 }
 
 /** Chooses ticks for a linear axis, using fewer if that makes the last tick land on the end of the axis. */

@@ -62,20 +62,14 @@ function stepHeadline({ survey: scan }: Odds, step: OddsStep, actor: Actor): str
     : t('The odds jumped at {at}.', { at });
 }
 
-/**
- * Returns a sentence that gives context for the random draw that changed the odds. It mentions the other draws of the
- * same instant or, if there are none, the election timeout that a competing store drew.
- */
-function besideWords(scan: RunScan, step: OddsStep): string | null {
+/** Returns a sentence about the other draws of the same instant or, if there are none, a rival store's election timeout. */
+function contextWords(scan: RunScan, step: OddsStep): string | null {
   const [, second, ...more] = step.draws;
   const [, rival] = timeoutsAt(scan, step);
   if (second !== undefined)
     return t(
       '{count, plural, one {Another draw of that instant may matter too} other {# other draws of that instant may matter too, such as this one}}: {label}.',
-      {
-        count: more.length + 1,
-        label: drawLabel(scan, second),
-      },
+      { count: more.length + 1, label: drawLabel(scan, second) },
     );
   return rival === undefined
     ? null
@@ -106,11 +100,7 @@ function askingWords(own: Timeout, rival?: Timeout, first?: Timeout): string | n
       ? null
       : t(
           '{store}’s timeout was too long to get ahead of {first}, which asked for votes at {at}.',
-          {
-            store,
-            first: nodeName(first.node),
-            at: timeWords(first.askedAt),
-          },
+          { store, first: nodeName(first.node), at: timeWords(first.askedAt) },
         );
   return rival === undefined || rival.askedAt === null
     ? t('{store} asked for votes at {at}.', { store, at: timeWords(own.askedAt) })
@@ -126,10 +116,7 @@ function settledWords(odds: Odds): string | null {
   if (settled === null) return null;
   return t(
     'From {at} on, {runs, plural, one {the one run} other {all # runs}} ended like this one.',
-    {
-      at: timeWords(momentOf(odds.survey, settled.index).at),
-      runs: odds.runs,
-    },
+    { at: timeWords(momentOf(odds.survey, settled.index).at), runs: odds.runs },
   );
 }
 
@@ -138,7 +125,7 @@ function stepAnswer(odds: Odds, step: OddsStep, actor: Actor): OddsAnswer {
   const change = rich(
     '{draws} The odds of {outcome} {happened, select, true {rose} other {fell}} from <strong>{before}</strong> to <strong>{after}</strong>.',
     {
-      draws: paragraph([drawSentence(scan, step), besideWords(scan, step)]),
+      draws: paragraph([drawSentence(scan, step), contextWords(scan, step)]),
       outcome: nounOf(odds),
       happened: scan.happened,
       before: oddsWords(oddsOf(step.before)),

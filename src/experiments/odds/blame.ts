@@ -39,9 +39,9 @@ function influenceOf(
   if (base === 0 || base === 1) return 0;
   const distances = values.map((value) => Math.abs((value ?? Infinity) - drawnValue(draw)));
   const sorted = Float64Array.from(distances).toSorted();
-  const reaches = NEAR_SHARES.map((share) => sorted[Math.floor(share * sorted.length)] ?? 0);
+  const radii = NEAR_SHARES.map((share) => sorted[Math.floor(share * sorted.length)] ?? 0);
   const groups = [
-    ...reaches.map((reach) => distances.map((distance) => distance <= reach)),
+    ...radii.map((radius) => distances.map((distance) => distance <= radius)),
     values.map((value) => value !== null && value <= drawnValue(draw)),
     values.map((value) => value !== null && value >= drawnValue(draw)),
   ];
@@ -66,11 +66,13 @@ export function responsibleDraws(
       return { draw, influence: influenceOf(draw, values, change) };
     })
     .toSorted((a, b) => b.influence - a.influence);
-  const least = Math.max(SIGNIFICANT, (ranked[0]?.influence ?? 0) / 2);
-  const clear = ranked.filter(({ influence }) => influence >= least).map(({ draw }) => draw);
+  const threshold = Math.max(SIGNIFICANT, (ranked[0]?.influence ?? 0) / 2);
+  const significant = ranked
+    .filter(({ influence }) => influence >= threshold)
+    .map(({ draw }) => draw);
   const [first, ...others] =
-    clear.length > 0
-      ? clear
+    significant.length > 0
+      ? significant
       : draws.toSorted((a, b) => BY_RANGE.indexOf(a.kind) - BY_RANGE.indexOf(b.kind));
   return [must(first, 'a draw at every moment but the first'), ...others];
 }

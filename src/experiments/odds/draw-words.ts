@@ -36,14 +36,10 @@ export function drawLabel(scan: RunScan, draw: Draw): string {
     case 'message': {
       const message = messageNoun(draw.message);
       const to = nameIn(scan, draw.to);
-      return draw.delay === null
-        ? t('{node}’s {message} to {to} is lost', { node, message, to })
-        : t('{node}’s {message} to {to} takes {delay}', {
-            node,
-            message,
-            to,
-            delay: duration(draw.delay),
-          });
+      if (draw.delay === null)
+        return t('{node}’s {message} to {to} is lost', { node, message, to });
+      const delay = duration(draw.delay);
+      return t('{node}’s {message} to {to} takes {delay}', { node, message, to, delay });
     }
     case 'cut':
       return t('{node}’s message draws how soon it fails on a cut link', { node });

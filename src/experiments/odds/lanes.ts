@@ -30,15 +30,15 @@ export function regionShown(odds: Odds): RegionId | null {
 }
 
 function intervalsOf(changes: readonly RoleChange[]): RoleInterval[] {
-  const stretches: RoleInterval[] = [];
+  const intervals: RoleInterval[] = [];
   for (const change of changes) {
-    const role = change.role === 'resumed' ? (stretches.at(-2)?.role ?? 'none') : change.role;
-    const last = stretches.at(-1);
+    const role = change.role === 'resumed' ? (intervals.at(-2)?.role ?? 'none') : change.role;
+    const last = intervals.at(-1);
     if (last?.role === role) continue;
     if (last !== undefined) last.to = change.at;
-    stretches.push({ role, from: change.at, to: Infinity });
+    intervals.push({ role, from: change.at, to: Infinity });
   }
-  return stretches;
+  return intervals;
 }
 
 export function lanesOf(odds: Odds): RoleLane[] {

@@ -1,5 +1,5 @@
-// Defines the odds of an outcome over the course of a run, and helpers that analyze them. They are measured by
-// continuations: reruns from a given moment with new random numbers.
+// Defines and analyzes an outcome's odds over the course of a run. They are measured by continuations: reruns from a
+// given moment with new random numbers.
 
 import { must } from '../../base/assert.ts';
 import { csvRow } from '../../lab/files/csv-row.ts';

@@ -72,10 +72,10 @@ class Search {
     const known =
       earlier?.points.find((point) => point.index === index)?.continued.slice(0, runs) ?? [];
     this.#planned += runs - known.length;
-    const working = this.#batches(index, known.length).map((batch) =>
+    const jobs = this.#batches(index, known.length).map((batch) =>
       threads.work('continuations', batch),
     );
-    const continued = known.concat(...(await Promise.all(working)));
+    const continued = known.concat(...(await Promise.all(jobs)));
     const sample = { index, continued, hits: continued.filter(({ holds }) => holds).length };
     this.#samples.set(index, sample);
     this.#done += runs - known.length;
@@ -83,10 +83,7 @@ class Search {
     return sample;
   }
 
-  /**
-   * Checks whether the odds changed significantly. The bar is lower if the outcome became certain, as some draw must have
-   * decided it.
-   */
+  /** Whether the odds changed significantly. The bar is lower if the outcome became certain, since some draw decided it. */
   #differ(before: OddsSample, after: OddsSample, errors: number): boolean {
     const { runs } = this.#options;
     const change = Math.abs(after.hits - before.hits) / runs;
@@ -112,16 +109,10 @@ class Search {
   async #step(before: OddsSample, after: OddsSample): Promise<OddsStep> {
     const next = momentOf(this.#survey, after.index);
     const batches = next.draws.length > 1 ? this.#batches(before.index, 0) : [];
-    const working = batches.map((batch) =>
-      this.#options.threads.work('redraw', { ...batch, next }),
-    );
-    const redrawn = (await Promise.all(working)).flat();
-    return {
-      at: next.at,
-      before,
-      after,
-      draws: responsibleDraws(next.draws, redrawn, { before, after }),
-    };
+    const jobs = batches.map((batch) => this.#options.threads.work('redraw', { ...batch, next }));
+    const redrawn = (await Promise.all(jobs)).flat();
+    const draws = responsibleDraws(next.draws, redrawn, { before, after });
+    return { at: next.at, before, after, draws };
   }
 
   /** Builds the result. Each jump gets two points a microsecond apart, so that it is plotted as a vertical line. */

@@ -167,8 +167,8 @@ function constantOr(placeholder: string): VariedValue {
 /** Replaces each variable that is no longer varied with its fixed value, in every expression that uses it. */
 function inlineFixed<Data>(data: Data, fixed: readonly Choice[]): Data {
   const literal = (name: string): string => {
-    const held = fixed.find(({ knob }) => knob.id === name)?.values[0];
-    return held === undefined ? name : JSON.stringify(held);
+    const fixedValue = fixed.find(({ knob }) => knob.id === name)?.values[0];
+    return fixedValue === undefined ? name : JSON.stringify(fixedValue);
   };
   return JSON.parse(JSON.stringify(data), (_, value: unknown) =>
     typeof value === 'string' ? value.replace(/\$\w+/g, literal) : value,

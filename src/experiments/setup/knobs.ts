@@ -1,5 +1,4 @@
-// Lists the parameters (knobs) that an experiment's "Change the setup" form can vary or fix: cluster sizes, settings, and
-// names that the script uses.
+// Lists what an experiment's "Change the setup" form can vary or fix (knobs): cluster sizes, settings and variables.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
@@ -67,15 +66,8 @@ function settingKnob(name: SettingName, given: VariedValue | undefined): Knob {
   const usual = given === undefined || typeof given === 'string' ? setting.teach : given;
   const unit = unitOf(name);
   const values = valuesAround(setting, Number(usual));
-  return {
-    id: name,
-    kind: 'setting',
-    label: name,
-    about: settingDescription(name),
-    unit,
-    values,
-    usual,
-  };
+  const about = settingDescription(name);
+  return { id: name, kind: 'setting', label: name, about, unit, values, usual };
 }
 
 function valuesAround(setting: Setting, usual: number): VariedValue[] {

@@ -1,5 +1,4 @@
-// Unpacks zip archives of student submissions. Sizes are checked before unpacking, and a damaged file does not affect the
-// others.
+// Unpacks zip archives of submissions. Sizes are checked first, and a damaged file does not affect the others.
 
 import { unzipSync, type UnzipFileInfo } from 'fflate';
 import { t } from '../../language/translate.ts';

@@ -58,18 +58,19 @@ export interface Submission extends Origin {
 interface ReadContext extends Origin {
   readonly depth: number;
   /** How much may still be unpacked from this source. */
-  readonly room: UnzipBudget;
+  readonly budget: UnzipBudget;
 }
 
 /** Yields submissions in source order, holding one file or archive in memory at a time. Bad input never throws. */
 export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
   for (const source of sources) {
-    const top = { path: '', place: [], owner: null, guess: null, depth: 0, room: newUnzipBudget() };
+    const budget = newUnzipBudget();
+    const top = { path: '', place: [], owner: null, guess: null, depth: 0, budget };
     const at = entered(top, source.path);
     try {
       if ('text' in source) yield* ofText(at, normalizeLines(source.text));
       else if (sizeProblem(source.size) === null) yield* ofBytes(at, await source.read());
-      else yield none(at, 'nothing', () => sizeProblem(source.size) ?? '');
+      else yield rejected(at, 'nothing', () => sizeProblem(source.size) ?? '');
     } catch (error) {
       yield failed(at, error);
     }
@@ -91,21 +92,21 @@ const submission = ({ path, place, owner, guess }: Origin, payload: Payload): Su
   payload,
 });
 
-const none = (at: Origin, kind: ReadFailure['kind'], reason: () => string): Submission =>
+const rejected = (at: Origin, kind: ReadFailure['kind'], reason: () => string): Submission =>
   submission(at, { kind: 'none', problem: readFailure(kind, reason) });
 
 const askAgain = (problem: string): string =>
   paragraph([problem, t('Ask for the link, or for the file that Loom saves.')]);
 
 const tooDeep = (at: Origin): Submission =>
-  none(at, 'nothing', () =>
+  rejected(at, 'nothing', () =>
     t('This is packed more than {most} levels deep. Unpack it yourself, and add the folder.', {
       most: NESTING_MAX,
     }),
   );
 
 const failed = (at: Origin, error: unknown): Submission =>
-  none(at, 'damaged', () =>
+  rejected(at, 'damaged', () =>
     t('This file cannot be read: {error}', { error: (error as Error).message }),
   );
 
@@ -122,7 +123,7 @@ async function* byKind(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submi
   if (isZip(bytes)) return yield* ofZip(at, bytes);
   const kind = binaryKind(bytes);
   if (kind !== null)
-    return yield none(at, kind === 'picture' ? 'picture' : 'nothing', () =>
+    return yield rejected(at, kind === 'picture' ? 'picture' : 'nothing', () =>
       askAgain(t('This is {what}, which Loom does not read.', { what: binaryName(kind) })),
     );
   const { text, guess } = decodeText(bytes);
@@ -131,31 +132,30 @@ async function* byKind(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submi
 
 async function* ofZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (at.depth > NESTING_MAX) return yield tooDeep(at);
-  const read = readZip(bytes, at.room);
-  if (!read.ok) return yield none(at, read.kind, read.reason);
+  const read = readZip(bytes, at.budget);
+  if (!read.ok) return yield rejected(at, read.kind, read.reason);
   const sheets = workbookSheets(read.files).filter((rows) => rows.length > 0);
-  for (const [i, rows] of sheets.entries())
-    yield* ofTable(
-      { ...at, place: sheets.length > 1 ? [{ unit: 'sheet', number: i + 1 }] : [] },
-      rows,
-    );
+  for (const [i, rows] of sheets.entries()) {
+    const place: FilePart[] = sheets.length > 1 ? [{ unit: 'sheet', number: i + 1 }] : [];
+    yield* ofTable({ ...at, place }, rows);
+  }
   if (sheets.length > 0) return undefined;
   const markup = documentMarkup(read.files);
   if (markup !== null) return yield* ofMarkup(at, markup, 'document');
-  const shown = read.files
+  const visible = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
   // Drop the entries of non-empty folders. After sorting, a folder's contents come right after it.
-  const files = shown.filter(
-    ({ path }, i) => !path.endsWith('/') || shown[i + 1]?.path.startsWith(path) !== true,
+  const files = visible.filter(
+    ({ path }, i) => !path.endsWith('/') || visible[i + 1]?.path.startsWith(path) !== true,
   );
   for (const file of files)
     if (file.bytes !== null) yield* ofBytes(entered(at, file.path), file.bytes);
     else
-      yield none(entered(at, file.path), 'damaged', () =>
+      yield rejected(entered(at, file.path), 'damaged', () =>
         t('This file cannot be unpacked. Ask for it again.'),
       );
-  if (files.length === 0) yield none(at, 'nothing', () => t('This archive is empty.'));
+  if (files.length === 0) yield rejected(at, 'nothing', () => t('This archive is empty.'));
   return undefined;
 }
 
@@ -165,11 +165,11 @@ const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
 
 async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission> {
   if (text.trim() === '')
-    return yield none(at, 'nothing', () =>
+    return yield rejected(at, 'nothing', () =>
       at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
     );
   if (isClassFile(text))
-    return yield none(at, 'assignment', () =>
+    return yield rejected(at, 'assignment', () =>
       t(
         'This is the copy of Loom that the class got, and the student’s work is not in it. Ask the student to press “Save a file to hand in”.',
       ),
@@ -194,21 +194,17 @@ const isList = ({ owner }: Origin, text: string): boolean =>
 function* ofMarkup(at: ReadContext, markup: string, what: Container): Generator<Submission> {
   const rows = rowsOfMarkup(markup);
   if (hasColumns(rows)) {
-    const beside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
+    const outside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
       /^#[^sa]/.test(fragment),
     );
     yield* ofTable(at, rows);
-    return beside.length > 0 ? yield* ofLinks(at, beside, what, true) : undefined;
+    return outside.length > 0 ? yield* ofLinks(at, outside, what, true) : undefined;
   }
   const text = textOfMarkup(markup);
   // Handle a JSON file whose contents were pasted into a learning platform's text editor.
   if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
-  return yield* ofLinks(
-    at,
-    findLinks(text),
-    what,
-    isList(at, text) && !/<blockquote/i.test(markup),
-  );
+  const keepsDuplicates = isList(at, text) && !/<blockquote/i.test(markup);
+  return yield* ofLinks(at, findLinks(text), what, keepsDuplicates);
 }
 
 /** Parses text as a table if its file name, a header or tabs in every row suggest one. Commas alone could be prose. */
@@ -227,7 +223,7 @@ function hasColumns(rows: readonly SheetRow[]): boolean {
 
 function* ofTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submission> {
   const people = peopleOf(peopleTableOf(rows));
-  if (people.length === 0) yield none(at, 'nothing', () => t('This table has no rows.'));
+  if (people.length === 0) yield rejected(at, 'nothing', () => t('This table has no rows.'));
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
     const owner: Submitter | null = isNamed ? { ...person, saidBy: 'table' } : null;
@@ -261,7 +257,7 @@ function* ofLinks(
   at: ReadContext,
   found: readonly FoundLink[],
   what: Container,
-  keepsEqual: boolean,
+  keepsDuplicates: boolean,
 ): Generator<Submission> {
   // If the text contains a submitted run, ignore the link that the teacher sent to assign the task.
   const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
@@ -270,8 +266,8 @@ function* ofLinks(
     .filter(({ isEcho }) => !isEcho)
     .filter((link) => !hasRun || isHandIn(link) || (isAssignment(link) && !hasHandIn))
     .map(linkText);
-  const links = keepsEqual ? all : [...new Set(all)];
-  if (links.length === 0) yield none(at, 'nothing', () => askAgain(NO_LINK[what]()));
+  const links = keepsDuplicates ? all : [...new Set(all)];
+  if (links.length === 0) yield rejected(at, 'nothing', () => askAgain(NO_LINK[what]()));
   for (const [i, link] of links.entries())
     yield submission(links.length > 1 ? within(at, 'link', i + 1) : at, { kind: 'link', link });
 }
@@ -283,7 +279,7 @@ async function* ofMailbox(box: ReadContext, text: string): AsyncGenerator<Submis
     const mail = box.depth > NESTING_MAX ? null : await readMail(message).catch(() => null);
     if (mail === null) {
       if (box.depth > NESTING_MAX) yield tooDeep(place);
-      else yield none(place, 'damaged', () => askAgain(t('This mail is damaged.')));
+      else yield rejected(place, 'damaged', () => askAgain(t('This mail is damaged.')));
       continue;
     }
     const sender: Submitter | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };

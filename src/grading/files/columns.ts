@@ -87,9 +87,9 @@ export function headerOf(rows: readonly SheetRow[]): SheetRow | null {
 }
 
 export function peopleTableOf(rows: readonly SheetRow[], header = headerOf(rows)): PeopleTable {
-  const heads = header?.cells.join('\n');
+  const headerText = header?.cells.join('\n');
   const body = rows.filter(
-    ({ number, cells }) => number > (header?.number ?? 0) && cells.join('\n') !== heads,
+    ({ number, cells }) => number > (header?.number ?? 0) && cells.join('\n') !== headerText,
   );
   return { header, meanings: meaningsOf(header?.cells ?? [], body), body };
 }
@@ -100,14 +100,14 @@ export function peopleTableOf(rows: readonly SheetRow[], header = headerOf(rows)
  */
 function meaningsOf(headings: readonly string[], body: readonly SheetRow[]): (ColumnRole | null)[] {
   const columns = filledColumns(body);
-  const said = headings.map(meaningOf);
-  const hasWholes = (at: number): boolean => mostly(columns[at] ?? [], isFullName);
+  const headingRoles = headings.map(meaningOf);
+  const hasFullNames = (at: number): boolean => mostly(columns[at] ?? [], isFullName);
   const hasNames = (at: number, heading = headings[at] ?? ''): boolean =>
-    mentionsName(heading) && !isAboutOthers(heading) && hasWholes(at);
-  const isNamedElsewhere = said.some((meaning, at) => meaning === null && hasNames(at));
-  const meanings = said.map((meaning, at) => {
+    mentionsName(heading) && !isAboutOthers(heading) && hasFullNames(at);
+  const isNamedElsewhere = headingRoles.some((meaning, at) => meaning === null && hasNames(at));
+  const meanings = headingRoles.map((meaning, at) => {
     if (meaning !== 'person' && meaning !== 'name') return meaning;
-    const isLabel = meaning === 'person' && isNamedElsewhere && !hasWholes(at);
+    const isLabel = meaning === 'person' && isNamedElsewhere && !hasFullNames(at);
     return isLabel || areYesOrNo(columns[at] ?? []) ? 'other' : meaning;
   });
   if (NAMING.some((meaning) => meanings.includes(meaning))) return meanings;
@@ -136,11 +136,11 @@ function columnsOf({ header, meanings, body }: PeopleTable, meaning: ColumnRole 
     .filter(({ cells, at }) => meanings[at] === meaning && cells.length > 0)
     .map(({ cells, at, heading }) => ({
       at,
-      worth: columnScore(meaning, heading, cells),
+      score: columnScore(meaning, heading, cells),
       length: heading.length,
       text: [heading, ...cells].join(),
     }))
-    .toSorted((a, b) => b.worth - a.worth || a.length - b.length || (a.text < b.text ? -1 : 1))
+    .toSorted((a, b) => b.score - a.score || a.length - b.length || (a.text < b.text ? -1 : 1))
     .map(({ at }) => at);
 }
 
@@ -184,16 +184,17 @@ export function peopleOf(
   names: readonly number[] = headedNames(table),
 ): PersonRow[] {
   const { header, meanings, body } = table;
-  const [wholes, emails = [], ids = [], unknown = []] = (
-    ['name', 'email', 'id', null] as const
-  ).map((one) => columnsOf(table, one));
+  const roles = ['name', 'email', 'id', null] as const;
+  const [fullNames, emails = [], ids = [], unknown = []] = roles.map((role) =>
+    columnsOf(table, role),
+  );
   const headings = header?.cells ?? [];
   const byColumn = filledColumns(body);
   const addresses = [...new Set([...emails, ...ids, ...unknown, ...byColumn.keys()])]
     .filter((at) => byColumn[at]?.some((cell) => EMAIL.test(cell)))
     .filter((at) => emails.length === 0 || !isAboutOthers(headings[at] ?? ''));
-  const isHeaded = IDENTIFYING.some((meaning) => meanings.includes(meaning));
-  const hasAnswers = isHeaded ? [] : byColumn.map(areYesOrNo);
+  const hasHeadings = IDENTIFYING.some((meaning) => meanings.includes(meaning));
+  const hasAnswers = hasHeadings ? [] : byColumn.map(areYesOrNo);
   const parts = names.map((column) => meanings[column]);
   const isFamilyLast = parts[0] === 'first' || parts.at(-1) === 'last';
   const main = names.filter((_, i) =>
@@ -206,13 +207,13 @@ export function peopleOf(
     const isReversed = isFamilyLast && EAST_ASIAN.test(given.join(''));
     const joined = isReversed ? given.toReversed().join('') : given.join(' ');
     const name =
-      isHeaded || /\p{L}/u.test(joined)
-        ? joined || filled(wholes)[0]
+      hasHeadings || /\p{L}/u.test(joined)
+        ? joined || filled(fullNames)[0]
         : row.cells.find((cell, at) => !hasAnswers[at] && NAME.test(cell));
     const email = filled(addresses).find((cell) => EMAIL.test(cell)) ?? '';
     const person = { name: tidy(name ?? ''), email, id: filled(ids)[0] ?? '' };
     const forms = formsOf(person.name, headings[names[0] ?? -1] ?? '');
-    const aliases = [isHeaded ? filled(main).join(' ') : '', ...forms].map(tidy).filter(Boolean);
+    const aliases = [hasHeadings ? filled(main).join(' ') : '', ...forms].map(tidy).filter(Boolean);
     return { ...row, person, aliases, ids: filled(ids) };
   });
 }

@@ -58,10 +58,7 @@ export const NAMING: readonly ColumnRole[] = [
   'person',
 ];
 
-/**
- * Filler words that do not affect a heading's meaning. They are removed in this order so that `Your user name` still
- * means a user name.
- */
+/** Words that do not affect a heading's meaning. Removed in this order, so that `Your user name` stays a user name. */
 const FILLERS = [
   /^(?:whats?|is|please|enter|your|the|of|legal|real|original|required|optional|and|und|et|[yi]|dein|ihr|votre|[st]u|seu|de[lrs]?|d[ou]|请输入|请填写|[你您]的|真实)$/,
   /^(?:(?:student|learner|participante?|attendee|registrant|member|candidate|employee|trainee|pupil|teilnehmer|l?etudiant|l?eleve)s?|estudiante|alumno|aluno|studente|deelnemer|студента|участника|学生|學生|学员|成员|参[会与加][者人])$/,

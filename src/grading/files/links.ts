@@ -23,8 +23,8 @@ const LINK =
 const ECHO =
   /^(?: {0,2}(?:< ?|\]?\(<? ?|\[ ?|"+>|[|\]])|"[^\n]{0,80}\\fldrslt[^\n]{0,200}?)(?:\S*= )?\S*$/;
 
-export function findLinks(sent: string): FoundLink[] {
-  const lines = withoutQuotedPrintable(normalizeLines(sent)).replace(INVISIBLE, '').split('\n');
+export function findLinks(input: string): FoundLink[] {
+  const lines = withoutQuotedPrintable(normalizeLines(input)).replace(INVISIBLE, '').split('\n');
   const joined = lines
     .map((line) => line.trimEnd())
     .join('\n')
@@ -36,13 +36,13 @@ export function findLinks(sent: string): FoundLink[] {
   const links: FoundLink[] = [];
   let end = 0;
   for (const match of text.matchAll(LINK)) {
-    const [head, query = '', mark, alone = ''] = match;
+    const [head, query = '', prefix, bareQuery = ''] = match;
     const start = match.index + head.length;
-    const body = mark === undefined ? { text: '', end: start } : bodiesAt(text, start);
-    const fragment = mark === undefined ? '' : `#${mark.toLowerCase()}=${body.text}`;
+    const body = prefix === undefined ? { text: '', end: start } : bodiesAt(text, start);
+    const fragment = prefix === undefined ? '' : `#${prefix.toLowerCase()}=${body.text}`;
     const between = text.slice(end, match.index);
     const isEcho = links.at(-1)?.fragment === fragment && ECHO.test(between);
-    links.push({ query: query || alone.replace(/[.,;:!)\]]+$/, ''), fragment, isEcho });
+    links.push({ query: query || bareQuery.replace(/[.,;:!)\]]+$/, ''), fragment, isEcho });
     end = body.end;
   }
   return links;
@@ -60,10 +60,10 @@ interface Span {
 /** Reads the encoded run in a link's fragment, plus the encoded challenge that may follow it after `&s=`. */
 function bodiesAt(text: string, start: number): Span {
   const first = bodyAt(text, start);
-  const [mark] = /^&[a-z]=(?=\d+\.)/.exec(text.slice(first.end, first.end + 12)) ?? [];
-  if (mark === undefined) return first;
-  const second = bodyAt(text, first.end + mark.length);
-  return { text: `${first.text}${mark}${second.text}`, end: second.end };
+  const [prefix] = /^&[a-z]=(?=\d+\.)/.exec(text.slice(first.end, first.end + 12)) ?? [];
+  if (prefix === undefined) return first;
+  const second = bodyAt(text, first.end + prefix.length);
+  return { text: `${first.text}${prefix}${second.text}`, end: second.end };
 }
 
 /**
@@ -71,18 +71,18 @@ function bodiesAt(text: string, start: number): Span {
  * percent-encoded), and double hyphens that Word turned into a dash.
  */
 function bodyAt(text: string, start: number): Span {
-  const from = (pattern: RegExp) => {
+  const matchAtStart = (pattern: RegExp) => {
     pattern.lastIndex = start;
     return pattern.exec(text)?.[0] ?? '';
   };
-  const spaced = from(/[\d >]+\.[\w\s>%‐‑–—-]+\.(?:(?:[\s>]|%20|%0[AD])*[\da-f]){8}/iy);
+  const spaced = matchAtStart(/[\d >]+\.[\w\s>%‐‑–—-]+\.(?:(?:[\s>]|%20|%0[AD])*[\da-f]){8}/iy);
   const tight = unescaped(spaced)
     .replace(/[\s>]|%20|%0[AD]/gi, '')
     .replace(/[‐‑]/g, '-')
     .replace(/[–—]/g, '--');
   const whole = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
   if (spaced !== '' && isCompleteBody(whole)) return { text: whole, end: start + spaced.length };
-  const rest = from(/[\w-]*(?:\.[\w-]+){0,2}/y);
+  const rest = matchAtStart(/[\w-]*(?:\.[\w-]+){0,2}/y);
   return { text: rest, end: start + rest.length };
 }
 

@@ -29,15 +29,8 @@ export const messagesOf = (text: string): string[] =>
 
 /** Parses one email into its sender, text and attachments. Throws if the message is malformed. */
 export async function readMail(message: string | Uint8Array): Promise<Mail> {
-  const {
-    from,
-    text = '',
-    html = '',
-    attachments,
-  } = await PostalMime.parse(message, {
-    forceRfc822Attachments: true,
-    attachmentEncoding: 'arraybuffer',
-  });
+  const options = { forceRfc822Attachments: true, attachmentEncoding: 'arraybuffer' } as const;
+  const { from, text = '', html = '', attachments } = await PostalMime.parse(message, options);
   return {
     from: from === undefined ? null : { name: from.name, email: from.address ?? '', id: '' },
     texts: [text, textOfMarkup(html)],

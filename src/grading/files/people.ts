@@ -32,11 +32,9 @@ const PLATFORMS = [
   /_(?<name>(?<id>[^_]+))_attempt_\d{4}-/,
 ];
 const FOLDER = /^(?<name>.+?)_(?<id>\d+)_(?:onlinetext|file|submission)_?$/;
-/**
- * Excludes a teacher's own file names, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, that would otherwise match the
- * Canvas pattern.
- */
-const NOBODY = /^(?:hw|homework|assignment|submission|lab|week|run)s?\d*_|^[^_]*_20\d\d_\d\d?_/i;
+/** A teacher's file names, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, that would match the Canvas pattern. */
+const NOT_STUDENT =
+  /^(?:hw|homework|assignment|submission|lab|week|run)s?\d*_|^[^_]*_20\d\d_\d\d?_/i;
 
 /**
  * Identifies the student from a submission's path. The outermost match wins, because the platform names the outer folder
@@ -46,7 +44,7 @@ export function personOfPath(path: string): Person | null {
   const parts = path.normalize('NFC').split('/');
   const matches = [
     ...parts
-      .filter((part) => part.includes('_attempt_') || !NOBODY.test(part))
+      .filter((part) => part.includes('_attempt_') || !NOT_STUDENT.test(part))
       .flatMap((part) => PLATFORMS.map((pattern) => pattern.exec(part))),
     FOLDER.exec(parts.at(-2) ?? ''),
   ];

@@ -1,5 +1,4 @@
-// Places the labels of the odds chart. A label takes the first free position among its candidates, and is left out if
-// there is none.
+// Places the odds chart's labels. Each takes its first free candidate position, or is left out if there is none.
 
 import { textWidth } from '../../../language/text-width.ts';
 import type { ChartPoint, TextMark } from '../../chart/marks.ts';
@@ -32,11 +31,11 @@ const overlaps = (a: OddsLabelBox, b: OddsLabelBox): boolean =>
 
 export class LabelPlacer {
   /** The bounds that every label must stay within. */
-  readonly #room: OddsLabelBox;
+  readonly #bounds: OddsLabelBox;
   readonly #taken: OddsLabelBox[] = [];
 
-  constructor(room: OddsLabelBox) {
-    this.#room = room;
+  constructor(bounds: OddsLabelBox) {
+    this.#bounds = bounds;
   }
 
   /** Reserves the rectangle between these corners, so that later labels avoid it. */
@@ -51,7 +50,7 @@ export class LabelPlacer {
 
   /** Places a label at the first free position in `places`. Each position anchors the label's first line. */
   place(lines: readonly OddsLabelLine[], places: readonly OddsLabelAnchor[]): TextMark[] {
-    const tries = places.map((place) =>
+    const candidates = places.map((place) =>
       lines.map((line, i): TextMark => ({
         kind: 'text',
         ...line,
@@ -59,13 +58,13 @@ export class LabelPlacer {
         y: place.y + i * line.size * LINE_HEIGHT,
       })),
     );
-    const marks = tries.find((each) => each.every((mark) => this.#isFree(boxOf(mark)))) ?? [];
+    const marks = candidates.find((each) => each.every((mark) => this.#isFree(boxOf(mark)))) ?? [];
     this.#taken.push(...marks.map(boxOf));
     return marks;
   }
 
   #isFree(box: OddsLabelBox): boolean {
-    const { left, right, top, bottom } = this.#room;
+    const { left, right, top, bottom } = this.#bounds;
     const isInside =
       box.left >= left && box.right <= right && box.top >= top && box.bottom <= bottom;
     return isInside && !this.#taken.some((other) => overlaps(box, other));

@@ -95,11 +95,11 @@ function curveMarks({ points, runs }: Odds, layout: OddsLayout, labels: LabelPla
 function headMarks(
   words: string,
   at: number,
-  { width: room, textSize: size }: OddsLayout,
+  { width: maxWidth, textSize: size }: OddsLayout,
 ): ChartMark[] {
-  const text = clippedTo(words, size, room - PILL_HEIGHT, true);
+  const text = clippedTo(words, size, maxWidth - PILL_HEIGHT, true);
   const width = textWidth(text, size, true) + PILL_HEIGHT;
-  const x = Math.max(0, Math.min(room - width, at - width / 2));
+  const x = Math.max(0, Math.min(maxWidth - width, at - width / 2));
   return pillMarks(text, size, { x: x + width / 2, y: PILL_HEIGHT / 2 }, width);
 }
 
@@ -114,24 +114,19 @@ function biggestMarks(
   const top = { x: after.x, y: PILL_HEIGHT / 2 };
   const bottom = { x: after.x, y: layout.lanesBottom };
   labels.avoid(top, bottom);
-  const figure = (sample: OddsSample, position: ChartPoint): ChartMark[] =>
-    labels.place(
-      [
-        {
-          text: oddsWords(oddsOf(sample)),
-          size: layout.textSize + 4,
-          fill: 'election-text',
-          isBold: true,
-        },
-      ],
-      [0, -24, 24, -48, 48].flatMap((shift) => beside({ x: position.x, y: position.y + shift })),
+  const oddsLabel = (sample: OddsSample, { x, y }: ChartPoint): ChartMark[] => {
+    const text = oddsWords(oddsOf(sample));
+    return labels.place(
+      [{ text, size: layout.textSize + 4, fill: 'election-text', isBold: true }],
+      [0, -24, 24, -48, 48].flatMap((shift) => beside({ x, y: y + shift })),
     );
+  };
   return [
     lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
     lineMark(before, after, { stroke: 'election', strokeWidth: 6 }),
     ...headMarks(t('Biggest step: {draw}', { draw: stepLabel(scan, step) }), after.x, layout),
-    ...figure(step.before, before),
-    ...figure(step.after, after),
+    ...oddsLabel(step.before, before),
+    ...oddsLabel(step.after, after),
   ];
 }
 
@@ -147,22 +142,19 @@ function stepMarks(
   const x = layout.x(step.at);
   const top = layout.y(Math.max(oddsOf(step.before), oddsOf(step.after)));
   const bottom = layout.y(Math.min(oddsOf(step.before), oddsOf(step.after)));
-  for (const room of LABEL_WIDTHS) {
-    const lines = wrapped(stepLabel(odds.survey, step), size, room).map((text): OddsLabelLine => ({
+  for (const maxWidth of LABEL_WIDTHS) {
+    const label = wrapped(stepLabel(odds.survey, step), size, maxWidth);
+    const lines = label.map((text): OddsLabelLine => ({
       text,
       size,
       fill: 'ink2',
       isBold: settles,
     }));
-    if (settles && room >= NOTE_WIDTH)
-      lines.push(
-        ...wrapped(note, size, room).map((text): OddsLabelLine => ({ text, size, fill: 'muted' })),
-      );
+    if (settles && maxWidth >= NOTE_WIDTH)
+      for (const text of wrapped(note, size, maxWidth)) lines.push({ text, size, fill: 'muted' });
     const heights = [top + 22, top + 10, top - lines.length * size * LINE_HEIGHT, bottom + 22];
-    const marks = labels.place(
-      lines,
-      heights.flatMap((y) => beside({ x, y })),
-    );
+    const places = heights.flatMap((y) => beside({ x, y }));
+    const marks = labels.place(lines, places);
     if (marks.length > 0) return marks;
   }
   return [];

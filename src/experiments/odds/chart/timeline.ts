@@ -68,14 +68,10 @@ function intervalMarks(
     { kind: 'rect', x: x(from), y: y - height / 2, width: x(to) - x(from), height, ...look },
   ];
   if (ring !== undefined) {
-    labels.avoid({ x: x(ring.at) - RING_RADIUS, y }, { x: x(ring.at) + RING_RADIUS, y });
-    if (ring.text !== '' && from <= ring.at && ring.at < to)
-      marks.push(
-        ...labels.place(
-          [{ text: ring.text, size, fill, isBold: true }],
-          beside({ x: x(ring.at), y }),
-        ),
-      );
+    const { at, text } = ring;
+    labels.avoid({ x: x(at) - RING_RADIUS, y }, { x: x(at) + RING_RADIUS, y });
+    if (text !== '' && from <= at && at < to)
+      marks.push(...labels.place([{ text, size, fill, isBold: true }], beside({ x: x(at), y })));
   }
   return [...marks, ...labels.place([{ text: word(), size, fill }], beside({ x: x(from), y }, 8))];
 }

@@ -1,5 +1,4 @@
-// Lists the named outcomes whose odds can be measured for a run: its operations, its elections and its invariant
-// violations.
+// Lists a run's named outcomes whose odds can be measured: its operations, elections and invariant violations.
 
 import type { World } from '../../../projections/state/world.ts';
 import { earlierMark } from '../../../projections/topics/commands/command-words.ts';
@@ -34,10 +33,7 @@ interface Election {
   lastAt: Micros;
 }
 
-/**
- * Lists the run's elections. Their times vary between reruns, so each is identified as the first after a fault or the
- * previous election.
- */
+/** Lists the elections. Their times vary between reruns, so each is identified as the first since a fault or election. */
 export function votesIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();

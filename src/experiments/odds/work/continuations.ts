@@ -19,10 +19,7 @@ import type { OddsQuestion } from './scan-run.ts';
 import type { DrawPoint } from './trace.ts';
 import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
 
-/**
- * Reruns use the same seeds at every moment, so sampling noise does not distort the curve. The seeds start high to avoid
- * hand-picked ones.
- */
+/** Every moment uses the same seeds, so that noise does not distort the curve. They start high to avoid hand-picked ones. */
 const FIRST_SEED = 1_000_001;
 const EXTRA_TIME: Micros = 1_000_000;
 
@@ -92,11 +89,8 @@ async function fork(
 ): Promise<Conductor> {
   const seed = FIRST_SEED + run;
   const hasStarted = from.saved !== null;
-  const { conductor } = await resume(
-    hasStarted ? recording : { ...recording, seed },
-    from,
-    listener,
-  );
+  const source = hasStarted ? recording : { ...recording, seed };
+  const { conductor } = await resume(source, from, listener);
   if (hasStarted) await conductor.give({ type: 'reseed', seed });
   return conductor;
 }
@@ -134,7 +128,7 @@ async function proceed<Timed extends TimedCommand>(
  * Adapts the remaining commands that convert the sample keys, because a rerun may have different keys by then. Returns
  * null if the recorded commands work as is, or if no conversion begins before `until`.
  */
-async function fitted(
+async function adaptCommands(
   { question: { recording, horizon }, moment, run }: Continuation,
   until: Micros,
 ): Promise<{ readonly later: TimedCommand[]; readonly hasSkipped: boolean } | null> {
@@ -150,11 +144,8 @@ async function fitted(
     // Replay from the beginning instead of the checkpoint, because a trial run must also observe the earlier writes.
     async run(tried, options) {
       const hasStarted = moment.records > 0;
-      const { conductor } = await rebase(
-        hasStarted ? past : { ...past, seed, end: null },
-        null,
-        options,
-      );
+      const source = hasStarted ? past : { ...past, seed, end: null };
+      const { conductor } = await rebase(source, null, options);
       if (hasStarted) await conductor.give({ type: 'reseed', seed });
       const later = commandsWith(recording, tried).slice(moment.commands);
       // Allow extra time after the recording's end, so that a slower key conversion does not count as failed.
@@ -201,12 +192,11 @@ export async function continueRuns({
   };
   const continued: ContinuationResult[] = [];
   for (const run of runs) {
-    // Try the recorded commands first. Adapting them to the rerun is slow, and most outcomes are decided before it is
-    // needed.
+    // Try the recorded commands first. Adapting them is slow, and most outcomes are decided before it is needed.
     const plain = await play(run, recording.commands.slice(moment.commands));
-    const fit = await fitted({ question, moment, run }, plain.until);
-    const { holds, hasSkipped } = fit === null ? plain : await play(run, fit.later);
-    continued.push({ holds, hasSkipped: hasSkipped || fit?.hasSkipped === true });
+    const adapted = await adaptCommands({ question, moment, run }, plain.until);
+    const { holds, hasSkipped } = adapted === null ? plain : await play(run, adapted.later);
+    continued.push({ holds, hasSkipped: hasSkipped || adapted?.hasSkipped === true });
   }
   return continued;
 }
@@ -239,7 +229,7 @@ export type Continuation = Omit<OddsBatch, 'runs'> & { readonly run: number };
 export async function recordContinuation({ question, moment, run }: Continuation): Promise<string> {
   const { recording, horizon } = question;
   const conductor = await fork(recording, await checkpointAt(question, moment), run, {});
-  const fit = await fitted({ question, moment, run }, horizon.at);
-  await proceed(conductor, fit?.later ?? recording.commands.slice(moment.commands), horizon);
+  const adapted = await adaptCommands({ question, moment, run }, horizon.at);
+  await proceed(conductor, adapted?.later ?? recording.commands.slice(moment.commands), horizon);
   return writeRecording(conductor.recording(), conductor.hash());
 }

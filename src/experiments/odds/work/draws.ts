@@ -124,6 +124,6 @@ export function counterpartOf(
   own: readonly Draw[],
   others: readonly Draw[],
 ): Draw | undefined {
-  const isAlike = (each: Draw): boolean => sourceOf(each) === sourceOf(draw);
-  return others.filter(isAlike)[own.filter(isAlike).indexOf(draw)];
+  const hasSameSource = (each: Draw): boolean => sourceOf(each) === sourceOf(draw);
+  return others.filter(hasSameSource)[own.filter(hasSameSource).indexOf(draw)];
 }

@@ -36,8 +36,8 @@ export interface OutcomeWatcher {
   atEnd?(now: Micros): WatchResult;
 }
 
-export const resultOf = (watch: OutcomeWatcher, now: Micros): WatchResult =>
-  watch.atEnd?.(now) ?? { ok: true, holds: watch.known === true };
+export const resultOf = (watcher: OutcomeWatcher, now: Micros): WatchResult =>
+  watcher.atEnd?.(now) ?? { ok: true, holds: watcher.known === true };
 
 export class VoteWatcher implements OutcomeWatcher {
   known: boolean | null = null;
@@ -181,8 +181,8 @@ class ConditionWatcher implements OutcomeWatcher {
   }
 
   atEnd(now: Micros): WatchResult {
-    const seen = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
-    const vocabulary = conditionVocabulary(seen, () => this.#rules?.monitor.verdicts() ?? []);
+    const context = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
+    const vocabulary = conditionVocabulary(context, () => this.#rules?.monitor.verdicts() ?? []);
     const found = evaluate(this.#expression, vocabulary);
     return found.ok
       ? { ok: true, holds: isTrue(found.value) }
@@ -190,6 +190,7 @@ class ConditionWatcher implements OutcomeWatcher {
   }
 }
 
+/** The condition functions that do not read the cluster state. */
 const WITHOUT_WORLD = new Set(['seen', 'count', 'first', 'last', 'ev', 'broken']);
 
 function callsIn(part: unknown): string[] {
@@ -202,11 +203,8 @@ function callsIn(part: unknown): string[] {
 function conditionWatcher(expression: Expression, plan: ClusterStart): OutcomeWatcher {
   const calls = callsIn(expression);
   const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : firstWorld(plan);
-  return new ConditionWatcher(
-    expression,
-    world,
-    calls.includes('broken') ? new RuleWatcher(null) : null,
-  );
+  const rules = calls.includes('broken') ? new RuleWatcher(null) : null;
+  return new ConditionWatcher(expression, world, rules);
 }
 
 export const firstWorld = ({ base }: ClusterStart): World => worldOnDisks(base);

@@ -28,8 +28,8 @@ export interface SplitVoteOutcome {
 }
 
 /**
- * The outcome in which `store` wins: it is the first leader that the Region elects at or after `since`. `term` is the
- * term that it won in the original run.
+ * The outcome in which `store` is the Region's first leader elected at or after `since`. `term` is the term that it won
+ * in the original run.
  */
 export interface ElectedOutcome extends Omit<SplitVoteOutcome, 'kind'> {
   readonly kind: 'elected';
@@ -82,10 +82,10 @@ export function outcomeName(outcome: RunOutcome): string {
 export function readOutcome(text: string, candidates: readonly TimedOutcome[]): Read<TimedOutcome> {
   const [kind = '', detail = null] = text.split(':');
   if (!NAMED.includes(kind)) return readCondition(text);
-  const fitting = candidates.filter(({ outcome }) =>
+  const matches = candidates.filter(({ outcome }) =>
     `${outcomeName(outcome)}:`.startsWith(`${text}:`),
   );
-  const found = fitting.findLast(({ at }) => at !== null) ?? fitting.at(-1);
+  const found = matches.findLast(({ at }) => at !== null) ?? matches.at(-1);
   if (found !== undefined) return { ok: true, ...found };
   if (kind === 'broken-rule') return readUnbrokenRule(detail);
   const others = candidates.filter(({ outcome }) => outcome.kind === kind).slice(-5);
@@ -112,21 +112,18 @@ function readUnbrokenRule(name: string | null): Read<TimedOutcome> {
   );
 }
 
-/**
- * Returns the names and functions that a condition may use. Besides the usual ones, it includes the function `broken`,
- * which tests whether an invariant has been violated.
- */
+/** Returns the usual condition vocabulary plus `broken`, which tests whether an invariant has been violated. */
 export function conditionVocabulary(
-  seen: ConditionContext,
+  context: ConditionContext,
   verdicts: () => readonly InvariantStatus[],
 ): Vocabulary {
-  const known = vocabularyOf(seen);
-  return { ...known, functions: { ...known.functions, broken: brokenFunction(verdicts) } };
+  const base = vocabularyOf(context);
+  return { ...base, functions: { ...base.functions, broken: brokenFunction(verdicts) } };
 }
 
 export function readCondition(text: string): Read<TimedOutcome> {
-  const seen = { world: newWorld(), journal: new JournalTail(), now: () => 0 };
-  const vocabulary = conditionVocabulary(seen, () => []);
+  const context = { world: newWorld(), journal: new JournalTail(), now: () => 0 };
+  const vocabulary = conditionVocabulary(context, () => []);
   const parsed = parseExpression(text, vocabulary);
   if (!parsed.ok) {
     const near = closestWord(text, NAMED);

@@ -96,12 +96,12 @@ function mostSevereOf(offers: readonly TimedOutcome[]): Read<TimedOutcome> {
 
 /** Feeds records to the watcher, and returns the one that decides the outcome, if any. */
 function watchUntilKnown(
-  watch: OutcomeWatcher,
+  watcher: OutcomeWatcher,
   records: readonly JournalRecord[],
 ): JournalRecord | null {
   for (const record of records) {
-    watch.take([record]);
-    if (watch.known !== null) return record;
+    watcher.take([record]);
+    if (watcher.known !== null) return record;
   }
   return null;
 }
@@ -122,12 +122,12 @@ function scanOf(
   const { settings } = trace.world;
   const timeline = { faults: trace.world.timeline.faults };
   const last = must(recording.end, 'the end of a run');
-  const watch = newWatcher(outcome, recording);
-  const known = watchUntilKnown(watch, records);
-  const result = resultOf(watch, last.at);
+  const watcher = newWatcher(outcome, recording);
+  const deciding = watchUntilKnown(watcher, records);
+  const result = resultOf(watcher, last.at);
   if (!result.ok) return result;
-  const end = { at: known?.at ?? last.at, records: known?.n ?? records.length };
-  const horizon = known === null ? last : { at: known.at + graceOf(settings), after: null };
+  const end = { at: deciding?.at ?? last.at, records: deciding?.n ?? records.length };
+  const horizon = deciding === null ? last : { at: deciding.at + graceOf(settings), after: null };
   const tooEarly = countWhile(
     trace.moments,
     (moment) => moment.records < end.records - SEARCHED_MAX,

@@ -48,22 +48,22 @@ export async function traceOf(recording: Recording, recordsMax: number): Promise
     if (draws.length > 0)
       moments.push({ ...conductor.stand, commands, records: records.length, draws });
   };
-  const reach = async (place: HistoryPosition): Promise<boolean> => {
-    const until = keyAt(place);
+  const runTo = async (position: HistoryPosition): Promise<boolean> => {
+    const until = keyAt(position);
     while (isBefore(conductor.nextKey() ?? until, until)) {
       await conductor.step();
       noteDraws();
       if (records.length > recordsMax) return false;
     }
-    conductor.moveTo(place.at);
+    conductor.moveTo(position.at);
     return true;
   };
   noteDraws();
   for (const timed of recording.commands) {
-    if (!(await reach(timed))) return null;
+    if (!(await runTo(timed))) return null;
     await conductor.give(timed.command, { mark: timed.mark });
     noteDraws();
   }
-  if (recording.end !== null && !(await reach(recording.end))) return null;
+  if (recording.end !== null && !(await runTo(recording.end))) return null;
   return { recording: conductor.recording(), hash: conductor.hash(), records, moments, world };
 }
